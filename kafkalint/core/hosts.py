@@ -23,7 +23,7 @@ _PRIVATE = frozenset("corp home internal intranet lan local localdomain private 
 _PRIVATE_ADDRESS = regex(r"(?:10|127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\.[\d.]+\Z")
 SERVERS = regex(
     r"""(?ix)
-      (?:(?<![a-z]) | (?<=kafka))
+      (?=[bk-]) (?:(?<![a-z]) | (?<=kafka))
       (?: bootstrap[_.-]?(?:servers?|ur[il]s?) | broker[_.-]?(?:s|list|connect|ur[il]s?)
         | kafka[_.-](?:servers?|hosts?|ur[il]s?|address(?:es)?|endpoints?) | -b )
       ["']? \s* (?:=>|[=:\s]) \s* (?:-\s+|\[\s*)? ["']?

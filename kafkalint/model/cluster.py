@@ -48,6 +48,7 @@ class Topic(Part):
 
 
 TOPIC_ATTRIBUTES = ("partitions", "replicas", "settings")
+HOST_BROKER_REASON = "Kafka runs on the machine itself, beside these containers"
 UNSEEN_BROKERS = "the brokers on these machines are configured elsewhere"
 """Why nodes are unknown where only their machines are described."""
 

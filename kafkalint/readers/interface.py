@@ -132,10 +132,17 @@ class Reading(Record):
         self.notices.append(Notice("unreadable", path, 0, reason))
 
 
-def reader(module: str) -> Callable[[Sequence[SourceFile], Workspace], Reading]:
-    """Return a function that imports `module` on first use and calls its `read_files`."""
+def reader(
+    module: str, is_relevant: Callable[[SourceFile], object] = lambda file: True
+) -> Callable[[Sequence[SourceFile], Workspace], Reading]:
+    """Return a function that imports `module` on first use and calls its `read_files`.
+
+    It does neither unless some file `is_relevant`: the other claimed files only add context.
+    """
 
     def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+        if not any(map(is_relevant, files)):
+            return Reading()
         reading: Reading = importlib.import_module(module).read_files(files, workspace)
         return reading
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Reading
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.workspace.exclusion import is_program
 
 if TYPE_CHECKING:
@@ -27,6 +28,7 @@ class _Format:
         title: Its name in the plural.
         path: The pattern of its paths.
         markers: Patterns that must all occur outside comments. The first locates the notice.
+            The last is searched first, which is fastest if it begins with a rare literal.
         kind: "skipped" for files that usually only help to run a cluster described elsewhere.
         outputs: Readers with a path pattern for the files that describe the same cluster. They
             cover the sources below the directory that precedes the match.
@@ -155,6 +157,7 @@ _FORMATS = (
             r"^kind: {1,9}[\"']?(?:Managed)?Kafka(?:Cluster)?\b",
             r"^apiVersion: {1,9}[\"']?(?:aiven\.io|kafka\.stackable\.tech|kubedb\.com"
             r"|managedkafka\.cnrm\.cloud\.google\.com|clusters\.instaclustr\.com)/",
+            r"kind: {1,9}[\"']?(?:Managed)?Kafka",
         ),
     ),
     _Format(
@@ -164,7 +167,11 @@ _FORMATS = (
         "check the output of `jikkou prepare`",
         action="declares topics",
     ),
-    _Format("ECS task definitions", r"\.json\Z", (_BROKER, r"^\s{0,4}\"containerDefinitions\"")),
+    _Format(
+        "ECS task definitions",
+        r"\.json\Z",
+        (_BROKER, r"^\s{0,4}\"containerDefinitions\"", "containerDefinitions"),
+    ),
     _Format("Podman units", r"\.container\Z", (_IMAGE,)),
     _Format(
         "systemd units without their property files",
@@ -189,7 +196,7 @@ _FORMATS = (
     _Format(
         "images in variables of Ansible",
         _YAML,
-        (_IMAGE, r"docker_container:", r"\bimage:\s*[\"']?\{\{"),
+        (_IMAGE, r"\bimage:\s*[\"']?\{\{", r"docker_container:"),
     ),
     _Format(
         "Ansible files", r"(?:^|/)(?:defaults|(?:\w+_)?vars)/.+\.ya?ml\Z", (_IMAGE,), kind="skipped"
@@ -255,8 +262,7 @@ def _covered_directories(form: _Format, clusters: Sequence[Cluster]) -> Iterator
 
 
 def _notice(path: str, content: bytes) -> Notice | None:
-    lower = content.lower()
-    if not any(word in lower for word in _KEYWORDS):
+    if not has_keyword(content, _KEYWORDS):
         return None
     if is_program(path) and _NOT_DEPLOYED.search(path):
         return None

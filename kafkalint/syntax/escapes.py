@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import re
 from base64 import b64decode
+from collections.abc import Iterable
+from typing import AnyStr
 
 from kafkalint.core.regex import regex
 
@@ -32,6 +34,12 @@ def unescaped(content: bytes) -> bytes:
     # An anchor, a comment or a line break may stand between the tag and its digits.
     words = map(_decode_unpadded_base64, _DIGITS.findall(content))
     return b"\n".join([_BINARY.sub(_decoded, content), *words])
+
+
+def has_keyword(content: AnyStr, keywords: Iterable[AnyStr]) -> bool:
+    """Search for lower-case words in any case, many times as fast as a regular expression."""
+    lower = content.lower()
+    return any(word in lower for word in keywords)
 
 
 def _character(escape: re.Match[bytes]) -> bytes:

@@ -43,6 +43,7 @@ _WORDS = regex(
     """,
     re.VERBOSE,
 )
+_LONGEST_WORD = 70
 _COMMA = regex(r"\{[^{}]*\}|(,)")
 _BRACED = regex(r"\{[^{}]*\}")
 
@@ -54,14 +55,15 @@ def placeholder(text: str) -> str | None:
     """
     if _HINT.search(text) is None:
         return None
-    match = _WORDS.search(text)
-    start, end = match.span() if match else (len(text), len(text))
+    start = end = len(text)
     for opener, closer in _DELIMITERS:
         first = text.find(opener, 0, start + len(opener))
         if 0 <= first < start:
             last = text.find(closer, first + len(opener))
             if last >= 0:
                 start, end = first, last + len(closer)
+    if (word := _WORDS.search(text, 0, start + _LONGEST_WORD)) and word.start() <= start:
+        return word[0]
     return text[start:end] or None
 
 

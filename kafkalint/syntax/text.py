@@ -62,7 +62,7 @@ class Text(NamedTuple):
     @property
     def plain(self) -> str:
         """The unescaped content for keyword searches; positions are not preserved."""
-        if "\\" not in self.content and "binary" not in self.content:
+        if "\\" not in self.content and "!" not in self.content:
             return self.content
         return unescaped(self.content.encode(errors="replace")).decode(errors="replace")
 

@@ -73,11 +73,15 @@ class Boundary:
         self.tracked = tracked or TrackedFiles()
         self._refused: dict[str, str] = {}
         self._real_paths: dict[str, str] = {}
+        self._listings: dict[str, list[disk.Entry]] = {}
+        self._permitted: set[str] = set()  # listed files that are not links
         self._areas = tuple({os.path.join(self._area(path), "") for path in paths})
         self._files = {disk.real_path(path) for path in files if not self._committed_link(path)}
 
     def objection(self, path: str) -> str:
         """Return why `path` may not be read, or "" if it may."""
+        if path in self._permitted:
+            return ""
         real = self._real_path(path)
         if real.startswith(disk.UNRESOLVED):
             return _TOO_LONG
@@ -101,10 +105,10 @@ class Boundary:
             raise UnreadableError(reason, path=path)
         if self._contents and (content := self._contents.get(os.path.normpath(path))) is not None:
             return content
-        real = self._real_path(path)
         if self.base and self._committed_link(path):
             self.refuse_private(path)
-        elif self.base and self.tracked.is_linked(real):  # a step may have written through it
+        elif self.base and self.tracked.is_linked(self._real_path(path)):
+            # A step may have written through the link.
             self.refuse_private(path, _NEWLY_LINKED if self._has_new_link else _UNTRACKED)
         return disk.content(path)
 
@@ -186,20 +190,30 @@ class Boundary:
 
         Raises OSError or ValueError if the directory cannot be listed.
         """
+        prefix = _prefix(folder)
+        if prefix in self._listings:
+            return self._listings[prefix]
         if reason := self.objection(folder):
             if reason in _INCOMPLETE:  # which would hide what is below it
                 self.refusal(folder)
             return []
-        return [
+        entries = self._listings[prefix] = [
             disk.Entry(entry.name, is_folder=False, is_file=True, is_link=True)
             if entry.is_link and self.objection(os.path.join(folder, entry.name))
             else entry
             for entry in disk.entries(folder)
         ]
+        if self._real_path(folder) not in self._files:  # a single path permits nothing below it
+            self._permitted.update(
+                prefix + name
+                for name, is_folder, _, is_link in entries
+                if not (is_folder or is_link or name.lower() in _GIT_FOLDERS)
+            )
+        return entries
 
     def files_in(self, folder: str, *, or_folders: bool = False) -> list[str]:
         """Return the sorted paths of a directory's files, or with `or_folders` its directories."""
-        prefix = "" if folder in ("", ".") else folder.rstrip("/") + "/"
+        prefix = _prefix(folder)
         try:
             inside = self.entries(folder)
         except (OSError, ValueError):
@@ -244,6 +258,10 @@ class Boundary:
         """Return the first link in `path` that Git tracks or may track, or ""."""
         links = disk.links_in_path(path)
         return next((link for link in links if self.tracked.holds(link) is not False), "")
+
+
+def _prefix(folder: str) -> str:
+    return "" if folder in ("", ".") else folder.rstrip("/") + "/"
 
 
 def _is_folder(path: str) -> bool:

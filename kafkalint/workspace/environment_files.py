@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import lru_cache
 
 from kafkalint.core.regex import regex
 
@@ -15,6 +16,11 @@ DEVELOPMENT = frozenset(
     "local dev develop development test tests testing example examples sample samples "
     "demo demos sandbox minikube poc playground quickstart tutorial tutorials".split()
 )
+_ENVIRONMENTS = {
+    **dict.fromkeys(PRODUCTION, "production"),
+    **dict.fromkeys(STAGING, "test"),
+    **dict.fromkeys(DEVELOPMENT, "development"),
+}
 _WORDS = regex(r"(?i:(?:non|pre)[-_.]?prod(?:uction)?)|[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 _FOLDERS = (
     "",
@@ -28,10 +34,12 @@ _FOLDERS = (
     "config",
     "values",
 )
+_List = Callable[[str], Sequence[str]]
 _OWNERS = (".tf", "/Chart.yaml")
 """Files that make a directory a module or chart of its own."""
 
 
+@lru_cache(maxsize=4096)
 def environment_word(path: str) -> str:
     """Return the word of `path` that names production, else its last environment name, or "".
 
@@ -45,20 +53,17 @@ def environment_word(path: str) -> str:
 
 def environment_of(word: str) -> str:
     """Return "production", "test" or "development" for a name of an environment, otherwise ""."""
-    name = "".join(filter(str.isalpha, word.lower()))
-    groups = {"production": PRODUCTION, "test": STAGING, "development": DEVELOPMENT}
-    return next((environment for environment, names in groups.items() if name in names), "")
+    return _ENVIRONMENTS.get("".join(filter(str.isalpha, word.lower())), "")
 
 
-def candidate_files(
-    folder: str, listed: Callable[[str], Sequence[str]], owners: tuple[str, ...] = _OWNERS
-) -> Iterator[str]:
+def candidate_files(folder: str, listed: _List, folders: _List) -> Iterator[str]:
     """Yield the files in `folder` and in its usual subdirectories for per-environment values."""
-    for group in _FOLDERS:
+    present = {"", *(posixpath.basename(path).lower() for path in folders(folder))}
+    for group in (group for group in _FOLDERS if group in present):
         for own in ("", *PRODUCTION_NAMES):
             within = posixpath.join(folder, group, own).rstrip("/")
             paths = listed(within)
-            if within == folder or not any(path.endswith(owners) for path in paths):
+            if within == folder or not any(path.endswith(_OWNERS) for path in paths):
                 yield from paths
 
 

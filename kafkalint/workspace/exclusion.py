@@ -121,7 +121,7 @@ def is_infrastructure_project(prefix: str, names: Iterable[str]) -> bool:
 
 def is_packed_chart(path: str) -> bool:
     """Return whether `path` is the archive of a Kafka subchart."""
-    return _PACKED_CHART.search(path) is not None
+    return path.endswith(".tgz") and _PACKED_CHART.search(path) is not None
 
 
 class Excluded:
@@ -134,7 +134,7 @@ class Excluded:
 
     def ignores(self, path: str) -> bool:
         """Return whether `path` or a parent is excluded. A directory's path ends with "/"."""
-        return any(patterns.match(path) for patterns in self._patterns)
+        return bool(self._patterns) and any(patterns.match(path) for patterns in self._patterns)
 
 
 class PathPatterns:

@@ -50,6 +50,7 @@ class TrackedFiles:
         self._ignored: dict[str, frozenset[str]] = {}
         self._submodules: dict[str, bool] = {}
         self._linked: dict[str, tuple[str, ...]] = {}
+        self._repositories: dict[str, str] = {}
         self.changes = cache(changes)
         self.may_have_new_links = cache(may_have_new_links)
 
@@ -58,7 +59,7 @@ class TrackedFiles:
 
         False outside of repositories, None where Git cannot tell.
         """
-        repository, name = _locate(path)
+        repository, name = self._locate(path)
         if not repository:
             return False
         ids = self._ids_in(repository)
@@ -68,7 +69,7 @@ class TrackedFiles:
 
     def matches_index(self, path: str) -> bool:
         """Return whether a file equals its version in the index, ignoring line endings."""
-        repository, name = _locate(path)
+        repository, name = self._locate(path)
         known = (self._ids_in(repository) or {}).get(name, "")
         if not known:
             return False
@@ -80,7 +81,7 @@ class TrackedFiles:
 
     def is_linked(self, path: str) -> bool:
         """Return whether a tracked link may point to the resolved `path` or to a parent."""
-        repository = disk.repository(".") or _locate(path)[0]
+        repository = disk.repository(".") or self._locate(path)[0]
         if repository not in self._linked:
             paths = (os.path.join(repository, name) for name in self._ids_in(repository) or ())
             self._linked[repository] = tuple(map(_target, filter(disk.is_link, paths)))
@@ -93,7 +94,7 @@ class TrackedFiles:
         a submodule, and can have any repository cloned.
         """
         if folder not in self._submodules:
-            repository, name = _locate(folder)
+            repository, name = self._locate(folder)
             head = (_run(folder, "rev-parse", "HEAD") or b"").decode().strip()
             revision = (
                 base if path_in_repository(repository) == "." else "HEAD"
@@ -109,6 +110,20 @@ class TrackedFiles:
         sources = os.path.relpath(os.path.join(_root(), _GITMODULES))
         return path_in_repository(folder) is not None and (changes is None or sources in changes)
 
+    def _locate(self, path: str) -> tuple[str, str]:
+        """Return the repository that contains `path` ("" for none) and the path within it."""
+        path = os.path.abspath(path)
+        root = self._repository(os.path.dirname(path))
+        return root, path[len(root) :].lstrip(os.sep).replace(os.sep, "/") if root else ""
+
+    def _repository(self, folder: str) -> str:
+        if folder not in self._repositories:
+            root = self._repositories.get(os.path.dirname(folder))
+            if root is None or disk.exists(os.path.join(folder, ".git")):
+                root = disk.repository(folder)
+            self._repositories[folder] = root
+        return self._repositories[folder]
+
     def _ids_in(self, repository: str) -> dict[str, str] | None:
         if repository not in self._ids:
             self._ids[repository] = tracked_files(repository)
@@ -117,7 +132,7 @@ class TrackedFiles:
 
     def ignores(self, path: str) -> bool:
         """Return whether Git ignores a file or directory; False without Git."""
-        repository, name = _locate(path)
+        repository, name = self._locate(path)
         if not repository:
             return False
         if repository not in self._ignored:
@@ -139,14 +154,6 @@ def _target(link: str) -> str:
 def _has_id(content: bytes, blob_id: str) -> bool:
     method = "sha256" if len(blob_id) > _SHORT_ID else "sha1"
     return hashlib.new(method, b"blob %d\0%b" % (len(content), content)).hexdigest() == blob_id
-
-
-def _locate(path: str) -> tuple[str, str]:
-    """Return the repository that contains `path` ("" for none) and the path within it."""
-    path = os.path.abspath(path)
-    repository = disk.repository(os.path.dirname(path))
-    name = os.path.relpath(path, repository).replace(os.sep, "/") if repository else ""
-    return repository, name
 
 
 def _next(names: list[str], name: str) -> str:

@@ -17,6 +17,7 @@ from kafkalint.engine.findings import AUTO
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.readers import Source, unread_forms
+from kafkalint.readers import alerts as alert_files
 from kafkalint.readers.assembly import join, named_files
 from kafkalint.readers.cloud.terraform import plans
 from kafkalint.readers.interface import Reading, SourceFile
@@ -103,6 +104,7 @@ def read_clusters(
                 claimed[name].append(SourceFile(file.path, text, file.named))
     readings = _Readings(known, claimed, discovered.named_files, files, options)
     readings.add(helm.NAME, releases.reading)
+    readings.read_monitoring()
     nothing: tuple[Cluster, ...] = ()
     assembled = crashes.skip_crash(
         lambda clusters: join.assemble(clusters, options.kafka_version, configuration.clusters),
@@ -201,9 +203,10 @@ class _Readings:
         self.crashes: list[Notice] = []
         read: dict[str, list[SourceFile]] = {}
         for name in (*claimed, *claimed):  # twice: a later reader may consume files
-            taken = self._consumed_by_others(name)
-            left = [file for file in claimed[name] if file.path not in taken]
-            if (left and read.get(name) != left) or (name in read and not left):
+            left = self._unconsumed(name)
+            if name == alert_files.NAME:
+                self.readings[name] = Reading()  # keeps its position for `read_monitoring`
+            elif (left and read.get(name) != left) or (name in read and not left):
                 self.readings[name] = self._read(name, left)
                 read[name] = left
 
@@ -211,6 +214,13 @@ class _Readings:
         """Add selected clusters that were built without claimed files."""
         self.readings.setdefault(name, Reading()).add(reading)
         self.named.update(path for cluster in reading.clusters for path in cluster.files)
+
+    def read_monitoring(self) -> None:
+        """Read the alert files if there is a cluster to monitor, or if they mention Kafka."""
+        files = self._unconsumed(alert_files.NAME)
+        has_clusters = any(reading.clusters for reading in self.readings.values())
+        if has_clusters or any("kafka" in file.text.plain.lower() for file in files):
+            self.readings[alert_files.NAME] = self._read(alert_files.NAME, files)
 
     def clusters(self) -> list[Cluster]:
         """Return all clusters, including those of context files, which may complete others."""
@@ -287,16 +297,17 @@ class _Readings:
             ),
         )
 
-    def _consumed_by_others(self, name: str) -> set[str]:
-        """Return the files consumed by the other readers that found a selected cluster."""
-        return {
+    def _unconsumed(self, name: str) -> list[SourceFile]:
+        """Return a reader's files, except those consumed by others with a selected cluster."""
+        consumed = {
             path
             for other, reading in self.readings.items()
-            if other != name and self.selected(reading.clusters)
+            if other != name and any(map(self._is_named, reading.clusters))
             if self.trusts_plans or other != plans.NAME
             for path in reading.consumed
             if name != brokers.NAME or path not in self.standalone
         }
+        return [file for file in self.claimed.get(name, ()) if file.path not in consumed]
 
     def _is_named(self, cluster: Cluster) -> bool:
         if not self.named.isdisjoint(cluster.files):

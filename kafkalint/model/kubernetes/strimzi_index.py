@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
+from functools import lru_cache
+from posixpath import commonprefix
 
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.unit import Unit
@@ -168,15 +169,20 @@ def distance(one: KubernetesObject, other: KubernetesObject) -> int:
     """
     if one.root.path == other.root.path and one.unit is other.unit:
         return 0
-    return 1 + len(_folders(one)) + len(_folders(other)) - 2 * shared_depth(one, other)
+    own, others = _location(one), _location(other)
+    return 1 + own.count("/") + others.count("/") - 2 * _shared_depth(own, others)
 
 
-def _folders(resource: KubernetesObject) -> list[str]:
+def _location(resource: KubernetesObject) -> str:
     path = f"{resource.unit.path}/" if resource.unit else resource.root.path
-    return path.removeprefix("./").split("/")[:-1]
+    return path[: path.rfind("/") + 1].removeprefix("./")
 
 
 def shared_depth(one: KubernetesObject, other: KubernetesObject) -> int:
     """Return the number of leading directories that the files of two resources share."""
-    pairs = zip(_folders(one), _folders(other), strict=False)
-    return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], pairs))
+    return _shared_depth(_location(one), _location(other))
+
+
+@lru_cache(maxsize=4096)
+def _shared_depth(*folders: str) -> int:
+    return commonprefix(folders).count("/")

@@ -7,7 +7,8 @@ from the MBean (github.com/prometheus/jmx_exporter).
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from functools import cache
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.record import replace
@@ -37,10 +38,7 @@ def with_exported_names(
     One correct metric per rule suffices, as the rest may target other exporters. `recorded`
     holds the names that recording rules define.
     """
-    names = {
-        mbean: [name for exporter in exporters if (name := _name(exporter, mbean))]
-        for mbean in signals.mbeans()
-    }
+    names = cache(lambda mbean: [name for node in exporters if (name := _name(node, mbean))])
     called = [_exported_names(alert, names) for alert in alerts]
     right = {
         alert.anchor
@@ -55,13 +53,13 @@ def with_exported_names(
     ]
 
 
-def _exported_names(alert: Alert, names: dict[MBean, list[str]]) -> list[str]:
+def _exported_names(alert: Alert, names: Callable[[MBean], list[str]]) -> list[str]:
     selected = alert.dimensions.get("name")
     metric = f"{alert.metric.or_else('')}{selected.or_else('') if selected else ''}"
     about = signals.plain(metric)
     if signals.exporter_of(metric) != "jmx":
         return []
-    return next((exported for mbean, exported in names.items() if mbean.name.lower() in about), [])
+    return next((names(mbean) for mbean in signals.mbeans() if mbean.name.lower() in about), [])
 
 
 def _selector(alert: Alert) -> str:

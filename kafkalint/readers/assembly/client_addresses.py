@@ -16,8 +16,11 @@ _LEVELS = 2
 def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tuple[Cluster, ...]:
     """Return the clusters, each with the bootstrap addresses of the clients nearest to it."""
     assigned: dict[Cluster, list[Value[str]]] = {cluster: [] for cluster in clusters}
+    scopes = [*_scopes(clusters)]
     for address in addresses:
-        near = [*_near(clusters, address.origins[0].path)]
+        path = address.origins[0].path
+        word = environment_word(path)
+        near = [cluster for cluster, top, own in scopes if own == word and path.startswith(top)]
         if len(near) == 1:
             assigned[near[0]].append(address)
     return tuple(
@@ -26,12 +29,10 @@ def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tup
     )
 
 
-def _near(clusters: Sequence[Cluster], path: str) -> Iterator[Cluster]:
-    """Yield the clusters near `path` that belong to the same environment."""
+def _scopes(clusters: Sequence[Cluster]) -> Iterator[tuple[Cluster, str, str]]:
+    """Yield each cluster that has brokers with the path prefix and environment of its clients."""
     for cluster in clusters:
         place = cluster.files[0] if cluster.files else cluster.anchor.path
         shared = "/".join(place.split("/")[: -1 - _LEVELS])
-        is_around = not shared or path.startswith(f"{shared}/")
-        has_brokers = any(node.software == "kafka" for node in cluster.nodes)
-        if has_brokers and is_around and environment_word(path) == environment_word(place):
-            yield cluster
+        if any(node.software == "kafka" for node in cluster.nodes):
+            yield cluster, shared and f"{shared}/", environment_word(place)

@@ -13,6 +13,7 @@ from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Node
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
 from kafkalint.model.facts.quorum import SERVER
+from kafkalint.syntax.placeholders import placeholder
 
 _THIS_MACHINE = frozenset({"localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""})
 
@@ -105,3 +106,9 @@ def listener_addresses(node: Node) -> Iterator[str]:
 
 def _text(node: Node, key: str) -> str:
     return (node.settings.get(key, absent()).or_else("") or "").strip()
+
+
+def external_ensemble_reason(host: str) -> str:
+    """Return the message that an external ZooKeeper server may serve more brokers."""
+    where = placeholder(host) or host
+    return f"ZooKeeper at {where} is not in these files, and other brokers may use it"

@@ -18,11 +18,10 @@ from kafkalint.core.hosts import DOCKER_HOST
 from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, known, unknown
 from kafkalint.model import UNSEEN_BROKERS, Cluster, Node
+from kafkalint.model.cluster import HOST_BROKER_REASON
 from kafkalint.readers.assembly import identity as cluster_identity
 from kafkalint.readers.assembly import mirrors
-from kafkalint.readers.assembly.identity import Identity
-from kafkalint.readers.containers.cluster_membership import external_ensemble_reason
-from kafkalint.readers.containers.clusters import HOST_BROKER_REASON
+from kafkalint.readers.assembly.identity import Identity, external_ensemble_reason
 
 
 class Files(Protocol):

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 from kafkalint.readers.cloud.resource import plain, snake
+from kafkalint.readers.interface import Workspace
 from kafkalint.workspace import environment_files
 
 _CONFLICT_REASON = "files of variables set it differently: choose one with --var-file"
@@ -31,11 +32,11 @@ class SuppliedValues(NamedTuple):
 
 
 def load_nearby(
-    folder: str, listed: Callable[[str], Sequence[str]], read: Callable[[str], Mapping[str, Values]]
+    folder: str, workspace: Workspace, read: Callable[[str], Mapping[str, Values]]
 ) -> SuppliedValues:
     """Load the variable files in and near a directory with `read`, grouped by environment."""
     files: dict[str, Values] = {}
-    for path in environment_files.candidate_files(folder, listed):
+    for path in environment_files.candidate_files(folder, workspace.list, workspace.folders):
         files.update(read(path))
     return select_by_environment(folder, files)
 

@@ -7,6 +7,7 @@ from collections.abc import Hashable, Iterator, Sequence
 from kafkalint.core.graphs import connected_components
 from kafkalint.knowledge import versions
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
+from kafkalint.readers.assembly.identity import external_ensemble_reason
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.network_names import (
     ID_KEYS,
@@ -15,7 +16,6 @@ from kafkalint.readers.containers.network_names import (
     setting,
     text_of,
 )
-from kafkalint.syntax.placeholders import placeholder
 
 
 class Group:
@@ -255,9 +255,3 @@ def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> str:
         if not is_private_loopback(address, member) and not names.find(address, member):
             return external_ensemble_reason(address.host)
     return ""
-
-
-def external_ensemble_reason(host: str) -> str:
-    """Return the message that an external ZooKeeper server may serve more brokers."""
-    where = placeholder(host) or host
-    return f"ZooKeeper at {where} is not in these files, and other brokers may use it"

@@ -12,6 +12,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Node, RelatedService, Topic, client_security
 from kafkalint.model.addresses import find_addresses
+from kafkalint.model.cluster import HOST_BROKER_REASON
 from kafkalint.readers.containers import cluster_membership, related_services, unrelated_zookeepers
 from kafkalint.readers.containers.cluster_membership import Group, unknown_nodes_reason
 from kafkalint.readers.containers.members import ContainerMember
@@ -20,7 +21,6 @@ from kafkalint.readers.containers.unrelated_zookeepers import Program
 
 NO_BROKERS_REASON = "no broker is described here"
 _CONSOLES = ("ui", "connect")
-HOST_BROKER_REASON = "Kafka runs on the machine itself, beside these containers"
 
 
 class Deployment(NamedTuple):

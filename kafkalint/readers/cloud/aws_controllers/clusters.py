@@ -13,7 +13,7 @@ from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud import aws_shapes, platforms
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack, identities, snake
-from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import objects
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.placeholders import placeholder
@@ -37,7 +37,7 @@ _DELETION_POLICIES = (
 _LISTS = {"secretArns": "secretArnList"}
 
 
-def read_manifests(files: Sequence[SourceFile]) -> Reading:
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Load MSK clusters from manifests, treating each directory as one stack."""
     reading, folders = Reading(), dict[str, list[SourceFile]]()
     for file in files:

@@ -49,7 +49,7 @@ def parameter_values(folder: str, workspace: Workspace) -> Values:
             workspace.leave_out(path, problem)
             return {}
 
-    supplied = supplied_values.load_nearby(folder, workspace.list, read)
+    supplied = supplied_values.load_nearby(folder, workspace, read)
     return {**supplied.others, **supplied.production}
 
 

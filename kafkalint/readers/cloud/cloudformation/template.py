@@ -6,7 +6,7 @@ from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.readers.cloud.cloudformation.files import is_json, is_template
 from kafkalint.readers.cloud.supplied_values import reconcile_with_default
-from kafkalint.syntax import yaml
+from kafkalint.syntax import json, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
@@ -82,8 +82,6 @@ def read(text: Text) -> Template | None:
 
 def _root(text: Text) -> Node | None:
     if is_json(text.content):
-        from kafkalint.syntax import json
-
         try:
             return json.read(text)
         except SyntaxProblem as problem:

@@ -19,6 +19,7 @@ from typing import Protocol, cast
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.model import Cluster, Unit
+from kafkalint.readers.cloud.platforms.kafka_provider import merge_provider_topics
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading
 
@@ -75,8 +76,6 @@ def clusters(stack: Stack) -> Reading:
         if not types.isdisjoint(platform.TYPES):
             reading.clusters.extend(platform.clusters(stack))
     if types & {"kafka_topic", "kafka_acl", "kafka_quota"}:
-        from kafkalint.readers.cloud.platforms.kafka_provider import merge_provider_topics
-
         reading.clusters[:] = merge_provider_topics(stack, reading.clusters)
     described = reading.clusters or _vacated(stack)
     reading.clusters[:] = [replace(cluster, stacks=(stack.state,)) for cluster in described]

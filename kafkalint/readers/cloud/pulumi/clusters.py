@@ -12,10 +12,11 @@ from kafkalint.core.values import Origin
 from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.pulumi import exported_stacks
-from kafkalint.readers.cloud.pulumi.files import is_project, mentions_kafka
+from kafkalint.readers.cloud.pulumi.files import is_project
 from kafkalint.readers.cloud.pulumi.programs import Program
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.cloud.supplied_values import declared_environment
+from kafkalint.readers.cloud.terraform.files import mentions_kafka
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
+from kafkalint.readers.cloud.terraform.files import mentions_kafka
 
 _PROJECT = regex(r"(?:^|/)Pulumi(?:\.[\w-]+)?\.ya?ml$")
 _STATE_MARKS = (b'"urn:pulumi:', b'"pulumi:pulumi:Stack"')
-_KAFKA_MARKERS = (b"kafka", b"msk", b"confluent", b"eventhub")
 
 
 def may_be_pulumi(path: str, content: bytes) -> bool:
@@ -14,18 +14,12 @@ def may_be_pulumi(path: str, content: bytes) -> bool:
 
     The first two match by name alone, since only the adjacent program may mention Kafka.
     """
-    if _PROJECT.search(path) is not None:
+    if "Pulumi" in path and _PROJECT.search(path):
         return True
     head = content[:64].lstrip(b"\xef\xbb\xbf \t\r\n")
     if head[:1] != b"{" or not any(mark in content for mark in _STATE_MARKS):
         return False
     return mentions_kafka(content)
-
-
-def mentions_kafka(content: bytes) -> bool:
-    """Return whether the content mentions Kafka or a managed Kafka service."""
-    lower = content.lower()
-    return any(word in lower for word in _KAFKA_MARKERS)
 
 
 def is_project(path: str) -> bool:

@@ -11,7 +11,6 @@ from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
-from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import LocatedText
@@ -30,10 +29,11 @@ from kafkalint.readers.cloud.terraform.module_files import configuration_files
 from kafkalint.readers.cloud.terraform.root_module import ModuleLoader, RootModule
 from kafkalint.readers.cloud.terraform.variable_sets import variable_sets
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, environment_word
 
-_AUDITED = regex(r"(?i)kafka|msk|confluent")
+_AUDITED = ("kafka", "msk", "confluent")
 RECURSION = 20_000
 """The Python recursion limit needed for the deepest allowed expression."""
 
@@ -203,7 +203,7 @@ class ModuleGraph:
     def may_declare_kafka(self, folder: str) -> bool:
         """Return whether other variables could give it a cluster; Event Hubs is never audited."""
         texts = (text for module in self.reached_from(folder) for text in self._texts(module))
-        return any(_AUDITED.search(text.plain) for text in texts)
+        return any(has_keyword(text.plain, _AUDITED) for text in texts)
 
     def reached_from(self, folder: str) -> set[str]:
         """Return the directory and those of all modules that it calls transitively."""

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-import re
-
 from kafkalint.core.regex import regex
+from kafkalint.syntax.escapes import has_keyword
 
 UNIT = "terragrunt.hcl"
 """The file name of a Terragrunt unit."""
 
 _CONFIGURATION = (".tf", ".tofu", ".tf.json", ".tofu.json")
-_KAFKA_MARKERS = regex(rb"kafka|msk|confluent|eventhub", re.IGNORECASE)
-_LOCAL_CALL = regex(rb"[\"']?source[\"']?\s*[=:]\s*\"(\.\.?(?:/[^\"\n]*)?)\"")
+_KAFKA_MARKERS = (b"kafka", b"msk", b"confluent", b"eventhub")
+_LOCAL_CALL = regex(rb"source[\"']?\s*[=:]\s*\"(\.\.?(?:/[^\"\n]*)?)\"")
 _COMMENT = regex(rb"(?m)(?:^|\s)(?:#|//).*")
 _CALLER = regex(rb"\b(?:terraform|unit|stack)\b")
 _SOURCE = regex(rb"\bsource\s*=")
@@ -59,10 +58,10 @@ def may_be_terraform(path: str, content: bytes) -> bool:
 
 def mentions_kafka(content: bytes) -> bool:
     """Return whether the content mentions Kafka or a managed Kafka service."""
-    return _KAFKA_MARKERS.search(content) is not None
+    return has_keyword(content, _KAFKA_MARKERS)
 
 
 def local_calls(content: bytes) -> list[str]:
     """Return the relative `source` paths of the local modules that a file may call."""
-    code = _COMMENT.sub(b"", content)
+    code = _COMMENT.sub(b"", content) if b'".' in content else b""
     return [source.decode("utf-8", "replace") for source in _LOCAL_CALL.findall(code)]

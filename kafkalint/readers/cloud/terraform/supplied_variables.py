@@ -73,7 +73,7 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
         values |= load_file(path, workspace)
     if unit.is_overridden:
         values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
-    nearby = environment_files.candidate_files(unit.folder, workspace.list)
+    nearby = environment_files.candidate_files(unit.folder, workspace.list, workspace.folders)
     offered = [
         load_file(path, workspace)
         for path in environment_files.for_production(nearby, unit.folder)

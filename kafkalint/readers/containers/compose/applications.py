@@ -14,6 +14,7 @@ from kafkalint.readers.containers.compose.service_options import Reader
 from kafkalint.readers.containers.files import join
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import flat_settings
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping
 
@@ -41,7 +42,7 @@ _ADDRESS = regex(
 )
 _IN_SOURCE = regex(r"""["'`](?P<servers>(?:[a-z]{1,20}://)?[\w.-]{1,99}:\d{0,3}909\d)["'`]""")
 """A string literal with a broker address; other servers seldom use these ports."""
-_USES_KAFKA = regex(r"(?i)kafka|sarama|franz-go")
+_USES_KAFKA = ("kafka", "sarama", "franz-go")
 _IMPLICIT_VARIABLES = regex(
     r"(?i)prefix|envconfig|viper|nconf|convict|dynaconf|\.configuration\b|koanf"
 )
@@ -85,7 +86,7 @@ def read(reader: Reader, variables: Iterable[str] = ()) -> dict[str, Value[str]]
         return {}
     candidates = [
         *_in_settings(texts, names),
-        *(_in_sources(texts) if _USES_KAFKA.search(whole) else ()),
+        *(_in_sources(texts) if has_keyword(whole, _USES_KAFKA) else ()),
     ]
     is_one = len({candidate.place.data for candidate in candidates}) == 1
     addresses = {candidates[0].setting: candidates[0].place} if is_one else {}
@@ -96,7 +97,8 @@ def read(reader: Reader, variables: Iterable[str] = ()) -> dict[str, Value[str]]
 
 def _registries(texts: Iterable[Text]) -> Iterator[Value[str]]:
     for text in texts:
-        yield from _captures(_REGISTRY, text)
+        if "registry" in text.content.lower():
+            yield from _captures(_REGISTRY, text)
 
 
 @lru_cache(maxsize=2 * _MAX_FILES)

@@ -11,9 +11,10 @@ from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
 from kafkalint.model import Mount
 from kafkalint.model.client_security import OBSOLETE_CONNECTOR_SETTING
-from kafkalint.readers.containers.compose import services, volumes
+from kafkalint.readers.containers.compose import services
 from kafkalint.readers.containers.compose.service_options import Reader
 from kafkalint.readers.containers.files import join
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Lines, Text
 
 _CLASS = '"connector.class"'
@@ -53,7 +54,8 @@ _BUILT_IN_EXPORTER = regex(
 
 def collects_metrics(reader: Reader) -> bool:
     """Return whether a mounted file configures an agent's built-in Kafka exporter."""
-    return any(_BUILT_IN_EXPORTER.search(text.content) for text in _mounted(reader))
+    contents = (text.content for text in _mounted(reader) if "kafka" in text.content)
+    return any(map(_BUILT_IN_EXPORTER.search, contents))
 
 
 def read(reader: Reader) -> dict[str, Value[str]]:
@@ -61,6 +63,7 @@ def read(reader: Reader) -> dict[str, Value[str]]:
     candidates = [
         (match["servers"], text, match.span("servers"))
         for text in _mounted(reader)
+        if has_keyword(text.content, ("bootstrap", "broker", "kafka"))
         for expression in (_SERVERS, _BEATS_HOSTS, _FLUENT_BROKERS)
         for match in expression.finditer(text.content)
     ]
@@ -114,7 +117,7 @@ def _mounted(reader: Reader) -> Iterator[Text]:
     """Yield mounted configuration files, leaving them unconsumed for other readers."""
     documents = reader.project.documents
     command = " ".join(scalar.text for _, scalar in reader.command_line())
-    for mount in volumes.read(reader.project, reader.service) if "volumes" in reader.node else ():
+    for mount in reader.mounts if "volumes" in reader.node else ():
         source = mount.source.or_else("") if mount.kind == "bind" else ""
         is_read = source and (_is_folder(mount) or _CONFIG_FILE.search(command))
         inside = [

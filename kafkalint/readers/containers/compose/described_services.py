@@ -18,7 +18,6 @@ from kafkalint.readers.containers.compose import (
     service_environment,
     services,
     swarm_stacks,
-    volumes,
 )
 from kafkalint.readers.containers.compose.projects.interpolation import VariableValue
 from kafkalint.readers.containers.compose.projects.merge import dependencies, pairs, scalars
@@ -145,8 +144,7 @@ def _described(reader: Reader) -> DescribedContainer | None:
             family, missing = family or roles.family_of(image), missing or _GUESSED
         else:
             image = build.image
-    mounts = volumes.read(project, service)
-    files = ContainerFiles(ProjectFiles(project), mounts, build.copies if build else ())
+    files = ContainerFiles(ProjectFiles(project), reader.mounts, build.copies if build else ())
     start = command_lines.read(*_command_line(reader, build), family, files.script)
     finished = project.awaited(reader.name, "service_completed_successfully")
     awaited = start.runs == "unknown" and finished.is_known
@@ -170,7 +168,7 @@ def _described(reader: Reader) -> DescribedContainer | None:
         role.family,
         start,
         variables,
-        mounts,
+        reader.mounts,
         files,
         hostname=reader.text("hostname"),
         expand=_expander(reader, variables),

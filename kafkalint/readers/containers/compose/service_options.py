@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from functools import cached_property
 from typing import Any
 
 from kafkalint.core.values import Origin, Value, absent
+from kafkalint.model import Mount
+from kafkalint.readers.containers.compose import volumes
 from kafkalint.readers.containers.compose.projects.merge import pairs, scalars
 from kafkalint.readers.containers.compose.projects.project import Project, entry_origin
 from kafkalint.readers.containers.compose.scalars import stringified
@@ -25,6 +28,11 @@ class Reader:
         self.node = node if isinstance(node, Mapping) else Mapping(node.path, node.span)
         self.anchor = Origin(service.key.path, service.key.span, f"services.{self.name}")
         self.nothing: Value[str] = absent(self.anchor)
+
+    @cached_property
+    def mounts(self) -> tuple[Mount, ...]:
+        """All mounts of the service."""
+        return volumes.read(self.project, self.service)
 
     def find(self, *keys: str) -> tuple[Entry, tuple[Origin, ...]] | None:
         """Return the entry at a key path and the alias locations that its parents came through."""

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import SourceFile, reader
 
 NAME = "helm"
 
 _MARKS = regex(
-    rb"(?:^|[\s{,\"'])(?:chart|chartRef|helm|replicaCount|brokers|controller|broker"
+    rb"(?:chart|chartRef|helm|replicaCount|brokers|controller|broker"
     rb"|overrideConfiguration|extraConfig|configurationOverrides|clientProtocol"
     rb"|offsetsTopicReplicationFactor)[\"']?\s*:"
 )
-_KAFKA_HINT = regex(rb"kafka|sentry-kubernetes|offsetsTopicReplicationFactor")
+_KEY_START = regex(rb"(?<![^\s{,\"'])")  # at the start of _MARKS, it would be tried at every byte
+_KAFKA_HINTS = (b"kafka", b"sentry-kubernetes", b"offsetsTopicReplicationFactor")
 """Kafka itself, a chart that bundles it, or a key that only Kafka charts have."""
 _TEMPLATE = regex(rb"(?m)^\{\{-")
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
@@ -44,19 +43,15 @@ def claims(path: str, content: bytes) -> bool:
         return True
     if not path.lower().endswith((".yaml", ".yml")) or _TEMPLATE.search(content[:200]):
         return False
-    if not _KAFKA_HINT.search(content) and "kafka" not in path:
+    if not any(hint in content for hint in _KAFKA_HINTS) and "kafka" not in path:
         return _may_deploy_local_chart(content)
-    is_marked = path.endswith(_DEPENDENCIES) or _MARKS.search(content) is not None
-    return is_marked or _may_deploy_local_chart(content)
+    keys = (_KEY_START.match(content, mark.start()) for mark in _MARKS.finditer(content))
+    return path.endswith(_DEPENDENCIES) or any(keys) or _may_deploy_local_chart(content)
 
 
-def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """Build the clusters that the Helm releases in these files install."""
-    claimed = [
-        file for file in files if file.text.built or claims(file.path, file.text.plain.encode())
-    ]
-    if not claimed:
-        return Reading()
-    from kafkalint.readers.kubernetes.helm.clusters import read_charts
+def may_set_values(file: SourceFile) -> bool:
+    """Return whether a file is claimed by itself, and not only with the rest of its chart."""
+    return bool(file.text.built) or claims(file.path, file.text.plain.encode())
 
-    return read_charts(claimed, workspace)
+
+read = reader("kafkalint.readers.kubernetes.helm.clusters", may_set_values)

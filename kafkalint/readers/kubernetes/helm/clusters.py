@@ -16,6 +16,7 @@ from kafkalint.readers.kubernetes.helm import (
     bitnami_variables,
     confluent_pods,
     installations,
+    may_set_values,
     private_charts,
     zookeeper_pods,
 )
@@ -26,9 +27,9 @@ _ROLES = (24, 0, 0)
 """The first chart of bitnami/kafka with a server.properties and pods for each role."""
 
 
-def read_charts(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the clusters that the Helm releases in these files install."""
-    reading = Reading()
+    reading, files = Reading(), [*filter(may_set_values, files)]
     clusters = [cluster(values) for values in installations.find(files, workspace, reading.notices)]
     reading.clusters.extend(built for built in clusters if built is not None)
     return reading

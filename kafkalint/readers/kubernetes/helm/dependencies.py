@@ -11,6 +11,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.readers.kubernetes.helm import helmignore
 from kafkalint.syntax import yaml
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.go_templates.data import from_node
 from kafkalint.syntax.go_templates.number_functions import meets
 from kafkalint.syntax.source_map import Marks
@@ -49,7 +50,7 @@ class ChartIndex:
         self._load = load
         self.below = cache(below)
         self.files = cache(self._files)
-        self.description = cache(self._description)
+        self._mapping = cache(lambda path: yaml.mapping(self.read(path)))
         self.dependencies = cache(self._dependencies)
         self._by_name = cache(self._charts_by_name)
         self._has_part = cache(self._has_cluster_part)
@@ -60,6 +61,11 @@ class ChartIndex:
             return self._load(path)
         except InputError:
             return None
+
+    def mentions(self, folder: str, name: str, word: str) -> bool:
+        """Return whether a file of a chart contains a word, without parsing it."""
+        text = self.read(posixpath.join(folder, name))
+        return text is not None and word in text.plain
 
     def used_by(self, folder: str) -> Iterator[str]:
         """Yield the directories of a chart's direct and indirect dependencies, enabled or not."""
@@ -81,6 +87,7 @@ class ChartIndex:
             (_CLUSTER if "/_" in path else _CLUSTER_PART).search(text.plain)
             for path in self.files(folder)
             if path.endswith((".yaml", ".yml", ".tpl")) and (text := self.read(path))
+            if has_keyword(text.plain, ("kafka", "zookeeper", "cp-server"))
         )
 
     def _files(self, folder: str) -> list[str]:
@@ -88,8 +95,9 @@ class ChartIndex:
         ignored = helmignore.ignored(folder, files, self._load)
         return [path for path in files if path not in ignored]
 
-    def _description(self, folder: str, name: str = "Chart.yaml") -> Mapping | None:
-        return yaml.mapping(self.read(posixpath.join(folder, name)))
+    def description(self, folder: str, name: str = "Chart.yaml") -> Mapping | None:
+        """Return a parsed file of a chart, or None if it is missing or invalid."""
+        return self._mapping(posixpath.join(folder, name))
 
     def _word(self, folder: str, key: str) -> str:
         description = self.description(folder)
@@ -99,11 +107,16 @@ class ChartIndex:
         start = posixpath.join(folder, "charts/")
         vendored = {
             self._word(chart, "name") or posixpath.basename(chart): chart
-            for path in self.files(folder)
+            for path in self.below(folder)
             if path.startswith(start) and path[len(start) :].split("/")[1:] == ["Chart.yaml"]
+            if path in self.files(folder)
             for chart in [posixpath.dirname(path)]
         }
-        owners = (self.description(folder), self.description(folder, "requirements.yaml"))
+        owners = [
+            self.description(folder, name)
+            for name in ("Chart.yaml", "requirements.yaml")
+            if self.mentions(folder, name, "dependencies")
+        ]
         declared = [
             Dependency(
                 item.word("alias") or name,

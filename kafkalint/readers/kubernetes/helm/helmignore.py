@@ -22,6 +22,9 @@ def ignored(
     lines = [line.strip() for line in text.plain.splitlines()] if text else []
     patterns = [line for line in lines if line and line[0] != "#"]
 
+    if not patterns:
+        return frozenset()
+
     def matches(name: str, pattern: str) -> bool:
         glob, parts = pattern.strip("/"), name.split("/")
         parts = parts[:-1] if pattern.endswith("/") else parts

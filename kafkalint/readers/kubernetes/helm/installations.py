@@ -5,7 +5,7 @@ from __future__ import annotations
 import fnmatch
 import posixpath
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import cache, cached_property, reduce
 from itertools import islice, product
 
@@ -62,8 +62,9 @@ def find(
         is_resource = declared or file.text.built or _RESOURCE.search(file.text.plain)
         if not is_resource and not releases.is_chart(folder, workspace):
             folders.setdefault(folder, []).append(file)
+    mapping = cache(lambda path: yaml.mapping(workspace.read(path)))
     for folder, together in sorted(folders.items()):
-        installations = _Folder(folder, workspace, notices).installations(together)
+        installations = _Folder(folder, workspace, notices, mapping).installations(together)
         yield from islice(installations, MAX_RELEASES)
         if next(installations, None) is not None:
             message = f"only the first {MAX_RELEASES} installations in this folder are checked"
@@ -161,7 +162,7 @@ def _infer_chart(written: Mapping, version: str = "") -> Chart | None:
 def _marks() -> re.Pattern[str]:
     marks = (mark for _, names in charts.generations().values() for mark in names)
     keys = "|".join(sorted({_CP_KAFKA, _OVERRIDES, *(mark.rpartition(".")[2] for mark in marks)}))
-    return regex(rf"(?m)^\s*[\"']?(?:{keys})[\"']?:")
+    return regex(rf"(?m)^\s*+[\"']?(?:{keys})[\"']?:")
 
 
 def _has(written: Mapping, path: str) -> bool:
@@ -171,9 +172,16 @@ def _has(written: Mapping, path: str) -> bool:
 class _Folder:
     """A directory of values files outside any chart."""
 
-    def __init__(self, path: str, workspace: Workspace, notices: list[Notice]) -> None:
+    def __init__(
+        self,
+        path: str,
+        workspace: Workspace,
+        notices: list[Notice],
+        mapping: Callable[[str], Mapping | None],
+    ) -> None:
         self._notices = notices
         self._path = path
+        self._mapping = mapping
         self._expanded = cache(self._expand)
         self._workspace = workspace
 
@@ -203,8 +211,7 @@ class _Folder:
         """Return whether a local chart defines all top-level keys of these values."""
         for folder in self._workspace.rendered():
             described, base = (
-                yaml.mapping(self._workspace.read(posixpath.join(folder, name)))
-                for name in ("Chart.yaml", _BASE)
+                self._mapping(posixpath.join(folder, name)) for name in ("Chart.yaml", _BASE)
             )
             if base and described and written.entries.keys() <= base.entries.keys():
                 return upstream_chart(described) is None

@@ -119,7 +119,8 @@ class KnownCharts:
 
     def _may_install(self, folder: str) -> bool:
         for chart in (folder, *self._index.used_by(folder)):
-            described = self._index.description(chart)
+            is_named = self._index.mentions(chart, "Chart.yaml", "kafka")
+            described = self._index.description(chart) if is_named else None
             if (described and "kafka" in described.word("name")) or any(
                 map(_is_kafka, self._index.dependencies(chart))
             ):

@@ -183,9 +183,8 @@ def _names_server(path: str, load: Load) -> bool:
         text = load(path)
     except InputError:
         return False
-    if text is None or not any(word in text.plain for word in _WORDS):
-        return False
-    return _SERVER.search(text.plain) is not None
+    plain = text.plain if text else ""
+    return any(word in plain for word in _WORDS) and _SERVER.search(plain) is not None
 
 
 @lru_cache(maxsize=2)

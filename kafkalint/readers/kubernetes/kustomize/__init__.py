@@ -2,18 +2,25 @@
 
 from __future__ import annotations
 
+import posixpath
+from functools import cache, lru_cache
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
-from kafkalint.readers.interface import SourceFile, Workspace
+from kafkalint.core.regex import regex
+from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization
+from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import Discovery
 from kafkalint.workspace.exclusion import Excluded
 
 PATCH_DEPTH = 3
 """The directory levels searched for the kustomization of a single file."""
+_MAX_SEARCHED = 3_000  # characters; it is cheaper to parse a longer kustomization
+_PATH = regex(r"(?a)[\w./+@-]+")
 
 
 class Overlays(NamedTuple):
@@ -45,12 +52,45 @@ def build_overlays(
         for path in discovered.named_files
         for folder in PurePosixPath(path).parents[:PATCH_DEPTH]
     }
-    if any(is_kustomization(path) for folder in around for path in workspace.list(folder)) or any(
-        is_kustomization(file.path) or FLUX_API.encode() in file.content
-        for file in discovered.files
-    ):
-        from kafkalint.readers.kubernetes.kustomize import units
+    paths = [file.path for file in discovered.files]
+    paths += [path for folder in around for path in workspace.list(folder)]
+    has_flux = any(FLUX_API.encode() in file.content for file in discovered.files)
+    with crashes.contained(notices, "finding the Kustomize overlays"):
+        if has_flux or _may_reach_kafka({*filter(is_kustomization, paths)}, workspace):
+            from kafkalint.readers.kubernetes.kustomize import units
 
-        with crashes.contained(notices, "finding the Kustomize overlays"):
             return units.build_all(discovered, excluded, workspace, notices)
     return Overlays([], set())
+
+
+@lru_cache(maxsize=1024)
+def mentions_kafka(text: Text) -> bool:
+    """Return whether an input makes an overlay worth building."""
+    return has_keyword(text.plain, ("kafka", "zookeeper", "confluent", "strimzi"))
+
+
+def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:
+    """Search the possible inputs without parsing: any word of a kustomization may be a path."""
+
+    @cache
+    def has_plain_names(folder: str) -> bool:
+        return all(map(_PATH.fullmatch, (*workspace.list(folder), *workspace.folders(folder))))
+
+    pending, seen = sorted(kustomizations), set(kustomizations)
+    for path in pending:
+        text = read_or_none(workspace, path)
+        if text is None or mentions_kafka(text):
+            return True
+        words = {*_PATH.findall(text.plain)} if is_kustomization(path) else set()
+        if sum(map(len, words)) > _MAX_SEARCHED:
+            return True
+        for word in sorted(words):
+            target = posixpath.join(posixpath.dirname(path), word)
+            parent, target = posixpath.dirname(target), posixpath.normpath(target)
+            if not has_plain_names(parent):
+                return True  # the word may be the start of a name with other characters
+            bases = filter(is_kustomization, workspace.list(target))
+            inputs = ({target} if target in workspace.list(parent) else {*bases}) - seen
+            pending += sorted(inputs)
+            seen |= inputs
+    return False

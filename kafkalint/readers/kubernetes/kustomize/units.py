@@ -5,7 +5,6 @@ from __future__ import annotations
 import posixpath
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from functools import lru_cache
 
 from kafkalint.core import crashes
 from kafkalint.core.budget import Budget, BudgetExceeded
@@ -16,7 +15,13 @@ from kafkalint.model import Unit
 from kafkalint.readers.cloud import aws_controllers
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.readers.kubernetes import cfk, helm, koperator, strimzi, workloads
-from kafkalint.readers.kubernetes.kustomize import Overlays, building, entry_points, trees
+from kafkalint.readers.kubernetes.kustomize import (
+    Overlays,
+    building,
+    entry_points,
+    mentions_kafka,
+    trees,
+)
 from kafkalint.readers.kubernetes.kustomize.kustomizations import Kustomization, Loader, is_remote
 from kafkalint.readers.kubernetes.kustomize.resources import Build, Resource
 from kafkalint.syntax import tree_node, yaml
@@ -28,7 +33,6 @@ from kafkalint.workspace.exclusion import Excluded
 _READERS = (aws_controllers, cfk, helm, koperator, strimzi, workloads)
 _FLUX_RELEASE = regex(r"\bkind\W{1,4}HelmRelease")
 _ANY_RELEASE = regex(r"\bkind\W{1,4}(?:HelmRelease|Application)")
-_MENTION = regex(r"(?i)kafka|zookeeper|confluent|strimzi")
 _DEPLOYMENT = regex(
     r"(?m)\bkind\W{1,4}Kafka(?:NodePool|Topic|Cluster)?\b"
     r"|\b(?:image|newName|chart)\W{1,4}(?:\S{0,200}/)?(?:(?:cp-)?kafka|cp-server)(?![\w/.-])"
@@ -53,7 +57,7 @@ def build_all(
     folders = Counter(top.folder for top in tops)
     for top in tops:
         texts = _inputs(top, loader)
-        if excluded.ignores(top.root.path) or not any(map(_mentions_kafka, texts)):
+        if excluded.ignores(top.root.path) or not any(map(mentions_kafka, texts)):
             continue
         build = Build(Budget())
         if top.root.word("kind") == "Component":  # unused, so its patches apply to nothing
@@ -79,11 +83,6 @@ def _inputs(top: Kustomization, loader: Loader) -> list[Text]:
     paths = {path for layer in loader.closure(top) for path in (*layer.files, *layer.includes)}
     texts = (read_or_none(loader.workspace, path) for path in sorted(paths) if loader.is_file(path))
     return [*filter(None, texts)]
-
-
-@lru_cache(maxsize=1024)
-def _mentions_kafka(text: Text) -> bool:
-    return _MENTION.search(text.plain) is not None
 
 
 def _release_test(top: Kustomization, loader: Loader) -> Callable[[str], object]:

@@ -3,20 +3,29 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import SourceFile, reader
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization, is_named_manifest
 
 NAME = "kubernetes"
 
-_ABOUT_KAFKA = regex(
-    rb"(?i)kafka|zoo|confluentinc|process\.roles|broker\.id|log\.dirs|listeners"
-    rb"|port\"?: ?\d?909[2-4]\b"  # a Service may select brokers by any label
+SERVER_IMAGE = regex(
+    r"(?im)^(?:(?!image[\"']?\s*:).)*+image[\"']?\s*:\s*(?:[&!>|]\S*\s+){0,3}"
+    r"(?!.*\{\{-?\s*(?:include|template)\b)(?:\*|.*(?:kafka|zookeeper|zk|confluentinc|broker))"
 )
+"""A server image or a YAML alias, on the line of the `image` key or below it."""
+SERVER_FILE = "server.properties"
+"""An image of any name may run the broker that a ConfigMap describes."""
+
+_KEYWORDS = b"kafka zoo confluentinc process.roles broker.id log.dirs listeners".split()
+_PORT = regex(rb"port\"?: ?\d?909[2-4]\b")
+"""A Service may select brokers by any label."""
 _KINDS = regex(
-    rb"(?<![\w./-])(?:StatefulSet|Deployment|DaemonSet|ReplicaSet|Pod|Job|CronJob|ConfigMap|Secret"
+    rb"(?:StatefulSet|Deployment|DaemonSet|ReplicaSet|Pod|Job|CronJob|ConfigMap|Secret"
     rb"|Service|PodDisruptionBudget|PersistentVolume|StorageClass|HorizontalPodAutoscaler|ScaledObject|Certificate|Kustomization)(?=[\"']?\s*(?:[\r\n,}#]|\Z))"
 )
 """A relevant kind as a whole YAML value, after any key, tag or anchor."""
+_WORD_START = regex(rb"(?<![\w./-])")  # at the start of _KINDS, it would be tried at every byte
 
 
 def claims(path: str, content: bytes) -> bool:
@@ -26,9 +35,15 @@ def claims(path: str, content: bytes) -> bool:
     return (
         b"apiVersion" in content
         and is_named_manifest(path)
-        and _ABOUT_KAFKA.search(content) is not None
-        and _KINDS.search(content) is not None
+        and (has_keyword(content, _KEYWORDS) or _PORT.search(content.lower()) is not None)
+        and any(_WORD_START.match(content, kind.start()) for kind in _KINDS.finditer(content))
     )
 
 
-read = reader("kafkalint.readers.kubernetes.workloads.clusters")
+def may_run_server(file: SourceFile) -> bool:
+    """Return whether a manifest has the image or the configuration of a server."""
+    text = file.text.plain
+    return SERVER_FILE in text or ("image" in text.lower() and bool(SERVER_IMAGE.search(text)))
+
+
+read = reader("kafkalint.readers.kubernetes.workloads.clusters", may_run_server)

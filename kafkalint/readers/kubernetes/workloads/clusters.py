@@ -20,7 +20,12 @@ from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
 from kafkalint.readers.containers.unrelated_zookeepers import Program
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import objects
-from kafkalint.readers.kubernetes.workloads import pod_containers
+from kafkalint.readers.kubernetes.workloads import (
+    SERVER_FILE,
+    SERVER_IMAGE,
+    may_run_server,
+    pod_containers,
+)
 from kafkalint.readers.kubernetes.workloads import pods as workloads
 from kafkalint.readers.kubernetes.workloads.pods import Workload
 from kafkalint.readers.kubernetes.workloads.resources import Resources
@@ -31,14 +36,6 @@ from kafkalint.readers.properties.brokers.host_files import HostFiles
 from kafkalint.syntax.manifest_files import is_named_manifest
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
-
-_SERVER_IMAGE = regex(
-    r"(?im)^(?:(?!image[\"']?\s*:).)*+image[\"']?\s*:\s*(?:[&!>|]\S*\s+){0,3}"
-    r"(?!.*\{\{-?\s*(?:include|template)\b)(?:\*|.*(?:kafka|zookeeper|zk|confluentinc|broker))"
-)
-"""A server image or a YAML alias, on the line of the `image` key or below it."""
-_SERVER_FILE = "server.properties"
-"""An image of any name may run the broker that a ConfigMap describes."""
 
 MAX_VARIABLES = 10_000
 """Maximum variables across all nodes, since every pod may import a whole ConfigMap."""
@@ -54,8 +51,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         folders.setdefault(file.folder, []).append(file)
     running = []
     for together in folders.values():
-        texts = [file.text.plain for file in together]
-        if any(_SERVER_IMAGE.search(text) or _SERVER_FILE in text for text in texts):
+        if any(map(may_run_server, together)):
             if _serve_others(together, workspace):
                 message = "ZooKeeper serves programs other than Kafka: not checked"
                 reading.notices.append(Notice("skipped", together[0].path, 0, message))
@@ -79,7 +75,7 @@ def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Clu
     for config_map in (resource for resource in resources.objects if resource.kind == "ConfigMap"):
         entries = resources.data(config_map.kind, config_map.name, config_map.namespace) or {}
         for key, entry in entries.items():
-            if key.endswith(_SERVER_FILE):
+            if key.endswith(SERVER_FILE):
                 file = SourceFile(config_map.root.path, entry.text)
                 members += property_file_clusters.broker_files(file, workspace, resources.notices)
     for member in members:
@@ -107,7 +103,7 @@ def _manifest(text: Text) -> objects.Manifest:
 def _objects(file: SourceFile, reading: Reading) -> list[KubernetesObject]:
     """Return the resources of a file, keeping the last definition of each."""
     manifest = _manifest(file.text)
-    reading.notices.extend(manifest.problems(file.path, _SERVER_IMAGE.search))
+    reading.notices.extend(manifest.problems(file.path, SERVER_IMAGE.search))
     return list({(x.kind, x.name, x.namespace): x for x in manifest.objects}.values())
 
 

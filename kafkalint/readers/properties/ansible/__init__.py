@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import SourceFile, reader
 from kafkalint.readers.properties.brokers.detection import may_be_broker
 from kafkalint.readers.properties.zookeeper.detection import may_be_zookeeper
+from kafkalint.syntax.escapes import has_keyword
 
 NAME = "ansible"
+KEYWORDS = ("kafka", "broker", "zookeeper")
 
 _INVENTORY_NAME = regex(
     r"(?:^|/)(?:[^./]+|(?:hosts|inventory)\.[\w-]+)\Z|\.(?:ini|inv|hosts|ya?ml)\Z"
@@ -29,11 +31,12 @@ def may_be_inventory(path: str) -> bool:
 
 def is_inventory(path: str, content: bytes) -> bool:
     """Return whether a file lists hosts in the syntax of an inventory."""
+    is_yaml = b" hosts:" in content
+    if not is_yaml and (path.endswith((".yml", ".yaml")) or b"[" not in content):
+        return False
     if not may_be_inventory(path) or b"apiVersion" in content:
         return False
-    if b" hosts:" in content:
-        return bool(_YAML_HOST.search(content))
-    return not path.endswith((".yml", ".yaml")) and bool(_INI_HOST.search(content))
+    return bool((_YAML_HOST if is_yaml else _INI_HOST).search(content))
 
 
 def is_server_template(path: str, content: bytes) -> bool:
@@ -54,11 +57,19 @@ def is_confluent_file(path: str, content: bytes) -> bool:
 
 def claims(path: str, content: bytes) -> bool:
     """Return whether a file is an inventory, its Kafka variables or a server's template."""
-    if _VARIABLES.search(path):
+    if "_vars/" in path and _VARIABLES.search(path):
         return "kafka" in path or b"kafka" in content
     return any(
         test(path, content) for test in (is_inventory, is_server_template, is_confluent_file)
     )
 
 
-read = reader("kafkalint.readers.properties.ansible.clusters")
+def _may_concern_kafka(file: SourceFile) -> bool:
+    """Return whether a claimed file is more than an inventory of unrelated hosts."""
+    content = file.text.content
+    return has_keyword(content, KEYWORDS) or not is_inventory(
+        file.path, content.encode(errors="replace")
+    )
+
+
+read = reader("kafkalint.readers.properties.ansible.clusters", _may_concern_kafka)

@@ -13,7 +13,12 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
 from kafkalint.model import Cluster, Node, Unit
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
-from kafkalint.readers.properties.ansible import confluent, is_confluent_file, is_inventory
+from kafkalint.readers.properties.ansible import (
+    KEYWORDS,
+    confluent,
+    is_confluent_file,
+    is_inventory,
+)
 from kafkalint.readers.properties.ansible.hosts import Host, Site
 from kafkalint.readers.properties.ansible.inventory import Inventory
 from kafkalint.readers.properties.ansible.projects import Projects
@@ -27,8 +32,8 @@ from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.zookeeper.detection import is_zookeeper
 from kafkalint.readers.properties.zookeeper.server import Server
 from kafkalint.syntax import yaml
+from kafkalint.syntax.escapes import has_keyword
 
-_KAFKA = regex(r"(?i)kafka|broker|zookeeper")
 _KAFKA_GROUP = regex(r"(?im)^\[kafka|^ *+kafka[\w-]*:\s+(?:hosts|children|vars):")
 _KAFKA_ROLE = regex(r"(?i)kafka(?:[-_](?:broker|server|cluster|kraft|role))?\Z")
 _BROKER_SETTING = regex(r"(?m)^(?:broker\.id|log\.dirs|advertised\.listeners|process\.roles)\b")
@@ -48,7 +53,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     paths = paths or sorted({x for file in files for x in projects.inventories_near(file.path)})
     for path in paths:
         text = read_or_none(workspace, path)
-        if text is None or not (has_kafka_files or _KAFKA.search(text.content)):
+        if text is None or not (has_kafka_files or has_keyword(text.content, KEYWORDS)):
             continue
         try:
             inventory = Inventory(text)

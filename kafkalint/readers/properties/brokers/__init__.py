@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from kafkalint.readers.interface import reader
-from kafkalint.readers.properties.brokers.detection import may_be_broker
+from kafkalint.readers.properties.brokers.detection import looks_like_broker, may_be_broker
+from kafkalint.syntax.text import Text
 
 NAME = "server.properties"
 claims = may_be_broker
@@ -11,9 +12,6 @@ claims = may_be_broker
 
 def refusal(content: bytes) -> tuple[str, str]:
     """Return the notice kind and message for a non-text file that Kafka may still load."""
-    from kafkalint.readers.properties.brokers.detection import looks_like_broker
-    from kafkalint.syntax.text import Text
-
     if not looks_like_broker(Text("", content.decode("latin-1"))):
         return "", ""
     return "unreadable", "has broker settings, but is not text: remove its control characters"

@@ -90,7 +90,7 @@ _NAMED_FOR_OTHERS = regex(
     r"(?i)(?:^|[._-])(?:application|bootstrap|clients?|connect|consumers?|cruise\W?control|ksql(?:db)?"
     r"|log4j2?|mirror\W?maker|mm2|producers?|registry|rest|streams|workers?)(?=[._-]|$)"
 )
-_UNREAD_KEY = regex(r"(?:^|(?<=[\r\n]))[ \t\f]*([A-Za-z][\w.-]*+)[ \t\f=:]")
+_UNREAD_KEY = regex(r"[\r\n][ \t\f]*+([A-Za-z][\w.-]*+)[ \t\f=:]")
 _DEFINES = regex(rb"(?m)^\{\{-? ?define ")
 _BROKER_FILE_NAME = "server.properties"
 
@@ -119,10 +119,10 @@ def _starts_a_broker(content: bytes) -> bool:
 
     Java tolerates any other lines. Helm helper templates are excluded.
     """
-    if _DEFINES.search(content):
+    if b"define " in content and _DEFINES.search(content):
         return False
     text = unescaped(content).decode("latin-1")
-    keys = [key for key in _UNREAD_KEY.findall(text) if "." in key or key in SHARED]
+    keys = [key for key in _UNREAD_KEY.findall(f"\n{text}") if "." in key or key in SHARED]
     lines = [line for line in text.splitlines() if line.strip()[:1] not in "#!"]
     return 2 * len(keys) > len(lines) and _can_start(keys)
 
@@ -183,7 +183,7 @@ def _can_start(keys: Collection[str]) -> bool:
 def looks_like_broker(text: Text) -> bool:
     """Return whether the lines of an unparsable file start with broker keys."""
     plain = unescaped(text.content.encode(errors="replace")).decode(errors="replace")
-    return _has_brokers_keys(_UNREAD_KEY.findall(plain))
+    return _has_brokers_keys(_UNREAD_KEY.findall(f"\n{plain}"))
 
 
 def _has_brokers_keys(keys: Iterable[str]) -> bool:

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from posixpath import basename, dirname, join, normpath
 from typing import NamedTuple
 
@@ -134,6 +134,7 @@ class HostFiles:
     def __init__(self, workspace: Workspace) -> None:
         self._workspace = workspace
         self._read: dict[str, _HostFile] = {}
+        self._paths = cache(lambda folder: tuple(self._find_paths(folder)))
 
     def services(self, folders: Iterable[str]) -> tuple[RelatedService, ...]:
         """Return a related service for each relevant file near `folders`."""
@@ -233,7 +234,7 @@ class HostFiles:
         candidates = (normpath(join(folder, near, name)) for near in _CERTIFICATE_DIRS)
         return next(filter(None, map(partial(read_or_none, self._workspace), candidates)), None)
 
-    def _paths(self, folder: str) -> Iterator[str]:
+    def _find_paths(self, folder: str) -> Iterator[str]:
         yield from filter(_LOGGING.search, self._workspace.list(folder))
         for place in (normpath(join(folder, near)) for near in ("..", *_ROLE_DIRS)):
             for path in filter(_LOGGING.search, self._workspace.list(place)):

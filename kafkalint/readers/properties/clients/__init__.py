@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import reader
+from kafkalint.syntax.escapes import has_keyword
 
 NAME = "client-files"
 
@@ -45,7 +46,7 @@ def image_of(path: str, content: bytes) -> str:
 
 def claims(path: str, content: bytes) -> bool:
     """Return whether the file configures a known client or has a remote bootstrap address."""
-    if not path.endswith(_ENDINGS):
+    if not path.endswith(_ENDINGS) or not has_keyword(content, (*_WORDS, b"broker", b"kafka")):
         return False
     return bool(image_of(path, content)) or _REMOTE.search(content.lower()) is not None
 

@@ -70,7 +70,7 @@ def supplied_variables(project: Project, folder: str, outer: Variables) -> Varia
     workspace = documents.workspace
     offered = [
         path
-        for path in environment_files.candidate_files(folder, workspace.list)
+        for path in environment_files.candidate_files(folder, workspace.list, workspace.folders)
         if _ENV_FILE.search(path) and path != dotenv_path
     ]
     if offered:

@@ -6,6 +6,8 @@ import codecs
 import re
 
 from kafkalint.core.regex import regex
+from kafkalint.syntax.escapes import has_keyword
+from kafkalint.syntax.text import Text
 
 _NAMED = regex(
     r"\.ya?ml(?:[.\-_][\w.-]+)?$"
@@ -20,6 +22,9 @@ _KEY = regex(rb"[\"']?[\w.-]+[\"']?[ \t]*:(?:[ \t]+([^\s#&!{|>*])|\s)|(- )")
 WORKFLOWS = ".github/workflows/"
 _STARTED_BY = (b"image", b"build", b"extends")
 _INCLUDE = regex(r"include[\"']?\s*:")
+_COMMENT = regex(r"\s*#[^\"']*\Z")  # a quote may end a string that began on an earlier line
+_TOP_LEVEL_SCALAR = regex(r"\n[a-z]\w*: +[\w\"']")
+"""Rules out format 1, in which every top-level key is a service."""
 _KAFKA_HINTS = (
     *("kafka", "zoo", "redpanda", "env_file", "extends"),
     *("confluent", "cp-server", "fast-data-dev", "lensesio", "landoop"),  # need no variable
@@ -55,15 +60,23 @@ def may_be_compose(path: str, content: bytes) -> bool:
     return not (key[1] or key[2]) and _may_be_first_version(content)
 
 
-def mentions_kafka(content: str) -> bool:
-    """Return whether a Compose file may define or import a Kafka or ZooKeeper service.
+def may_run_kafka(text: Text) -> bool:
+    """Return whether a claimed file may define or import a Kafka or ZooKeeper service.
 
     Any build, variable, escape or include counts, even if Kafka is never named.
     """
-    lower = content.lower()
-    if any(word in lower for word in (*_KAFKA_HINTS, "build", "$", "\\")):
-        return True  # a Dockerfile, a variable or an escape may bring any of the words
-    return "include" in lower and _INCLUDE.search(lower) is not None
+    if _TOP_LEVEL_SCALAR.search(text.content) and not _may_have_services(text.plain):
+        return False
+    # A Dockerfile, a variable or an escape may bring any of the words.
+    words = (*_KAFKA_HINTS, "build", "$", "\\")
+    return has_keyword(text.content, words) or _INCLUDE.search(text.content.lower()) is not None
+
+
+def _may_have_services(content: str) -> bool:
+    if "docker_container" in content or _INCLUDE.search(content):
+        return True
+    lines = content.splitlines() if "services" in content else ()
+    return any("services" in line and not _COMMENT.match(line) for line in lines)
 
 
 def _begins_a_section(content: bytes) -> bool:
@@ -78,5 +91,4 @@ def _begins_a_section(content: bytes) -> bool:
 def _may_be_first_version(content: bytes) -> bool:
     if not any(word in content for word in _STARTED_BY):
         return False
-    lower = content.lower()
-    return any(word.encode() in lower for word in _KAFKA_HINTS)
+    return has_keyword(content, map(str.encode, _KAFKA_HINTS))

@@ -12,7 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.readers.containers.compose.projects import neighbours
 from kafkalint.readers.containers.compose.projects.documents import Documents
-from kafkalint.readers.containers.compose.projects.files import mentions_kafka
+from kafkalint.readers.containers.compose.projects.files import may_run_kafka
 from kafkalint.readers.containers.compose.projects.interpolation import VariableValue, interpolate
 from kafkalint.readers.containers.compose.projects.merge import dependencies, scalars
 from kafkalint.readers.containers.files import join
@@ -63,7 +63,7 @@ def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
     roots = {
         file.path: root
         for file in files
-        if mentions_kafka(file.text.content) and (root := documents.add(file.text)) is not None
+        if may_run_kafka(file.text) and (root := documents.add(file.text)) is not None
     }
     result: list[Stack] = []
     alone: list[neighbours.Layers] = []

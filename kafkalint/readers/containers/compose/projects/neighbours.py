@@ -7,6 +7,7 @@ network.
 from __future__ import annotations
 
 import posixpath
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -21,14 +22,13 @@ _HOST = regex(r"(?<![\w.-])([A-Za-z][\w.-]{0,80}):(?:\d{4,5}(?!\d)|\$)")
 
 
 class _Project(NamedTuple):
-    """A project's services, their host names, and the `hosts` that they connect to.
+    """A project's services and their host names.
 
     `networks` holds its directory and its external networks.
     """
 
     services: set[str]
     names: set[str]
-    hosts: set[str]
     networks: set[str]
 
 
@@ -37,14 +37,19 @@ def join(projects: Sequence[Layers], documents: Documents) -> list[Layers]:
 
     Files that define the same service name are alternatives and stay separate.
     """
-    seen = [_read(layers, documents) for layers in projects]
+    seen = [_read(layers) for layers in projects]
     providers: dict[str, list[int]] = {}
     for index, project in enumerate(seen):
         for name in project.names:
             providers.setdefault(name, []).append(index)
+    users = Counter(network for project in seen for network in project.networks)
     first = list(range(len(seen)))  # The index of the first project in each project's group.
     for index, project in enumerate(seen):
-        for host in sorted(project.hosts - project.names):
+        texts = [text for path, _ in projects[index] if (text := documents.perhaps(path))]
+        if all(users[network] == 1 for network in project.networks):
+            continue
+        hosts = {host for text in texts for host in _HOST.findall(text.content)}
+        for host in sorted(hosts - project.names):
             others = [n for n in providers.get(host, ()) if seen[n].networks & project.networks]
             if len(others) != 1:
                 continue
@@ -52,22 +57,15 @@ def join(projects: Sequence[Layers], documents: Documents) -> list[Layers]:
             if lower != higher and not seen[lower].services & seen[higher].services:
                 seen[lower].services.update(seen[higher].services)
                 first = [lower if number == higher else number for number in first]
-    return [
-        [
-            layer
-            for member, number in enumerate(first)
-            if number == index
-            for layer in projects[member]
-        ]
-        for index in sorted(set(first))
-    ]
+    groups: dict[int, Layers] = {}
+    for number, layers in zip(first, projects, strict=True):
+        groups.setdefault(number, []).extend(layers)
+    return list(groups.values())
 
 
-def _read(layers: Layers, documents: Documents) -> _Project:
-    project = _Project(set(), set(), set(), {posixpath.dirname(layers[0][0])})
-    for path, root in layers:
-        text = documents.perhaps(path)
-        project.hosts.update(_HOST.findall(text.content) if text else ())
+def _read(layers: Layers) -> _Project:
+    project = _Project(set(), set(), {posixpath.dirname(layers[0][0])})
+    for _, root in layers:
         project.networks.update(f"network {name}" for name in _external_networks(root))
         for entry in root.mapping("services") or ():
             project.services.add(entry.key.text)
