@@ -14,7 +14,8 @@ from kafkalint.core.regex import regex
 
 _ESCAPE = regex(rb"\\(?:x([2-7][0-9a-fA-F])|u00([2-7][0-9a-fA-F])|U000000([2-7][0-9a-fA-F])|(/))")
 _FOLD = regex(rb"\\\r?\n[ \t]*")
-_TAG = regex(rb"![^\s!]{0,80}(?:binary|%[0-9a-fA-F]{2})")
+_TAG = regex(rb"![\w<:.,%]{0,80}(?:binary|%[0-9a-fA-F]{2})")
+"""Any spelling of the tag `tag:yaml.org,2002:binary`."""
 _DIGITS = regex(rb"(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{4,}")
 _BINARY = regex(rb"[!:]binary\W*([A-Za-z0-9+/\s]*)")
 

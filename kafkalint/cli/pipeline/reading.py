@@ -10,12 +10,11 @@ from kafkalint.core import crashes
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
-from kafkalint.core.values import Value
 from kafkalint.core.visible import visible
 from kafkalint.engine import environments
 from kafkalint.engine.findings import AUTO
 from kafkalint.knowledge.secrets.detection import without_secret
-from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
+from kafkalint.model import Cluster, Unit
 from kafkalint.readers import Source, unread_forms
 from kafkalint.readers import alerts as alert_files
 from kafkalint.readers.assembly import join, named_files
@@ -230,22 +229,6 @@ class _Readings:
             for cluster in reading.clusters
         ]
 
-    def monitoring(self) -> tuple[list[Alert], list[ScrapeTarget]]:
-        """Return the alerts and scrape targets that are not yet assigned to a cluster."""
-        readings = self.readings.values()
-        return (
-            [alert for reading in readings for alert in reading.alerts],
-            [target for reading in readings for target in reading.scrape_targets],
-        )
-
-    def client_bootstrap_addresses(self) -> list[Value[str]]:
-        """Return the bootstrap addresses that client programs use."""
-        return [
-            address
-            for reading in self.readings.values()
-            for address in reading.client_bootstrap_addresses
-        ]
-
     def selected(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
         """Return the clusters that use a file selected on the command line."""
         return tuple(cluster for cluster in clusters if self._is_named(cluster))
@@ -347,13 +330,16 @@ def _with_observers(
 ) -> tuple[Cluster, ...]:
     """Attach alerts, scrape targets and client bootstrap addresses to their clusters."""
     configuration = options.configuration
-    alerts, targets = readings.monitoring()
+    combined = Reading()
+    for reading in readings.readings.values():
+        combined.add(reading)
+    alerts, targets = combined.alerts, combined.scrape_targets
     if alerts or targets:
         from kafkalint.readers.assembly import monitoring as watched
 
         with_alerts = watched.attach_alerts(assembled, alerts, configuration.alerts)
         assembled = watched.attach_scrape_targets(with_alerts, targets, configuration.alerts)
-    if addresses := readings.client_bootstrap_addresses():
+    if addresses := combined.client_bootstrap_addresses:
         from kafkalint.readers.assembly import client_addresses
 
         assembled = client_addresses.connect(assembled, addresses)

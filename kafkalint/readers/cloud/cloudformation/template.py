@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.values import Origin, Provenance, Value, unknown
-from kafkalint.readers.cloud.cloudformation.files import is_json, is_template
+from kafkalint.readers.cloud.cloudformation import is_json, is_template
 from kafkalint.readers.cloud.supplied_values import reconcile_with_default
 from kafkalint.syntax import json, yaml
 from kafkalint.syntax.text import Text

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
@@ -11,13 +12,12 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud import platforms
-from kafkalint.readers.cloud.pulumi import exported_stacks
-from kafkalint.readers.cloud.pulumi.files import is_project
+from kafkalint.readers.cloud.pulumi import exported_stacks, is_project
 from kafkalint.readers.cloud.pulumi.programs import Program
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.cloud.supplied_values import declared_environment
-from kafkalint.readers.cloud.terraform.files import mentions_kafka
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.cloud.terraform import mentions_kafka
+from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
@@ -71,17 +71,9 @@ def read_stacks(
 
 def _project_mentions_kafka(project: Text, workspace: Workspace) -> bool:
     """Return whether the project or an adjacent program mentions Kafka or a Kafka service."""
-    if mentions_kafka(project.content.encode()):
-        return True
-    for path in workspace.list(posixpath.dirname(project.path)):
-        if path.endswith(_PROGRAMS):
-            try:
-                text = workspace.read(path)
-            except InputError:
-                continue
-            if text is not None and mentions_kafka(text.plain.encode()):
-                return True
-    return False
+    paths = workspace.list(posixpath.dirname(project.path))
+    programs = (read_or_none(workspace, path) for path in paths if path.endswith(_PROGRAMS))
+    return any(mentions_kafka(text.plain.encode()) for text in chain([project], programs) if text)
 
 
 def _load_export(text: Text) -> Stack | None:

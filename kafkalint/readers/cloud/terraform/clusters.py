@@ -8,7 +8,6 @@ from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 
 from kafkalint.core.budget import BudgetExceeded
-from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.model import Cluster, Unit
@@ -17,6 +16,9 @@ from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.cloud.terraform import (
     helm_releases,
+    is_unit,
+    local_calls,
+    mentions_kafka,
     module_calls,
     module_resources,
     remote_modules,
@@ -24,11 +26,10 @@ from kafkalint.readers.cloud.terraform import (
     supplied_variables,
     terragrunt,
 )
-from kafkalint.readers.cloud.terraform.files import is_unit, local_calls, mentions_kafka
 from kafkalint.readers.cloud.terraform.module_files import configuration_files
 from kafkalint.readers.cloud.terraform.root_module import ModuleLoader, RootModule
 from kafkalint.readers.cloud.terraform.variable_sets import variable_sets
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, environment_word
@@ -226,14 +227,8 @@ class ModuleGraph:
         return self.seen[folder]
 
     def _texts(self, folder: str) -> Iterator[Text]:
-        listed = self.workspace.list(folder or ".")
-        for path in configuration_files(listed):
-            try:
-                text = self.workspace.read(path)
-            except InputError:
-                continue
-            if text is not None:
-                yield text
+        paths = configuration_files(self.workspace.list(folder or "."))
+        return filter(None, (read_or_none(self.workspace, path) for path in paths))
 
 
 @contextmanager

@@ -8,8 +8,12 @@ from typing import TYPE_CHECKING
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.readers.cloud.resource import Resource
-from kafkalint.readers.cloud.terraform import bodies, published_modules, remote_modules
-from kafkalint.readers.cloud.terraform.files import mentions_kafka
+from kafkalint.readers.cloud.terraform import (
+    bodies,
+    mentions_kafka,
+    published_modules,
+    remote_modules,
+)
 from kafkalint.readers.cloud.terraform.root_module import MAX_MODULES, UnreadableModule
 from kafkalint.syntax.hcl.tree import Block, Literal
 

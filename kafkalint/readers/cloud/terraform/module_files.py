@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
-from kafkalint.readers.cloud.terraform.files import is_configuration, is_override, is_variables
+from kafkalint.readers.cloud.terraform import is_configuration, is_override, is_variables
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import hcl, json, scalar
 from kafkalint.syntax.hcl.tree import (

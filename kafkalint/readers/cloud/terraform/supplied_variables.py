@@ -15,10 +15,10 @@ from kafkalint.knowledge.secrets.detection import (
 )
 from kafkalint.readers.cloud import supplied_values
 from kafkalint.readers.cloud.supplied_values import Values
+from kafkalint.readers.cloud.terraform import is_variables
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
-from kafkalint.readers.cloud.terraform.files import is_variables
 from kafkalint.readers.cloud.terraform.module_files import read_variables, variable_files
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import hcl

@@ -24,16 +24,18 @@ from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.readers.cloud.resource import walk_values
 from kafkalint.readers.cloud.supplied_values import Values, declared_environment
-from kafkalint.readers.cloud.terraform import module_calls, published_modules, remote_modules
-from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, EvaluationContext, Scope
-from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
-from kafkalint.readers.cloud.terraform.files import (
+from kafkalint.readers.cloud.terraform import (
     UNIT,
     is_configuration,
     is_hidden,
     mentions_kafka,
+    module_calls,
+    published_modules,
+    remote_modules,
 )
+from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, EvaluationContext, Scope
+from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
 from kafkalint.readers.cloud.terraform.module_files import Configuration
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import hcl

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.readers.cloud.supplied_values import Values
-from kafkalint.readers.cloud.terraform.files import is_variables
+from kafkalint.readers.cloud.terraform import is_variables
 from kafkalint.readers.cloud.terraform.module_files import Configuration
 from kafkalint.readers.cloud.terraform.supplied_variables import SuppliedVariables, load_file
 from kafkalint.readers.interface import Workspace

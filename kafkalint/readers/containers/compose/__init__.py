@@ -7,6 +7,4 @@ from kafkalint.readers.interface import reader
 
 NAME = "compose"
 claims = may_be_compose
-read = reader(
-    "kafkalint.readers.containers.compose.clusters", lambda file: may_run_kafka(file.text)
-)
+read = reader(f"{__name__}.clusters", lambda file: may_run_kafka(file.text))

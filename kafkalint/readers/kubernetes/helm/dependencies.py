@@ -92,7 +92,7 @@ class ChartIndex:
 
     def _files(self, folder: str) -> list[str]:
         files = self.below(folder)
-        ignored = helmignore.ignored(folder, files, self._load)
+        ignored = helmignore.ignored(folder, files, self.read)
         return [path for path in files if path not in ignored]
 
     def description(self, folder: str, name: str = "Chart.yaml") -> Mapping | None:

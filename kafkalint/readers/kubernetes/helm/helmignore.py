@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from fnmatch import fnmatchcase
 
-from kafkalint.core.errors import InputError
 from kafkalint.syntax.text import Text
 
 
@@ -16,9 +14,7 @@ def ignored(
 ) -> frozenset[str]:
     """Return the files of a chart that its `.helmignore` excludes."""
     path = posixpath.join(folder, ".helmignore")
-    text = None
-    with suppress(InputError):
-        text = load(path) if path in files else None
+    text = load(path) if path in files else None
     lines = [line.strip() for line in text.plain.splitlines()] if text else []
     patterns = [line for line in lines if line and line[0] != "#"]
 

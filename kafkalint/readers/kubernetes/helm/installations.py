@@ -5,8 +5,8 @@ from __future__ import annotations
 import fnmatch
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Sequence
-from functools import cache, cached_property, reduce
+from collections.abc import Iterator, Sequence
+from functools import cache, cached_property, lru_cache, reduce
 from itertools import islice, product
 
 from kafkalint.core.notices import Notice
@@ -46,6 +46,7 @@ _BROKER_CHARTS = ("kafka", _CP_KAFKA)
 _OVERRIDES = "configurationOverrides"
 _CP_BROKER_KEYS = ("enabled", "brokers", _OVERRIDES)
 """Keys that configure cp-kafka brokers rather than a connection to them."""
+_chart_file = lru_cache(maxsize=32)(yaml.mapping)  # compared with every loose values file
 
 
 def find(
@@ -62,9 +63,8 @@ def find(
         is_resource = declared or file.text.built or _RESOURCE.search(file.text.plain)
         if not is_resource and not releases.is_chart(folder, workspace):
             folders.setdefault(folder, []).append(file)
-    mapping = cache(lambda path: yaml.mapping(workspace.read(path)))
     for folder, together in sorted(folders.items()):
-        installations = _Folder(folder, workspace, notices, mapping).installations(together)
+        installations = _Folder(folder, workspace, notices).installations(together)
         yield from islice(installations, MAX_RELEASES)
         if next(installations, None) is not None:
             message = f"only the first {MAX_RELEASES} installations in this folder are checked"
@@ -172,16 +172,9 @@ def _has(written: Mapping, path: str) -> bool:
 class _Folder:
     """A directory of values files outside any chart."""
 
-    def __init__(
-        self,
-        path: str,
-        workspace: Workspace,
-        notices: list[Notice],
-        mapping: Callable[[str], Mapping | None],
-    ) -> None:
+    def __init__(self, path: str, workspace: Workspace, notices: list[Notice]) -> None:
         self._notices = notices
         self._path = path
-        self._mapping = mapping
         self._expanded = cache(self._expand)
         self._workspace = workspace
 
@@ -211,7 +204,8 @@ class _Folder:
         """Return whether a local chart defines all top-level keys of these values."""
         for folder in self._workspace.rendered():
             described, base = (
-                self._mapping(posixpath.join(folder, name)) for name in ("Chart.yaml", _BASE)
+                _chart_file(self._workspace.read(posixpath.join(folder, name)))
+                for name in ("Chart.yaml", _BASE)
             )
             if base and described and written.entries.keys() <= base.entries.keys():
                 return upstream_chart(described) is None

@@ -169,20 +169,15 @@ def has_server(folder: str, load: Load, below: List) -> bool:
     files, used = index.below(folder), list(index.used_by(folder))
     if not used and not any(_TEMPLATE.search(f"/{path}") for path in files):
         return False
-    return any(_names_server(path, load) for path in files) or any(map(index.installs_kafka, used))
+    texts = (index.read(path) for path in files if path.endswith(_ENDINGS))
+    return any(map(_names_server, texts)) or any(map(index.installs_kafka, used))
 
 
 def _is_manifest(path: str) -> bool:
     return not posixpath.basename(path).startswith("_") and not path.endswith(_NOTES)
 
 
-def _names_server(path: str, load: Load) -> bool:
-    if not path.endswith(_ENDINGS):
-        return False
-    try:
-        text = load(path)
-    except InputError:
-        return False
+def _names_server(text: Text | None) -> bool:
     plain = text.plain if text else ""
     return any(word in plain for word in _WORDS) and _SERVER.search(plain) is not None
 

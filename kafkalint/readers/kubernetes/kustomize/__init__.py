@@ -71,11 +71,8 @@ def mentions_kafka(text: Text) -> bool:
 
 def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:
     """Search the possible inputs without parsing: any word of a kustomization may be a path."""
-
-    @cache
-    def has_plain_names(folder: str) -> bool:
-        return all(map(_PATH.fullmatch, (*workspace.list(folder), *workspace.folders(folder))))
-
+    entries = cache(lambda folder: {*workspace.list(folder), *workspace.folders(folder)})
+    has_plain_names = cache(lambda folder: all(map(_PATH.fullmatch, entries(folder))))
     pending, seen = sorted(kustomizations), set(kustomizations)
     for path in pending:
         text = read_or_none(workspace, path)
@@ -89,7 +86,8 @@ def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:
             parent, target = posixpath.dirname(target), posixpath.normpath(target)
             if not has_plain_names(parent):
                 return True  # the word may be the start of a name with other characters
-            bases = filter(is_kustomization, workspace.list(target))
+            may_exist = target in entries(parent) or word.endswith((".", "/"))
+            bases = filter(is_kustomization, workspace.list(target) if may_exist else ())
             inputs = ({target} if target in workspace.list(parent) else {*bases}) - seen
             pending += sorted(inputs)
             seen |= inputs

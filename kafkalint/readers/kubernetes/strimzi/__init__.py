@@ -20,7 +20,4 @@ def claims(path: str, content: bytes) -> bool:
     return is_named_manifest(path) and any(mark in content for mark in marks)
 
 
-read = reader(
-    "kafkalint.readers.kubernetes.strimzi.clusters",
-    lambda file: "kafka.strimzi.io" in file.text.plain,
-)
+read = reader(f"{__name__}.clusters", lambda file: "kafka.strimzi.io" in file.text.plain)

@@ -9,11 +9,10 @@ from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization, is_named
 
 NAME = "kubernetes"
 
-SERVER_IMAGE = regex(
-    r"(?im)^(?:(?!image[\"']?\s*:).)*+image[\"']?\s*:\s*(?:[&!>|]\S*\s+){0,3}"
-    r"(?!.*\{\{-?\s*(?:include|template)\b)(?:\*|.*(?:kafka|zookeeper|zk|confluentinc|broker))"
+_IMAGE = regex(
+    r"image[\"']?\s*:(?:\s*(?:[&!>|]\S*\s+){0,3}(?!.*\{\{-?\s*(?:include|template)\b)"
+    r"(?P<server>\*|.*(?:kafka|zookeeper|zk|confluentinc|broker))|.*)"
 )
-"""A server image or a YAML alias, on the line of the `image` key or below it."""
 SERVER_FILE = "server.properties"
 """An image of any name may run the broker that a ConfigMap describes."""
 
@@ -40,10 +39,14 @@ def claims(path: str, content: bytes) -> bool:
     )
 
 
+def has_server_image(text: str) -> bool:
+    """Return whether a server image or a YAML alias follows an `image` key."""
+    return any(image["server"] for image in _IMAGE.finditer(text.lower()))
+
+
 def may_run_server(file: SourceFile) -> bool:
     """Return whether a manifest has the image or the configuration of a server."""
-    text = file.text.plain
-    return SERVER_FILE in text or ("image" in text.lower() and bool(SERVER_IMAGE.search(text)))
+    return SERVER_FILE in (text := file.text.plain) or has_server_image(text)
 
 
 read = reader("kafkalint.readers.kubernetes.workloads.clusters", may_run_server)

@@ -22,7 +22,7 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.workloads import (
     SERVER_FILE,
-    SERVER_IMAGE,
+    has_server_image,
     may_run_server,
     pod_containers,
 )
@@ -103,7 +103,7 @@ def _manifest(text: Text) -> objects.Manifest:
 def _objects(file: SourceFile, reading: Reading) -> list[KubernetesObject]:
     """Return the resources of a file, keeping the last definition of each."""
     manifest = _manifest(file.text)
-    reading.notices.extend(manifest.problems(file.path, SERVER_IMAGE.search))
+    reading.notices.extend(manifest.problems(file.path, has_server_image))
     return list({(x.kind, x.name, x.namespace): x for x in manifest.objects}.values())
 
 

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import SourceFile, reader
+from kafkalint.readers.interface import reader
 from kafkalint.readers.properties.brokers.detection import may_be_broker
-from kafkalint.readers.properties.zookeeper.detection import may_be_zookeeper
-from kafkalint.syntax.escapes import has_keyword
+from kafkalint.readers.properties.zookeeper import may_be_zookeeper
 
 NAME = "ansible"
-KEYWORDS = ("kafka", "broker", "zookeeper")
 
 _INVENTORY_NAME = regex(
     r"(?:^|/)(?:[^./]+|(?:hosts|inventory)\.[\w-]+)\Z|\.(?:ini|inv|hosts|ya?ml)\Z"
@@ -64,12 +62,4 @@ def claims(path: str, content: bytes) -> bool:
     )
 
 
-def _may_concern_kafka(file: SourceFile) -> bool:
-    """Return whether a claimed file is more than an inventory of unrelated hosts."""
-    content = file.text.content
-    return has_keyword(content, KEYWORDS) or not is_inventory(
-        file.path, content.encode(errors="replace")
-    )
-
-
-read = reader("kafkalint.readers.properties.ansible.clusters", _may_concern_kafka)
+read = reader("kafkalint.readers.properties.ansible.clusters")

@@ -13,12 +13,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
 from kafkalint.model import Cluster, Node, Unit
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
-from kafkalint.readers.properties.ansible import (
-    KEYWORDS,
-    confluent,
-    is_confluent_file,
-    is_inventory,
-)
+from kafkalint.readers.properties.ansible import confluent, is_confluent_file, is_inventory
 from kafkalint.readers.properties.ansible.hosts import Host, Site
 from kafkalint.readers.properties.ansible.inventory import Inventory
 from kafkalint.readers.properties.ansible.projects import Projects
@@ -29,11 +24,11 @@ from kafkalint.readers.properties.brokers.clusters import MAX_NODES
 from kafkalint.readers.properties.brokers.detection import classify
 from kafkalint.readers.properties.brokers.host_files import HostFiles
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.zookeeper.detection import is_zookeeper
+from kafkalint.readers.properties.zookeeper import is_zookeeper
 from kafkalint.readers.properties.zookeeper.server import Server
 from kafkalint.syntax import yaml
-from kafkalint.syntax.escapes import has_keyword
 
+_KAFKA = regex(r"(?i)kafka|broker|zookeeper")
 _KAFKA_GROUP = regex(r"(?im)^\[kafka|^ *+kafka[\w-]*:\s+(?:hosts|children|vars):")
 _KAFKA_ROLE = regex(r"(?i)kafka(?:[-_](?:broker|server|cluster|kraft|role))?\Z")
 _BROKER_SETTING = regex(r"(?m)^(?:broker\.id|log\.dirs|advertised\.listeners|process\.roles)\b")
@@ -53,7 +48,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     paths = paths or sorted({x for file in files for x in projects.inventories_near(file.path)})
     for path in paths:
         text = read_or_none(workspace, path)
-        if text is None or not (has_kafka_files or has_keyword(text.content, KEYWORDS)):
+        if text is None or not (has_kafka_files or _KAFKA.search(text.content)):
             continue
         try:
             inventory = Inventory(text)

@@ -17,7 +17,7 @@ from kafkalint.readers.properties.brokers.host_files import HostFiles
 from kafkalint.readers.properties.clients import services
 from kafkalint.readers.properties.file_grouping import is_named_properties
 from kafkalint.readers.properties.settings import read_settings
-from kafkalint.readers.properties.zookeeper.detection import is_zookeeper
+from kafkalint.readers.properties.zookeeper import is_zookeeper
 from kafkalint.readers.properties.zookeeper.server import Server, read_server
 
 MAX_NODES = 500

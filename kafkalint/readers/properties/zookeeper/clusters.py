@@ -9,7 +9,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.model import Cluster
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.properties import file_grouping
-from kafkalint.readers.properties.zookeeper.detection import is_zookeeper, may_be_zookeeper
+from kafkalint.readers.properties.zookeeper import is_zookeeper, may_be_zookeeper
 from kafkalint.readers.properties.zookeeper.server import Server, read_server
 
 

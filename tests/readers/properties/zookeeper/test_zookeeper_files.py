@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.readers.properties import zookeeper
-from kafkalint.readers.properties.zookeeper.detection import ZOOKEEPER_ONLY_KEYS
+from kafkalint.readers.properties.zookeeper import ZOOKEEPER_ONLY_KEYS
 
 ALONE = "tickTime=2000\ndataDir=/var/lib/zookeeper\nclientPort=2181\n"
 TIMED = ALONE + "initLimit=10\nsyncLimit=5\n"

@@ -2,15 +2,31 @@
 
 from __future__ import annotations
 
-from kafkalint.readers.cloud.terraform.plans.files import PLAN_FILE, is_plan_file, may_be_terraform
+from kafkalint.core.regex import regex
 from kafkalint.readers.interface import reader
 
 NAME = "terraform-json"
+_MARKS = (b'"format_version"', b'"terraform_version"', b'"@module":"terraform.ui"')
+_KAFKA_MARKERS = (b"kafka", b"aws_msk", b"confluent_", b"AWS/Kafka", b"eventhub")
+_HEAD = 4096
+_ARCHIVE = b"PK\x03\x04"
+
+PLAN_FILE = "a binary Terraform plan: check the output of `terraform show -json PLANFILE`"
+_BACKUP = regex(r"\.backup$|\.tfstate\.\d+\.backup$")
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Return whether a file may be a Kafka-related plan or state, or is a binary plan."""
-    return may_be_terraform(path, content) or is_plan_file(content)
+    """Return whether a file is a binary plan, or JSON about Kafka other than a state backup."""
+    head = content[:_HEAD]
+    start = head.lstrip(b"\xef\xbb\xbf \t\r\n")[:1]
+    if start != b"{" or not any(mark in head for mark in _MARKS):
+        return is_plan_file(content)
+    return not _BACKUP.search(path) and any(word in content for word in _KAFKA_MARKERS)
+
+
+def is_plan_file(content: bytes) -> bool:
+    """Return whether the content is a binary plan archive from `terraform plan -out`."""
+    return content.startswith(_ARCHIVE) and content[30:36] == b"tfplan"
 
 
 def refusal(content: bytes) -> tuple[str, str]:

@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.readers.containers.compose.projects import ansible_containers, workflow_services
 from kafkalint.readers.containers.compose.projects.files import WORKFLOWS, is_named_compose
 from kafkalint.readers.containers.compose.projects.merge import merge
-from kafkalint.readers.interface import Workspace
+from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax import placeholders, template_tags, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
@@ -80,10 +80,7 @@ class Documents:
 
     def perhaps(self, path: str) -> Text | None:
         """Load an optional file; return None without a notice if it is missing or unreadable."""
-        try:
-            return self.workspace.read(path)
-        except InputError:
-            return None
+        return read_or_none(self.workspace, path)
 
     def has(self, path: str) -> bool:
         """Return whether a file exists at `path` inside the audited directory."""

@@ -21,9 +21,10 @@ _PREAMBLE = regex(
 _KEY = regex(rb"[\"']?[\w.-]+[\"']?[ \t]*:(?:[ \t]+([^\s#&!{|>*])|\s)|(- )")
 WORKFLOWS = ".github/workflows/"
 _STARTED_BY = (b"image", b"build", b"extends")
-_INCLUDE = regex(r"include[\"']?\s*:")
-_COMMENT = regex(r"\s*#[^\"']*\Z")  # a quote may end a string that began on an earlier line
-_TOP_LEVEL_SCALAR = regex(r"\n[a-z]\w*: +[\w\"']")
+_INCLUDE = regex(rb"include[\"']?\s*:")
+_DOCUMENT_START = regex(rb"\n---(?=\s)")
+_TEMPLATE_HEADER = regex(rb"(?:\{\{-? ?/\*[^*]*+\*/ ?-?\}\})?")
+_TOP_LEVEL_SCALAR = regex(rb"\n[a-z]\w*: +[\w\"']")
 """Rules out format 1, in which every top-level key is a service."""
 _KAFKA_HINTS = (
     *("kafka", "zoo", "redpanda", "env_file", "extends"),
@@ -34,7 +35,7 @@ _KAFKA_HINTS = (
 
 def is_named_compose(path: str) -> bool:
     """Return whether the file name is that of a YAML file or a Compose template."""
-    return _NAMED.search(path) is not None
+    return path.endswith((".yaml", ".yml")) or _NAMED.search(path) is not None
 
 
 def may_be_compose(path: str, content: bytes) -> bool:
@@ -53,8 +54,7 @@ def may_be_compose(path: str, content: bytes) -> bool:
         return True
     if b"docker_container:" in content:  # a task of Ansible
         return _may_be_first_version(content)
-    begun = _PREAMBLE.match(content)
-    key = _KEY.match(content, begun.end() if begun else 0)
+    key = _first_key(content)
     if key is None:  # Flow style, indented or templated: top-level keys may start anywhere.
         return has_sections or _may_be_first_version(content)
     return not (key[1] or key[2]) and _may_be_first_version(content)
@@ -65,18 +65,26 @@ def may_run_kafka(text: Text) -> bool:
 
     Any build, variable, escape or include counts, even if Kafka is never named.
     """
-    if _TOP_LEVEL_SCALAR.search(text.content) and not _may_have_services(text.plain):
+    content = _TEMPLATE_HEADER.sub(b"\n", text.plain.encode(errors="replace"), count=1)
+    documents = _DOCUMENT_START.split(content.replace(b"\r", b"\n"))
+    if WORKFLOWS not in text.path and not any(map(_may_have_services, documents)):
         return False
     # A Dockerfile, a variable or an escape may bring any of the words.
     words = (*_KAFKA_HINTS, "build", "$", "\\")
-    return has_keyword(text.content, words) or _INCLUDE.search(text.content.lower()) is not None
+    return has_keyword(text.content, words) or _INCLUDE.search(content) is not None
 
 
-def _may_have_services(content: str) -> bool:
-    if "docker_container" in content or _INCLUDE.search(content):
+def _may_have_services(document: bytes) -> bool:
+    if not _TOP_LEVEL_SCALAR.search(document) and any(word in document for word in _STARTED_BY):
         return True
-    lines = content.splitlines() if "services" in content else ()
-    return any("services" in line and not _COMMENT.match(line) for line in lines)
+    if _first_key(document):
+        return _SECTION.search(document) is not None
+    return b"services" in document or _INCLUDE.search(document) is not None
+
+
+def _first_key(content: bytes) -> re.Match[bytes] | None:
+    begun = _PREAMBLE.match(content)
+    return _KEY.match(content, begun.end() if begun else 0)
 
 
 def _begins_a_section(content: bytes) -> bool:

@@ -1,0 +1,102 @@
+"""Files that cannot involve Kafka are not parsed, and indirect references are still followed."""
+
+from __future__ import annotations
+
+import runpy
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from folders import write
+
+from kafkalint.cli.pipeline.audit import Options, read_clusters
+from kafkalint.readers.kubernetes.helm import local_charts
+from kafkalint.syntax import dockerfile, dotenv, hcl, json, properties, yaml
+
+TREE = runpy.run_path(str(Path(__file__).parents[2] / "bench/tree.py"))
+SERVICES = "services: {a: {image: 'apache/kafka:4.1.0'}}"
+STATEFUL_SET = """\
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: queue}
+spec: {template: {spec: {containers: [{name: queue, image: "apache/\\x6bafka:4.1.0"}]}}}
+"""
+
+
+@pytest.fixture(autouse=True)
+def _in_repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / ".git").mkdir()
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.fixture
+def parsed(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Record the path, or else the text, of every input of a parser."""
+    inputs: list[str] = []
+
+    def recording(parse: Callable[..., Any]) -> Callable[..., Any]:
+        def record(text: Any, *arguments: Any) -> Any:
+            inputs.append(getattr(text, "path", text))
+            return parse(text, *arguments)
+
+        return record
+
+    for parser in (dockerfile, dotenv, hcl, json, properties, yaml):
+        monkeypatch.setattr(parser, "read", recording(parser.read))
+    monkeypatch.setattr(local_charts, "parse", recording(local_charts.parse))
+    return inputs
+
+
+def test_repository_without_kafka_is_not_parsed(tmp_path: Path, parsed: list[str]) -> None:
+    TREE["write_without_kafka"](tmp_path, 200)
+
+    assert read_clusters(["."], Options())[:2] == ((), ())
+    assert parsed == []
+
+
+def test_one_broker_adds_only_its_file_and_alerts(tmp_path: Path, parsed: list[str]) -> None:
+    TREE["write_without_kafka"](tmp_path, 100)
+    write(tmp_path, {"compose.yml": SERVICES})
+
+    assert len(read_clusters(["."], Options())[0]) == 1
+    assert parsed == ["compose.yml", "services/s0/k8s/alerts.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("base", "reference"),
+    [
+        ("base", "../base"),
+        ("base", "./../base/"),
+        ("base", '"../b\\x61se"'),
+        ("base", "../base/queue.txt"),
+        ("shared base", "../shared base"),
+        ("기본", "../기본"),
+        (".", ".."),
+    ],
+)
+def test_overlay_reaches_kafka_in_its_base(tmp_path: Path, base: str, reference: str) -> None:
+    files = {
+        f"{base}/kustomization.yaml": "resources: [queue.txt]",
+        f"{base}/queue.txt": STATEFUL_SET,
+        "prod/kustomization.yaml": f"resources: [{reference}]",
+    }
+    write(tmp_path, files)
+
+    assert len(read_clusters(["prod"], Options())[0]) == 1
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        f"{{\nname: x,\n {SERVICES}}}",
+        f"name: x\n---\n  {SERVICES}",
+        f"name: x\n--- {{{SERVICES}}}",
+        f"name: &key services\n{SERVICES.replace('services', '*key ')}",
+        f"{{{{- /*\nlicense: MIT\n*/}}}}\nname: x\n{SERVICES}",
+    ],
+)
+def test_top_level_scalar_hides_no_compose_service(tmp_path: Path, content: str) -> None:
+    write(tmp_path, {"compose.yml": content})
+
+    assert len(read_clusters(["."], Options())[0]) == 1
