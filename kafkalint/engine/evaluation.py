@@ -121,8 +121,9 @@ def evaluate(
             results.environments[id(cluster)] = chosen
         with crashes.contained(results.notices, "checking it", cluster.anchor.path):
             own = _ClusterEvaluator(cluster, chosen.name, results.notices, is_shown)
-            own.evaluate_all(rules)
-            other = _with_other(chosen, own, rules) if is_auto and not decided else chosen
+            concerned = [rule for rule in rules if rule.concerns(cluster)]
+            own.evaluate_all(concerned)
+            other = _with_other(chosen, own, concerned) if is_auto and not decided else chosen
             results.passed.extend(own.passed)
             results.findings.extend(own.findings(suppressions))
             results.implied.extend(own.findings(suppressions, implied=True))
@@ -201,7 +202,7 @@ class _ClusterEvaluator:
         """Evaluate the rules that are enabled in the cluster's environment."""
         by_kind: dict[str, list[Rule]] = {}
         for rule in rules:
-            if _is_on(rule, self._name) and (rule.check or self._matters(rule.impact)):
+            if _is_on(rule, self._name) and (self._matters(rule.impact) or rule.check):
                 by_kind.setdefault(rule.kind, []).append(rule)
         for kind, concerned in by_kind.items():
             with crashes.contained(

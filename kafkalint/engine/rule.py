@@ -1,13 +1,13 @@
 """A rule file: the subjects that it applies to, how it checks them, and its problem types.
 
-The head of a built-in rule, which ends before `why:`, is enough to run it. The rest is parsed
-when the rule finds a problem.
+A built-in rule is parsed on demand: its head, which ends before `why:`, when its group concerns a
+cluster, and the rest when it finds a problem. Its check is imported when its condition holds.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -17,11 +17,21 @@ from kafkalint.core.visible import visible
 from kafkalint.engine import rule_file
 from kafkalint.engine.expression import Expression, ExpressionError
 from kafkalint.engine.findings import ENVIRONMENTS
-from kafkalint.engine.problem_type import IMPACTS, SEVERITIES, ProblemType, severities
+from kafkalint.engine.problem_type import IMPACTS, SEVERITIES, ProblemType, Severities, severities
 from kafkalint.engine.rule_file import Field
+from kafkalint.model import Cluster
 from kafkalint.syntax import checked_yaml
 
 LANGUAGES = ("en", "ko")
+
+_GROUP_CONDITIONS: Mapping[str, Callable[[Cluster], bool]] = {
+    "changes": lambda cluster: False,  # their subjects are transitions
+    "confluent-cloud": lambda cluster: (
+        bool(cluster.managed) or cluster.platform == "confluent-cloud"
+    ),
+    "drift": lambda cluster: cluster.running is not None,
+}
+"""Conditions without which no built-in rule of a group applies to a cluster."""
 
 
 class Example(NamedTuple):
@@ -48,30 +58,57 @@ class Rule:
     """A rule file. Expressions are compiled on first use.
 
     Attributes:
-        kind: The kind of subject, from `for`.
         group: The name of its directory.
-        yields_to: The ids of rules whose findings replace its own.
     """
 
     def __init__(self, path: str, group: str, text: str, built_in: bool = True) -> None:
-        """Parse the head of `text`, the content of the file `path`. Raises FileError."""
+        """Take the content `text` of the file `path`. Raises FileError for a custom rule."""
         self.path = path
         self.group = group
         self.built_in = built_in
         self._text = text
-        head = self._head = rule_file.head(text) if built_in else self.prose
-        self.id = rule_file.text(head, "id")
-        self.kind = rule_file.text(head, "for")
-        self.impact = rule_file.text(head, "impact") or IMPACTS[-1]
-        self.severity = severities(self._field("severity"))
-        self.yields_to = rule_file.texts(head, "yields-to")
-        self.has_variable_severity = "escalate" in head or "check" in head
+        stem = path.rpartition("/")[2].removesuffix(".yaml")
+        self.id = stem if built_in else rule_file.text(self._head, "id")
         self.disabled_codes: frozenset[str] = frozenset()
         self._configured_severities: Mapping[str, str] = {}
         self._problems: dict[tuple[str, str], ProblemType] = {}
 
     def __repr__(self) -> str:
         return f"Rule({self.id})"
+
+    def concerns(self, cluster: Cluster) -> bool:
+        """Return whether it may apply to a cluster, without parsing the rule."""
+        condition = _GROUP_CONDITIONS.get(self.group) if self.built_in else None
+        return condition is None or condition(cluster)
+
+    @cached_property
+    def _head(self) -> checked_yaml.Mapping:
+        return rule_file.head(self._text) if self.built_in else self.prose
+
+    @cached_property
+    def kind(self) -> str:
+        """The kind of subject, from `for`."""
+        return rule_file.text(self._head, "for")
+
+    @cached_property
+    def impact(self) -> str:
+        """The default impact of its problems."""
+        return rule_file.text(self._head, "impact") or IMPACTS[-1]
+
+    @cached_property
+    def severity(self) -> Severities:
+        """The default severities of its problems."""
+        return severities(self._field("severity"))
+
+    @cached_property
+    def has_variable_severity(self) -> bool:
+        """Whether a problem can have other severities than the default ones."""
+        return "escalate" in self._head or "check" in self._head
+
+    @cached_property
+    def yields_to(self) -> tuple[str, ...]:
+        """The ids of rules whose findings replace its own."""
+        return rule_file.texts(self._head, "yields-to")
 
     def _field(self, key: str) -> Field:
         return Field(self._head, self.error)[key]
@@ -103,7 +140,8 @@ class Rule:
         """
         code = code or self.id
         if (code, language) not in self._problems:
-            body = rule_file.translated(self._body, self._body.get(language))
+            translation = None if language == "en" else self.prose.get(language)
+            body = rule_file.translated(self._body, translation)
             own = {} if code == self.id else body["problems"][code]
             if word := self._configured_severity(code):
                 own = {**own, "severity": dict.fromkeys(ENVIRONMENTS, word), "escalate": []}

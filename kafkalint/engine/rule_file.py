@@ -15,7 +15,7 @@ from kafkalint.engine.expression import Expression, ExpressionError, Template
 from kafkalint.syntax.checked_yaml import Mapping, Path
 
 _PROSE = "\nwhy:"
-_EXAMPLES = "\nexamples:"
+_TRANSLATION = "\nko:"
 _compile = cache(Expression)  # many rules have the same condition
 
 
@@ -98,8 +98,8 @@ def translated(english: Any, translation: Any) -> Any:
 
 @cache
 def body(content: str) -> Mapping:
-    """Parse a built-in rule without its examples."""
-    return parse_packaged(content.partition(_EXAMPLES)[0])
+    """Parse a built-in rule up to its translation, which precedes the examples."""
+    return parse_packaged(content.partition(_TRANSLATION)[0])
 
 
 @cache  # `fix` and the language server load the rules again for every check
@@ -110,8 +110,15 @@ def head(content: str) -> Mapping:
 
 def parse_packaged(content: str) -> Mapping:
     """Parse YAML that ships with kafkalint, quickly and without positions."""
-    settings: Mapping = yaml.load(content, yaml.CBaseLoader)
+    settings: Mapping = _plain(yaml.compose(content, yaml.CBaseLoader))
     return settings
+
+
+def _plain(node: Any) -> Any:
+    # PyYAML's own constructor takes longer than parsing.
+    if isinstance(node, yaml.MappingNode):
+        return {key.value: _plain(value) for key, value in node.value}
+    return list(map(_plain, node.value)) if isinstance(node, yaml.SequenceNode) else node.value
 
 
 def mapping(values: Mapping, key: str) -> Mapping:

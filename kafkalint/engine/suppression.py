@@ -94,12 +94,14 @@ class Suppressions:
     def _ignore(self, path: str, line: int, why: str) -> None:
         self.notices.add(Notice("suppression", path, line, f"suppression ignored: {why}"))
 
-    def unused(self, paths: Iterable[str], decided: Container[str]) -> Iterator[Notice]:
+    def unused(
+        self, paths: Iterable[str], decided: Callable[[], Container[str]]
+    ) -> Iterator[Notice]:
         """Yield a notice for each comment that matched nothing although its rules were decided."""
         for path in paths:
             for comment, _ in self._comments(path):
                 if (path, comment) not in self._used and all(
-                    name.partition("/")[0] in decided for name in comment.names
+                    name.partition("/")[0] in decided() for name in comment.names
                 ):
                     message = "suppression without effect: there is no such finding here"
                     yield Notice("suppression", path, comment.number, message)
@@ -123,10 +125,10 @@ class Suppressions:
             for reason in filter(None, reasons):
                 yield Notice("suppression", path, comment.number, f"suppression ignored: {reason}")
 
-    def unused_entries(self, decided: Container[str]) -> Iterator[Notice]:
+    def unused_entries(self, decided: Callable[[], Container[str]]) -> Iterator[Notice]:
         """Yield a notice for each entry that matched nothing although its rule was decided."""
         for entry in self.entries:
-            if entry not in self._used and entry.rule.partition("/")[0] in decided:
+            if entry not in self._used and entry.rule.partition("/")[0] in decided():
                 message = "suppression without effect: there is no such finding"
                 yield Notice("suppression", self._configuration, entry.number, message)
 

@@ -239,7 +239,7 @@ def _report(
     about_suppressions = {*suppressions.notices, *configuration.notices}
     about_suppressions.update(suppressions.invalid(paths, partial(_rule_names, options)))
     if not files.is_excerpt:
-        decided = _decided(rules, results, options)
+        decided = cache(partial(_decided, rules, results, options))  # it parses all rules
         about_suppressions.update(suppressions.unused(paths, decided))
         if configuration.is_all_checked:
             about_suppressions.update(configuration.unmatched(paths))
