@@ -308,8 +308,15 @@ class _Sources(Mapping[str, str]):
 
 
 def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
-    longest_first = sorted(texts, key=len, reverse=True)
-    return re.compile("|".join(map(re.escape, longest_first)) or _NOTHING)
+    """Return a pattern for the longest of the non-empty `texts`.
+
+    `re` tries every alternative at every position, so they are grouped by their first character.
+    """
+    branches = (
+        f"{re.escape(first)}(?:{'|'.join(re.escape(text[1:]) for text in group)})"
+        for first, group in groupby(sorted(texts, reverse=True), itemgetter(0))
+    )
+    return re.compile("|".join(branches) or _NOTHING)
 
 
 def _with_lines(secret: str) -> list[str]:

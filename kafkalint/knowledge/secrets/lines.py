@@ -12,6 +12,7 @@ from re import Pattern
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.secrets.detection import (
     CREDENTIALS,
+    SENSITIVE_WORD,
     UUID,
     is_secret,
     is_sensitive,
@@ -194,6 +195,7 @@ def misplaced(text: str) -> Iterator[str]:
 def _misplaced(text: str) -> Iterator[str]:
     for block in _KEY_BLOCK.findall(text):
         yield from _BASE64.findall(block)
+    text = _near_secret_words(text)
     yield from _GLUED.findall(text)
     yield from _TRAILING_SECRET.findall(text)
     yield from _DOLLAR.findall(text)
@@ -202,6 +204,16 @@ def _misplaced(text: str) -> Iterator[str]:
         if is_setting and is_sensitive(match["key"]) and not _NEXT_SETTING.match(match["value"]):
             for part in _SEPARATORS.split(match["value"]):
                 yield from (part, part.lower().replace("_", "."))
+
+
+def _near_secret_words(text: str) -> str:
+    """Return the lines that may contain a sensitive key, each with the line after it."""
+    folded, numbers = text.casefold().split("\n"), set[int]()
+    for number, line in enumerate(folded):
+        if SENSITIVE_WORD.search(line):
+            numbers.update((number, number + 1))
+    lines = [*text.split("\n"), ""]
+    return "\n".join(lines[number] for number in sorted(numbers))
 
 
 def _secret_data(lines: Sequence[str]) -> Iterator[Place]:
