@@ -339,6 +339,18 @@ class Report(Record):
         """Return the status of each readiness requirement for a cluster of the report."""
         return self.checklists.get(id(cluster), {})
 
+    def findings_of(self, cluster: Cluster) -> Sequence[Finding]:
+        """Return the findings about a cluster, including suppressed ones."""
+        return self._findings_by_cluster.get(cluster, ())
+
+    @cached_property
+    def _findings_by_cluster(self) -> Mapping[Cluster, list[Finding]]:
+        findings: dict[Cluster, list[Finding]] = {}
+        for finding in self.findings:
+            for cluster in finding.clusters:
+                findings.setdefault(cluster, []).append(finding)
+        return findings
+
     def verdict_of(self, cluster: Cluster) -> Verdict:
         """Return whether a cluster of the report is fit for its environment."""
         is_required = self.environment_of(cluster).is_production
@@ -352,7 +364,7 @@ class Report(Record):
         serious = (finding for finding in self.active if finding.alarm >= Severity.HIGH)
         return {id(cluster) for finding in serious for cluster in finding.clusters}
 
-    @property
+    @cached_property
     def active(self) -> tuple[Finding, ...]:
         """The findings that count: not suppressed, and new where a baseline is in use."""
         return tuple(f for f in self.findings if f.suppressed is None and f.new)
@@ -369,24 +381,21 @@ class Report(Record):
 
     def by_cluster(self) -> list[Report]:
         """Split the report into one per cluster."""
-        parts: defaultdict[int, tuple[list[Any], ...]] = defaultdict(lambda: ([], [], []))
-        for finding in self.findings:
-            for cluster in finding.clusters:
-                parts[id(cluster)][0].append(finding)
+        parts: defaultdict[int, tuple[list[Any], ...]] = defaultdict(lambda: ([], []))
         for undecided in self.undecided:
-            parts[id(undecided.cluster)][1].append(undecided)
+            parts[id(undecided.cluster)][0].append(undecided)
         for passed in self.passed:
-            parts[id(passed.cluster)][2].append(passed)
+            parts[id(passed.cluster)][1].append(passed)
         return [
             replace(
                 self,
                 clusters=(cluster,),
-                findings=tuple(findings),
+                findings=tuple(self.findings_of(cluster)),
                 undecided=tuple(undecided),
                 passed=tuple(passed),
             )
             for cluster in self.clusters
-            for findings, undecided, passed in [parts[id(cluster)]]
+            for undecided, passed in [parts[id(cluster)]]
         ]
 
     @property

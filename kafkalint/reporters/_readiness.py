@@ -81,7 +81,7 @@ def rows(report: Report, cluster: Cluster) -> list[Row]:
         report.checklist_of(cluster),
         report.environment_of(cluster).is_production,
     )
-    findings = [finding for finding in report.findings if cluster in finding.clusters]
+    findings = report.findings_of(cluster)
     result = []
     for requirement in all_requirements() if checklist else ():
         assessment = checklist[requirement.id]

@@ -18,8 +18,9 @@ _NOT_READ = ("bug", "unreadable", "permission")
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     """Write the whole report; what could not be checked is an error."""
     root = ElementTree.Element("testsuites", name="kafkalint")
+    parts = dict(zip(report.clusters, report.by_cluster(), strict=True))
     for cluster in report.all_clusters:
-        root.append(_suite(report, cluster, style))
+        root.append(_suite(parts.get(cluster, report), cluster, style))
     problems = [notice for notice in report.notices if notice.kind in _NOT_READ]
     if problems or not report.all_clusters:
         suite = ElementTree.SubElement(root, "testsuite", name="files")
@@ -35,9 +36,8 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 
 def _suite(report: Report, cluster: Cluster, style: Style) -> ElementTree.Element:
     findings: defaultdict[str, list[Finding]] = defaultdict(list)
-    for finding in report.findings:
-        if cluster in finding.clusters:
-            findings[finding.rule.id].append(finding)
+    for finding in report.findings_of(cluster):
+        findings[finding.rule.id].append(finding)
     open_rules = {
         check.rule.id: check.reason for check in report.undecided if check.cluster is cluster
     }

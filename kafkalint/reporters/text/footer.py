@@ -70,7 +70,7 @@ def counts(report: Report, style: Style, paint: Paint) -> Iterator[str]:
     else:
         total = Text(say("No new problems" if report.accepted else "No problems found"), "bold")
     if suggestions:
-        low = [finding for finding in report.active if finding not in problems]
+        low = [finding for finding in report.active if not style.problems([finding])]
         total += f", {plural(len(entries(low)), 'suggestion')}"
     if report.active and not style.full:
         total += f" · {say('details')}: --full"
