@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import cached_property
 from itertools import chain
 from typing import NamedTuple
@@ -12,6 +13,8 @@ from kafkalint.core import crashes
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Problem
+from kafkalint.core.process_limits import forkable_cores
+from kafkalint.core.record import Record
 from kafkalint.core.sentences import joined_reasons
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.engine import causes, environments, subject_names
@@ -21,9 +24,12 @@ from kafkalint.engine.expression.expression import Expression, environment, rese
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Severity, Undecided
 from kafkalint.engine.rule import Rule
-from kafkalint.engine.suppression import Suppressions
+from kafkalint.engine.suppression import Suppressions, Usage
 from kafkalint.model import Cluster, Entity, Node, Topic, Transition, facts
 from kafkalint.model.unread import UnreadInput
+
+CLUSTERS_PER_WORKER = 40
+"""The number of clusters that pay for starting a process and loading the rules in it."""
 
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
 _SETTINGS_GROUPS = ("settings", "listeners", "encryption", "quorum", "monitoring", "zookeeper")
@@ -47,6 +53,18 @@ class Evaluation(NamedTuple):
     passed: list[Passed]
     notices: list[Notice]
     environments: dict[int, Environment]
+
+    def add(self, other: Evaluation) -> None:
+        """Append the results of other clusters."""
+        self.findings.extend(other.findings)
+        self.implied.extend(other.implied)
+        self.undecided.extend(other.undecided)
+        self.passed.extend(other.passed)
+        self.notices.extend([notice for notice in other.notices if notice not in self.notices])
+        self.environments.update(other.environments)
+
+
+_ClusterResult = tuple[Evaluation, Usage]
 
 
 class _Subject:
@@ -100,20 +118,22 @@ class _Outcome(NamedTuple):
 
 
 def evaluate(
-    clusters: Iterable[Cluster],
+    clusters: Sequence[Cluster],
     rules: Sequence[Rule],
     environment_name: str,
     suppressions: Suppressions | None = None,
     is_shown: IsShown = lambda cluster, locations: True,
     configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
+    progress: Callable[[str], None] = lambda text: None,
 ) -> Evaluation:
-    """Evaluate every rule on every cluster.
+    """Evaluate every rule on every cluster, in several processes if there are many clusters.
 
     If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
     """
-    results = Evaluation([], [], [], [], [], {})
     suppressions = suppressions or Suppressions()
-    for cluster in clusters:
+
+    def evaluate_cluster(cluster: Cluster) -> _ClusterResult:
+        results = Evaluation([], [], [], [], [], {})
         is_auto = environment_name == AUTO
         decided = configured(cluster) if is_auto else Environment(environment_name, "")
         chosen = environments.of_workflow(cluster) or decided or environments.choose(cluster)
@@ -130,10 +150,33 @@ def evaluate(
             results.undecided.extend(own.undecided())
             if is_auto:
                 results.environments[id(cluster)] = other
-    results.findings[:] = causes.report_order(
-        _merged(sorted(results.findings, key=causes.sort_key))
-    )
-    return results
+        return results, suppressions.usage
+
+    total = Evaluation([], [], [], [], [], {})
+    for number, (part, usage) in enumerate(_map_clusters(evaluate_cluster, clusters, rules), 1):
+        progress(f"checked {number} of {len(clusters)} clusters")
+        total.add(part)
+        suppressions.usage.add(usage)
+    total.findings[:] = causes.report_order(_merged(sorted(total.findings, key=causes.sort_key)))
+    return total
+
+
+def _map_clusters(
+    function: Callable[[Cluster], _ClusterResult],
+    clusters: Sequence[Cluster],
+    rules: Sequence[Rule],
+) -> Iterator[_ClusterResult]:
+    workers = min(len(clusters) // CLUSTERS_PER_WORKER, forkable_cores())
+    if workers < 2:
+        return map(function, clusters)
+    from kafkalint.core.process_pool import map_forked
+
+    # Derived subjects, such as listeners, keep their identity only if they exist before the fork.
+    for cluster in clusters:
+        for kind in dict.fromkeys(rule.kind for rule in rules if rule.concerns(cluster)):
+            with suppress(Exception):  # the evaluation reports it
+                facts.subjects(kind, cluster)
+    return map_forked(function, clusters, workers, shared=(Record, Rule))
 
 
 def evaluate_transition(

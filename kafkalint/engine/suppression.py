@@ -36,8 +36,22 @@ class Entry(NamedTuple):
         )
 
 
+class Usage(NamedTuple):
+    """The suppressions that matched a finding, and notices for those that are invalid."""
+
+    comments: set[tuple[str, Comment]]  # with the path
+    entries: set[int]  # by index
+    notices: set[Notice]
+
+    def add(self, other: Usage) -> None:
+        """Include the matches of another process."""
+        self.comments.update(other.comments)
+        self.entries.update(other.entries)
+        self.notices.update(other.notices)
+
+
 class Suppressions:
-    """The suppressions of one audit. `notices` collects those that match but are invalid.
+    """The suppressions of one audit, and their `usage` so far.
 
     Args:
         text_of: Returns the content of a checked file.
@@ -53,19 +67,18 @@ class Suppressions:
         entries: Sequence[Entry] = (),
         configuration: str = "",
     ) -> None:
-        self.notices: set[Notice] = set()
+        self.usage = Usage(set(), set(), set())
         self._text_of = text_of
         self._mandatory = mandatory
         self.entries = entries
         self._configuration = configuration
         self._files: dict[str, list[tuple[Comment, str]]] = {}
-        self._used: set[tuple[str, Comment] | Entry] = set()
 
     def reason_for(self, selectors: Sequence[str], subject: str, path: str) -> str | None:
         """Return the reason of the configured suppression that matches, or None."""
-        for entry in self.entries:
+        for index, entry in enumerate(self.entries):
             if entry.accepts(selectors, subject, path):
-                self._used.add(entry)
+                self.usage.entries.add(index)
                 wrong = self._mandatory_rule(selectors) or invalid_reason(entry.reason)
                 if not wrong:
                     return entry.reason
@@ -79,7 +92,7 @@ class Suppressions:
         for comment, wrong in self._comments(path):
             if not (comment.first <= line <= comment.last) or names.isdisjoint(comment.names):
                 continue
-            self._used.add((path, comment))
+            self.usage.comments.add((path, comment))
             wrong = wrong or self._mandatory_rule(selectors)
             if not wrong:
                 return comment.reason
@@ -92,7 +105,7 @@ class Suppressions:
         return f"{selectors[1]} is mandatory" if {*selectors} & {*self._mandatory} else ""
 
     def _ignore(self, path: str, line: int, why: str) -> None:
-        self.notices.add(Notice("suppression", path, line, f"suppression ignored: {why}"))
+        self.usage.notices.add(Notice("suppression", path, line, f"suppression ignored: {why}"))
 
     def unused(
         self, paths: Iterable[str], decided: Callable[[], Container[str]]
@@ -100,7 +113,7 @@ class Suppressions:
         """Yield a notice for each comment that matched nothing although its rules were decided."""
         for path in paths:
             for comment, _ in self._comments(path):
-                if (path, comment) not in self._used and all(
+                if (path, comment) not in self.usage.comments and all(
                     name.partition("/")[0] in decided() for name in comment.names
                 ):
                     message = "suppression without effect: there is no such finding here"
@@ -127,8 +140,8 @@ class Suppressions:
 
     def unused_entries(self, decided: Callable[[], Container[str]]) -> Iterator[Notice]:
         """Yield a notice for each entry that matched nothing although its rule was decided."""
-        for entry in self.entries:
-            if entry not in self._used and entry.rule.partition("/")[0] in decided():
+        for index, entry in enumerate(self.entries):
+            if index not in self.usage.entries and entry.rule.partition("/")[0] in decided():
                 message = "suppression without effect: there is no such finding"
                 yield Notice("suppression", self._configuration, entry.number, message)
 

@@ -236,7 +236,7 @@ def _report(
     paths = {path for cluster in clusters for path in cluster.files}
     shown |= paths  # effects are located later
     shown.difference_update(map(report_path, options.var_files))
-    about_suppressions = {*suppressions.notices, *configuration.notices}
+    about_suppressions = {*suppressions.usage.notices, *configuration.notices}
     about_suppressions.update(suppressions.invalid(paths, partial(_rule_names, options)))
     if not files.is_excerpt:
         decided = cache(partial(_decided, rules, results, options))  # it parses all rules
