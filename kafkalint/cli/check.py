@@ -12,6 +12,7 @@ import click
 from kafkalint.cli import options, outcome
 from kafkalint.cli.baselines import apply_baseline, baseline_options
 from kafkalint.cli.configured import Command, config_options
+from kafkalint.cli.progress import progress
 from kafkalint.core.errors import UsageError
 from kafkalint.core.record import replace
 from kafkalint.syntax.text import MAX_BYTES
@@ -100,13 +101,14 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         suppressions_from=args.suppressions_from,
         values=tuple(map(report_path, args.values)),
         stdin=piped,
+        progress=ctx.with_resource(progress()),
         stdin_filename=args.stdin_filename or "",
     )
     supply = partial(_with_variables, tf_var_env=args.tf_var_env)
     chosen = supply(chosen, args.var_files)
     report = audit_paths(args.paths, chosen)
     if not args.since and not args.suppressions_from:
-        return outcome.deliver(apply_baseline(report, ctx), args)
+        return outcome.deliver(apply_baseline(report, ctx), args, chosen.progress)
     from kafkalint.cli.pipeline.pull_requests import PullRequest
 
     pull_request = PullRequest(args.paths, chosen, args.var_files, supply)
@@ -121,7 +123,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     base = args.since or args.suppressions_from
     report = pull_request.add_effects(report, base)
     report = pull_request.guard_coverage(report, base)
-    return outcome.deliver(report, args)
+    return outcome.deliver(report, args, chosen.progress)
 
 
 def _label_baseline(report: Report, ctx: click.Context, revision: str) -> Report:

@@ -10,6 +10,7 @@ from click.core import ParameterSource
 
 from kafkalint.cli import options, outcome
 from kafkalint.cli.configured import Command, config_options
+from kafkalint.cli.progress import progress
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.reporters import Style
 from kafkalint.reporters._language import plural
@@ -56,16 +57,18 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     from kafkalint.fixes import rounds
 
     args = outcome.Arguments(**params)
-    chosen = outcome.audit_options(ctx, writes=True)
-
-    def check(contents: Mapping[str, bytes]) -> Report:
-        return audit_paths(args.paths, replace(chosen, contents=contents))
-
     # A `select:` in the configuration file narrows every check; it is no consent to lose data.
     is_typed = ctx.get_parameter_source("select") is not ParameterSource.DEFAULT_MAP
     consent = rounds.Consent(args.unsafe, args.select if is_typed else ())
-    fixed = rounds.fix(check, consent)
-    paint = Paint(Style(width=MAX_PROSE), fixed.first.hide)
+    with progress() as show:
+        chosen = outcome.audit_options(ctx, writes=True, progress=show)
+
+        def check(contents: Mapping[str, bytes]) -> Report:
+            return audit_paths(args.paths, replace(chosen, contents=contents))
+
+        fixed = rounds.fix(check, consent)
+        paint = Paint(Style(width=MAX_PROSE), fixed.first.hide)
+        summary = list(_summary(fixed, consent, paint))  # it verifies further edits
     printed: set[str] = set()
     for path in sorted(fixed.contents):
         if args.write:
@@ -74,7 +77,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
             click.echo("\n".join(_diff(fixed, path)))
         for line in _with_locations(_warnings(fixed, path, printed), paint):
             click.echo(line, err=True)
-    for line in _summary(fixed, consent, paint):
+    for line in summary:
         click.echo(line, err=True)
     left = fixed.left if args.write else fixed.first
     return outcome.status(left, args.fail_on, args.allow_incomplete)

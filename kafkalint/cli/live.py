@@ -118,7 +118,9 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         if args.from_snapshot:
             raise
         return outcome.unreachable(problem, _unread(problem, args, chosen, rules), args)
-    return outcome.deliver(apply_baseline(_audit(snapshot, args, chosen, rules), ctx), args)
+    with progress() as show:
+        report = _audit(snapshot, args, replace(chosen, progress=show), rules)
+        return outcome.deliver(apply_baseline(report, ctx), args, show)
 
 
 def _brokers(args: outcome.Arguments) -> connection_options.ConnectionOptions:

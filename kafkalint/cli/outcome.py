@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 import os
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
@@ -51,9 +51,11 @@ def audit_options(ctx: click.Context, **others: Any) -> Options:
     )
 
 
-def deliver(report: Report, args: Arguments) -> int:
+def deliver(
+    report: Report, args: Arguments, progress: Callable[[str], None] = lambda step: None
+) -> int:
     """Write the report in every requested format and return the exit status."""
-    _write_each(report, args.outputs, args)
+    _write_each(report, args.outputs, args, progress)
     result = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
     for unread in report.unread if TERMINAL_OUTPUT not in args.outputs else ():
         click.echo(visible(f"kafkalint: incomplete: {unread.name}: {unread.reason}"), err=True)
@@ -100,13 +102,20 @@ def style(output: Output, args: Arguments) -> Style:
     return chosen._replace(fails_on_low=args.fail_on == Severity.LOW.word)
 
 
-def _write_each(report: Report, outputs: Sequence[Output], args: Arguments) -> None:
+def _write_each(
+    report: Report,
+    outputs: Sequence[Output],
+    args: Arguments,
+    progress: Callable[[str], None] = lambda step: None,
+) -> None:
     """Write what can be written; report separately the crashes that stdout does not show."""
     shown: list[Notice] = []
     for output in outputs:
-        text = None
-        with contained(report.notices, f"writing the {output.format} report"):
+        text, step = None, f"writing the {output.format} report"
+        progress(step)
+        with contained(report.notices, step):
             text = _text(report, output, args)
+        progress("")
         if text is not None:
             _write(text, output)
             shown = report.crashes if output == TERMINAL_OUTPUT else shown

@@ -2,42 +2,64 @@
 
 from __future__ import annotations
 
+import os
+import signal
 import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 from kafkalint.core.visible import visible
-from kafkalint.reporters.text.paint import columns, fitted
 
 WIDTH = 78
-QUIET_SECONDS = 0.3
+QUIET_SECONDS = 1.0
 """The delay before progress is first shown."""
 
 
 @contextmanager
-def progress(subject: str) -> Iterator[Callable[[str], None]]:
-    """Yield a function that shows a progress line about `subject`; silent without a terminal."""
-    stream = sys.stderr
-    if not stream.isatty() or threading.current_thread() is not threading.main_thread():
-        yield lambda _: None
-        return
-    begun = time.monotonic()
-    shown = 0
+def progress(subject: str = "") -> Iterator[Callable[[str], None]]:
+    """Yield a function that shows the current step on standard error, if that is a terminal.
 
-    def tell(text: str) -> None:
-        nonlocal shown
-        if time.monotonic() - begun < QUIET_SECONDS:
-            return
-        line = fitted(visible(f"kafkalint: {subject}: {text}"), WIDTH)
-        stream.write(f"\r{line}{' ' * (shown - columns(line))}")
-        stream.flush()
-        shown = columns(line)
+    An empty step clears the line, which must precede any other output.
+    """
+    stream = sys.stderr
+    if not (stream and stream.isatty() and threading.current_thread() is threading.main_thread()):
+        yield lambda step: None
+        return
+    from kafkalint.reporters.text.paint import columns, fitted
+
+    due, current, shown, width = time.monotonic() + QUIET_SECONDS, "", 0, WIDTH
+    with suppress(OSError):  # a line that wraps cannot be overwritten
+        width = min(WIDTH, (os.get_terminal_size(stream.fileno()).columns or WIDTH) - 1)
+
+    def show(step: str) -> None:
+        nonlocal current, shown
+        current = step
+        if (step or shown) and time.monotonic() >= due:
+            text = ": ".join(filter(None, ("kafkalint", subject, step)))
+            line = fitted(visible(text), width) if step else ""
+            padding, shown = " " * (shown - columns(line)), columns(line)
+            stream.write(f"\r{line}{padding}" if step else f"\r{padding}\r")
+            stream.flush()
 
     try:
-        yield tell
+        with _alarm(QUIET_SECONDS, lambda: None if shown else show(current)):
+            yield show
     finally:
-        if shown:
-            stream.write(f"\r{' ' * shown}\r")
-            stream.flush()
+        show("")
+
+
+@contextmanager
+def _alarm(seconds: float, action: Callable[[], None]) -> Iterator[None]:
+    """Run `action` once after a delay, without a thread, which would rule out forking workers."""
+    if sys.platform == "win32":
+        yield
+        return
+    previous = signal.signal(signal.SIGALRM, lambda *_: action())
+    signal.setitimer(signal.ITIMER_REAL, seconds)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, 0)
+        signal.signal(signal.SIGALRM, previous)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import gc
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
 from functools import cache, partial
 
@@ -65,6 +65,7 @@ class Options(Record):
     writes: bool = False  # edits will be written: verify them against all files
     private_files: tuple[str, ...] = ()  # variable files that other files may not refer to
     configuration: Configuration = Configuration()
+    progress: Callable[[str], None] = lambda step: None  # shows what the audit is doing
 
 
 def audit_paths(
@@ -77,6 +78,7 @@ def audit_paths(
     """
     with gc_disabled():
         rules = rules or load_rules(options)
+        options.progress("reading files")
         clusters, notices, files = read_clusters(paths, options)
         report = _report(rules, clusters, notices, options, files, _reader(paths, options, files))
         planned = list(effects.planned_transitions(report))
@@ -92,6 +94,7 @@ def _reader(paths: Sequence[str], options: Options, files: Files) -> Read:
             options,
             contents={**options.contents, **contents},
             stdin=stdin,
+            progress=lambda step: options.progress("verifying fixes"),
             beside=not names,  # `names` already lists all files of the clusters
         )
         stdin_paths = (
@@ -204,6 +207,7 @@ def _report(
     files: Files,
     read: Read | None = None,
 ) -> Report:
+    options.progress("checking the clusters")
     redaction, cut_short = None, Report(options.environment, options.environment_chosen_by)
     with crashes.contained(cut_short.notices, "looking for secrets"):
         pieces = files.supplied_pieces() if options.suppressions_from else {}
@@ -227,6 +231,7 @@ def _report(
         suppressions,
         is_shown,
         configuration.environment,
+        options.progress,
     )
     declared = configuration.values.get("declared", {})
     checklists = {id(x): readiness.checklist(x, declared, results.notices) for x in clusters}
