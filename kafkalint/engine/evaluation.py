@@ -124,11 +124,13 @@ def evaluate(
     suppressions: Suppressions | None = None,
     is_shown: IsShown = lambda cluster, locations: True,
     configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
-    progress: Callable[[str], None] = lambda text: None,
+    progress: Callable[[str], None] = lambda step: None,
+    is_worded: bool = True,
 ) -> Evaluation:
     """Evaluate every rule on every cluster, in several processes if there are many clusters.
 
     If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
+    Findings have no message and fix if they are implied, or without `is_worded`: see `worded`.
     """
     suppressions = suppressions or Suppressions()
 
@@ -145,7 +147,8 @@ def evaluate(
             own.evaluate_all(concerned)
             other = _with_other(chosen, own, concerned) if is_auto and not decided else chosen
             results.passed.extend(own.passed)
-            results.findings.extend(own.findings(suppressions))
+            for finding in own.findings(suppressions):
+                results.findings.append(worded(finding, results.notices) if is_worded else finding)
             results.implied.extend(own.findings(suppressions, implied=True))
             results.undecided.extend(own.undecided())
             if is_auto:
@@ -186,7 +189,16 @@ def evaluate_transition(
     evaluator = _ClusterEvaluator(transition.head, environment_name, notices, lambda *_: True)
     if applicable := [rule for rule in rules if rule.kind == transition.kind]:
         evaluator.evaluate_subject(transition, applicable)
-    return evaluator.findings(Suppressions())
+    return [worded(finding, notices) for finding in evaluator.findings(Suppressions())]
+
+
+def worded(finding: Finding, notices: list[Notice]) -> Finding:
+    """Return a finding with its message and fix. A crash is added to `notices`."""
+    message, fix, path = finding.problem.title, "", finding.locations[0].path
+    with crashes.contained(notices, f"writing the message of {finding.rule.id}", path):
+        message = finding.problem.render_message(finding.subjects, finding.defaults)
+        fix = finding.fix_template.render(finding.subjects).strip()
+    return finding._replace(message=message, fix=fix)
 
 
 def _with_other(
@@ -417,12 +429,7 @@ class _ClusterEvaluator:
     ) -> Finding:
         first = cases[0]
         rule, place = first.rule, first.locations[0]
-        problem, scopes = rule.problem(first.code), [case.scope for case in cases]
         defaults = joined_reasons(reason for case in cases for reason in case.evidence.reasons)
-        message, fix = problem.title, ""
-        with crashes.contained(self._notices, f"writing the message of {rule.id}", place.path):
-            message = problem.render_message(scopes, defaults)
-            fix = problem.fix_for(self._cluster).render(scopes).strip()
         mark = "\n".join((rule.id, self._cluster.id, first.subject.name, place.path, place.logical))
         ordinal = ordinals[mark] = ordinals.get(mark, 0) + 1
         reason = first.accepted
@@ -433,13 +440,13 @@ class _ClusterEvaluator:
             severity=first.severity or Severity.LOW,
             cluster=self._cluster,
             subject=_subjects(cases),
-            message=message,
-            fix=fix,
+            message="",
+            fix="",
             locations=_locations(cases),
             identity=f"{mark}\n{ordinal}",
             suppressed=reason,
             is_suppressed_inline=reason is not None and first.accepted is None,
-            subjects=tuple(scopes),
+            subjects=tuple(case.scope for case in cases),
             code=first.code,
             item=first.item,
             defaults=defaults,

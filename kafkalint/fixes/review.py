@@ -65,17 +65,18 @@ class Reviewer:
             if rule.concerns(head)
             if rule.has_variable_severity or (rule.severity.get(environment) or 0) >= Severity.HIGH
         ]
-        after = evaluation.evaluate([head], rules, environment)
+        after = evaluation.evaluate([head], rules, environment, is_worded=False)
         notices += after.notices
         known = {_identity(f) for f in self.report.findings if f.cluster is audited}
         serious = (f for f in after.findings if f.severity >= Severity.HIGH)
         if not (suspects := [f for f in serious if _identity(f) not in known]):
             return []
         # The report lacks the findings of deselected rules and those that yield to others.
-        before = evaluation.evaluate([base], [*{f.rule: None for f in suspects}], environment)
+        rules = [*{finding.rule: None for finding in suspects}]
+        before = evaluation.evaluate([base], rules, environment, is_worded=False)
         old, new = (Report(environment, "", (cluster,)) for cluster in (base, head))
         existed = Comparison(old, new, "", {}).matcher((*before.findings, *before.implied))
-        return [finding for finding in suspects if not existed(finding)]
+        return [evaluation.worded(finding, notices) for finding in suspects if not existed(finding)]
 
 
 @cache
