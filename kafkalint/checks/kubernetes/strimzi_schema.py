@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
+from typing import Any
 
 from kafkalint.checks import Problem, Problems
 from kafkalint.core.regex import regex
-from kafkalint.core.values import unknown
+from kafkalint.core.values import Value, unknown
 from kafkalint.knowledge import strimzi_operator, strimzi_schemas
 from kafkalint.knowledge.definitions.unknown_keys import edit_distance
 from kafkalint.knowledge.strimzi_schemas import ANY, ITEMS, Schema
 from kafkalint.model import DeclaredResource
+from kafkalint.model.facts import once
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.model.kubernetes.strimzi import OperatedResource, StrimziResource
 from kafkalint.syntax import scalar
@@ -27,11 +29,15 @@ _TOKEN = regex(r"[A-Z0-9_-]+|(?i:.*(?:placeholder|replace|change.?me).*)")
 
 def violations(resource: DeclaredResource, *codes: str) -> Problems:
     """Yield the schema violations with these codes, or unknown if a newer release may differ."""
-    if not isinstance(resource, OperatedResource):
-        return
+    if isinstance(resource, OperatedResource):
+        yield from (result for (code, _), result in _violations(resource).items() if code in codes)
+
+
+@once
+def _violations(resource: OperatedResource) -> dict[tuple[str, str], Problem | Value[Any]]:
     schema = strimzi_schemas.spec(resource.manifest.kind, resource.manifest.version)
     if schema is None:
-        return
+        return {}
     *older, newest = strimzi_schemas.releases()
     kafka = resource.kafka if isinstance(resource, StrimziResource) else None
     may_be_newer = newest in schema.releases
@@ -42,14 +48,16 @@ def violations(resource: DeclaredResource, *codes: str) -> Problems:
     merged: dict[tuple[str, str], list[Problem]] = {}
     validator = _Validator(resource, schema)
     for problem in validator.validate(resource.get("spec"), schema, (), resource.get()):
-        if problem.code in codes:
-            merged.setdefault((problem.code, problem.item), []).append(problem)
+        merged.setdefault((problem.code, problem.item), []).append(problem)
+    results: dict[tuple[str, str], Problem | Value[Any]] = {}
     for (code, item), problems in merged.items():
         origins = [origin for problem in problems for origin in problem.origins]
         if may_be_newer and problems[0].values.get("may_be_new"):
-            yield unknown(f"Strimzi {newest} has no {item}, but a later release may", *origins)
+            reason = f"Strimzi {newest} has no {item}, but a later release may"
+            results[code, item] = unknown(reason, *origins)
         else:
-            yield Problem(code, origins, item, **problems[0].values)
+            results[code, item] = Problem(code, origins, item, **problems[0].values)
+    return results
 
 
 @dataclass(frozen=True)
