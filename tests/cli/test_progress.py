@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import io
 import sys
+import time
+from pathlib import Path
 
 import pytest
 
 from kafkalint.cli import progress as module
+from kafkalint.cli import run
 from kafkalint.cli.progress import progress
 
 
@@ -65,3 +68,31 @@ def test_progress_is_hidden_without_a_terminal(monkeypatch: pytest.MonkeyPatch) 
     with progress("kafka:9092") as tell:
         tell("topics")
     assert stream.getvalue() == ""
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="needs an interval timer")
+def test_step_that_began_in_the_quiet_time_appears_later(monkeypatch: pytest.MonkeyPatch) -> None:
+    terminal = watch(monkeypatch, quiet=0.05)
+    deadline = time.monotonic() + 30
+    with progress() as show:
+        show("reading files")
+        while not terminal.getvalue() and time.monotonic() < deadline:
+            time.sleep(0.01)
+        assert terminal.getvalue().endswith("\rkafkalint: reading files")
+
+
+@pytest.mark.parametrize("command", ["check", "fix"])
+def test_command_clears_its_progress_before_the_output(
+    monkeypatch: pytest.MonkeyPatch, checkout: Path, command: str
+) -> None:
+    terminal = watch(monkeypatch)
+    monkeypatch.setattr(sys, "stdout", terminal)
+    monkeypatch.chdir(checkout / "examples")
+
+    run([command])
+
+    *steps, cleared, output = terminal.getvalue().split("\r")
+    assert any(step.startswith("kafkalint: checked 2 of ") for step in steps)
+    assert not any("\n" in step for step in steps)
+    assert cleared.isspace()
+    assert output.endswith("\n")
