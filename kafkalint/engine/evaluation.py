@@ -143,9 +143,8 @@ def evaluate(
             results.environments[id(cluster)] = chosen
         with crashes.contained(results.notices, "checking it", cluster.anchor.path):
             own = _ClusterEvaluator(cluster, chosen.name, results.notices, is_shown)
-            concerned = [rule for rule in rules if rule.concerns(cluster)]
-            own.evaluate_all(concerned)
-            other = _with_other(chosen, own, concerned) if is_auto and not decided else chosen
+            own.evaluate_all(rules)
+            other = _with_other(chosen, own, rules) if is_auto and not decided else chosen
             results.passed.extend(own.passed)
             for finding in own.findings(suppressions):
                 results.findings.append(worded(finding, results.notices) if is_worded else finding)
@@ -175,8 +174,9 @@ def _map_clusters(
     from kafkalint.core.process_pool import map_forked
 
     # Derived subjects, such as listeners, keep their identity only if they exist before the fork.
+    kinds = dict.fromkeys(rule.kind for rule in rules)
     for cluster in clusters:
-        for kind in dict.fromkeys(rule.kind for rule in rules if rule.concerns(cluster)):
+        for kind in kinds:
             with suppress(Exception):  # the evaluation reports it
                 facts.subjects(kind, cluster)
     return map_forked(function, clusters, workers, shared=(Record, Rule))

@@ -1,13 +1,13 @@
 """A rule file: the subjects that it applies to, how it checks them, and its problem types.
 
-A built-in rule is parsed on demand: its head, which ends before `why:`, when its group concerns a
-cluster, and the rest when it finds a problem. Its check is imported when its condition holds.
+A built-in rule is parsed on demand: its head, which ends before `why:`, when there is a cluster
+to check, and the rest when it finds a problem. Its check is imported when it applies.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -19,19 +19,9 @@ from kafkalint.engine.expression import Expression, ExpressionError
 from kafkalint.engine.findings import ENVIRONMENTS
 from kafkalint.engine.problem_type import IMPACTS, SEVERITIES, ProblemType, Severities, severities
 from kafkalint.engine.rule_file import Field
-from kafkalint.model import Cluster
 from kafkalint.syntax import checked_yaml
 
 LANGUAGES = ("en", "ko")
-
-_GROUP_CONDITIONS: Mapping[str, Callable[[Cluster], bool]] = {
-    "changes": lambda cluster: False,  # their subjects are transitions
-    "confluent-cloud": lambda cluster: (
-        bool(cluster.managed) or cluster.platform == "confluent-cloud"
-    ),
-    "drift": lambda cluster: cluster.running is not None,
-}
-"""Conditions without which no built-in rule of a group applies to a cluster."""
 
 
 class Example(NamedTuple):
@@ -75,11 +65,6 @@ class Rule:
 
     def __repr__(self) -> str:
         return f"Rule({self.id})"
-
-    def concerns(self, cluster: Cluster) -> bool:
-        """Return whether it may apply to a cluster, without parsing the rule."""
-        condition = _GROUP_CONDITIONS.get(self.group) if self.built_in else None
-        return condition is None or condition(cluster)
 
     @cached_property
     def _head(self) -> checked_yaml.Mapping:

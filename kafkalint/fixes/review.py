@@ -62,7 +62,6 @@ class Reviewer:
         rules = [
             rule
             for rule in self.load_rules()
-            if rule.concerns(head)
             if rule.has_variable_severity or (rule.severity.get(environment) or 0) >= Severity.HIGH
         ]
         after = evaluation.evaluate([head], rules, environment, is_worded=False)

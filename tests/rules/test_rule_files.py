@@ -7,9 +7,8 @@ from pathlib import Path
 import pytest
 import rule_examples as examples
 
-from kafkalint.cli.pipeline.examples import audit_example
 from kafkalint.core.package_data import data_dir
-from kafkalint.engine import catalogue, evaluation, rule_file
+from kafkalint.engine import catalogue, rule_file
 from kafkalint.engine.rule import Example, Rule
 from kafkalint.model import facts
 from kafkalint.syntax import checked_yaml
@@ -32,20 +31,6 @@ def each_rule() -> pytest.MarkDecorator:
 @pytest.mark.parametrize(("rule", "example"), EXAMPLES)
 def test_rule_passes_its_example(rule: Rule, example: Example) -> None:
     assert examples.faults(rule, example) == []
-
-
-@each_rule()
-def test_skipped_groups_would_have_no_result_on_its_example(
-    rule: Rule, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    clusters = audit_example(rule.examples[0], [rule]).clusters
-    skipped = {cluster: [x for x in RULES if not x.concerns(cluster)] for cluster in clusters}
-    monkeypatch.setattr(Rule, "concerns", lambda self, cluster: True)
-
-    for cluster, rules in skipped.items():
-        results = evaluation.evaluate([cluster], rules, "production")
-        assert [x.rule.id for x in (*results.findings, *results.undecided, *results.passed)] == []
 
 
 @each_rule()
