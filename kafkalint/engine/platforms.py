@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import charts
 from kafkalint.model import Cluster, Node
+from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import PLATFORMS, brokers, chart_name, chart_of
 from kafkalint.model.facts.settings.resolution import has_mounted_config, variable_of
 
@@ -30,6 +31,7 @@ _SETTINGS_FIELDS = {
 _VARIABLE_ITEM = "- {{name: {variable}, value: {quoted}}}"
 
 
+@once
 def tags(cluster: Cluster) -> frozenset[str]:
     """Return the cluster's platform, family, provisioning tool and chart, and "live" if it runs."""
     platform = cluster.managed.service if cluster.managed else cluster.platform

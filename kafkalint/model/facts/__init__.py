@@ -133,6 +133,13 @@ def is_kind(kind: str) -> bool:
 
 
 def subjects(kind: str, cluster: Cluster) -> Iterable[Entity]:
-    """Return the cluster's subjects of a kind, which must satisfy `is_kind`."""
+    """Return the cluster's subjects of a kind, which must satisfy `is_kind`.
+
+    They are listed once, so that they keep their identity and their facts.
+    """
     load()
-    return SUBJECTS[kind](cluster)
+    key = f"subjects of {kind}"
+    if key not in cluster.memo:
+        cluster.memo[key] = tuple(SUBJECTS[kind](cluster))
+    listed: tuple[Entity, ...] = cluster.memo[key]
+    return listed
