@@ -73,11 +73,14 @@ def changes(finding: Finding) -> tuple[Change, ...]:
     on_topics = finding.cluster.running is None and all(
         isinstance(subject, Topic) and subject.kind == "declared" for subject in subjects
     )
+    inherited: set[Entry] = set()
     result = [
         change
         for environment in finding.subjects
         for entry in finding.fix_template.changes(environment)
-        for change in _entry_changes(entry, environment[rule.variable], finding.cluster, on_topics)
+        for change in _entry_changes(
+            entry, environment[rule.variable], finding.cluster, on_topics, inherited
+        )
     ]
     unique = dict.fromkeys(change._replace(cluster=finding.cluster.id) for change in result)
     return tuple(_merge_list_additions(unique))
@@ -96,15 +99,13 @@ def _merge_list_additions(separate: Iterable[Change]) -> Iterator[Change]:
 
 
 def _entry_changes(
-    entry: Entry, subject: Entity, cluster: Cluster, on_topics: bool
+    entry: Entry, subject: Entity, cluster: Cluster, on_topics: bool, inherited: set[Entry]
 ) -> Iterator[Change]:
     process, target = _process(subject, cluster), entry.target
     if isinstance(subject, Listener) and f"{subject.prefix}{entry.key}" in subject.node.settings:
         entry = entry._replace(key=f"{subject.prefix}{entry.key}")
     if target == "alert":
-        expression = proposed_expression(cluster, entry.key)
-        if expression and any(alert.system == "prometheus" for alert in cluster.alerts):
-            yield Change(target, cluster.anchor, cluster.name, entry.key, expression)
+        yield from _alert_change(entry.key, cluster)
         return
     if target in ("argument", "service"):
         owners: Iterable[Entity] = [process] if process is not None else cluster.nodes
@@ -121,10 +122,18 @@ def _entry_changes(
             if can_add if present is None else present.or_else("") != entry.new:
                 yield Change("topic", subject.anchor, subject.name, entry.key, entry.new)
             return
-        entry = _inherited(subject, entry)
+        if (entry := _inherited(subject, entry)) in inherited:
+            return  # An earlier topic needs the same change on every broker.
+        inherited.add(entry)
     members = [process] if process is not None else _nodes_using(cluster, entry.key)
     for member in members:
         yield from _setting_change(member, entry, cluster)
+
+
+def _alert_change(signal: str, cluster: Cluster) -> Iterator[Change]:
+    expression = proposed_expression(cluster, signal)
+    if expression and any(alert.system == "prometheus" for alert in cluster.alerts):
+        yield Change("alert", cluster.anchor, cluster.name, signal, expression)
 
 
 def _process(subject: Entity, cluster: Cluster) -> Process | None:
@@ -156,8 +165,7 @@ def _inherited(topic: Topic, entry: Entry) -> Entry:
     if entry.key == "min.insync.replicas":
         return entry._replace(key=resolution.min_isr_key(topic))
     synonyms = kafka_settings.synonyms(entry.key)
-    members = brokers(topic.cluster)
-    written = (key for key in synonyms if any(is_set(node, key) for node in members))
+    written = (key for key in synonyms if resolution.is_set_on_any_broker(topic.cluster, key))
     key = next(written, next(iter(synonyms), entry.key))
     factor = kafka_settings.factor(entry.key, key)
     if factor == 1 or entry.new is None:

@@ -10,7 +10,8 @@ from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, changes
 from kafkalint.knowledge.config_commands import alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model import Cluster, Running
+from kafkalint.model import Cluster, Running, Topic
+from kafkalint.model.facts import once_per_key
 from kafkalint.model.facts.health.partition_state import is_refusing
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
 from kafkalint.model.facts.settings.resolution import is_set
@@ -78,11 +79,19 @@ def _stops_writes(change: Change, cluster: Cluster) -> bool:
         return False
     is_topic = change.target == "topic"
     return any(
-        is_refusing(part, least) and least > min_isr(topic).or_else(1)
-        for topic in cluster.declared_topics
-        if (topic.name == change.name if is_topic else change.key not in topic.settings)
-        for part in topic.placement.or_else(())
+        topic.name == change.name if is_topic else change.key not in topic.settings
+        for topic in _blocked_topics(cluster, least)
     )
+
+
+@once_per_key
+def _blocked_topics(cluster: Cluster, least: int) -> list[Topic]:
+    return [
+        topic
+        for topic in cluster.declared_topics
+        if least > min_isr(topic).or_else(1)
+        and any(is_refusing(part, least) for part in topic.placement.or_else(()))
+    ]
 
 
 def _rule_commands(finding: Finding) -> Iterator[str]:

@@ -7,7 +7,7 @@ from kafkalint.core.values import unknown
 from kafkalint.model import Node
 from kafkalint.model.facts.availability.racks import rack
 from kafkalint.model.facts.health import broker_balance as balance
-from kafkalint.model.facts.health.broker_balance import count_partitions, top_topics
+from kafkalint.model.facts.health.broker_balance import top_topics
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.nodes import brokers
 
@@ -25,8 +25,7 @@ def broker_state(node: Node) -> Problems:
     if node.is_up.need():
         return
     down = _down_together(node)
-    ids = {broker_id(broker) for broker in down}
-    counts = count_partitions(node.cluster, lambda part: not ids.isdisjoint(part.replicas))
+    counts = balance.partitions_on(node.cluster, frozenset(map(broker_id, down)))
     origins, count, topics = node.is_up.origins, counts.total(), top_topics(counts)
     if not counts:
         is_empty = balance.replica_count(node).is_known

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import importlib
 from collections.abc import Callable, Iterable
-from functools import cache
+from functools import cache, wraps
 from typing import Any, TypeVar
 
 from kafkalint.core import submodules
@@ -18,6 +18,8 @@ from kafkalint.core.values import Undecided
 from kafkalint.model import Cluster, Entity
 
 F = TypeVar("F", bound=Callable[[Any], Any])
+K = TypeVar("K")
+T = TypeVar("T")
 
 _MISSING = object()
 
@@ -59,6 +61,21 @@ def fact(function: F) -> F:
 def once(function: F) -> F:
     """Cache the result of `function` per entity, without exposing it to rules."""
     return _memoize(function, f"{function.__module__}.{function.__name__}")
+
+
+def once_per_key(function: Callable[[Cluster, K], T]) -> Callable[[Cluster, K], T]:
+    """Cache the result of `function` per cluster and second argument."""
+    results: Callable[[Cluster], dict[K, T]]
+    results = _memoize(lambda _: {}, f"{function.__module__}.{function.__name__}")
+
+    @wraps(function)
+    def memoized(cluster: Cluster, key: K) -> T:
+        by_key = results(cluster)
+        if key not in by_key:
+            by_key[key] = function(cluster, key)
+        return by_key[key]
+
+    return memoized
 
 
 def _memoize(function: F, key: str) -> F:

@@ -464,13 +464,18 @@ def has_credentials(principal: Principal) -> Value[bool]:
     running = principal.cluster.running
     if kind != "User" or name in ("*", "ANONYMOUS") or "=" in name or running is None:
         return known(True, principal.anchor)
-    if name in running.scram_users.need():
+    if name in _scram_users(principal.cluster).need():
         return known(True, principal.anchor)
     other = _has_non_scram_authentication(principal.cluster)
     if other.or_else(True):
         reason = other.reason or "the user may log in with another mechanism than SCRAM"
         raise Undecided(reason, principal.anchor)
     return known(False, principal.anchor)
+
+
+@once
+def _scram_users(cluster: Cluster) -> Value[frozenset[str]]:
+    return cluster.running.scram_users.map(frozenset) if cluster.running else absent()
 
 
 @once

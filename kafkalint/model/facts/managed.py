@@ -8,7 +8,7 @@ from ipaddress import ip_network
 from kafkalint.core.values import Value, all_of, any_of, derive, known, unknown
 from kafkalint.knowledge import platforms, versions
 from kafkalint.model import Cluster, Managed, Topic
-from kafkalint.model.facts import fact
+from kafkalint.model.facts import fact, once_per_key
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.managed import Ingress
 
@@ -77,12 +77,13 @@ def uses_platform_partition_count(topic: Topic) -> bool:
 @fact
 def uses_platform_leader_election(topic: Topic) -> bool:
     """Return whether the platform's default decides on unclean leader election."""
-    key = "unclean.leader.election.enable"
-    if topic.cluster.managed is None or key in topic.settings:
-        return False
-    return all(
-        key in node.settings and node.settings[key].is_default for node in brokers(topic.cluster)
-    )
+    key, cluster = "unclean.leader.election.enable", topic.cluster
+    return bool(cluster.managed) and key not in topic.settings and _is_default(cluster, key)
+
+
+@once_per_key
+def _is_default(cluster: Cluster, key: str) -> bool:
+    return all(key in node.settings and node.settings[key].is_default for node in brokers(cluster))
 
 
 @fact

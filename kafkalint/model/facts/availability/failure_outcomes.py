@@ -11,7 +11,6 @@ from collections import Counter
 from typing import NamedTuple
 
 from kafkalint.core.values import Undecided, Value, all_of, all_origins, derive, known, unknown
-from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.availability import failure_formulas as failure
@@ -23,7 +22,7 @@ from kafkalint.model.facts.availability.racks import (
     zone,
     zone_of_host,
 )
-from kafkalint.model.facts.health.partition_state import racks, worst_rack
+from kafkalint.model.facts.health.partition_state import rack_names, worst_rack
 from kafkalint.model.facts.nodes import (
     broker_count,
     brokers,
@@ -35,6 +34,7 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.topics.resolution import (
+    brokers_at_least,
     effective_min_isr,
     min_isr,
     replication_factor,
@@ -51,9 +51,9 @@ def is_writable(topic: Topic) -> Value[bool]:
     fits = derive(lambda replicas, least: replicas >= least, rf, m)
     if fits.or_else(False) or not fits.is_known:
         return fits
-    if not (members := brokers(topic.cluster)):
+    if not brokers(topic.cluster):
         raise Undecided("no broker of this cluster is described here", topic.cluster.anchor)
-    capped = all_of([versions.at_least(node.version, "3.7") for node in members])
+    capped = brokers_at_least(topic.cluster, "3.7")
     return capped.at(all_origins([m, rf])) if capped.is_known else capped
 
 
@@ -290,7 +290,7 @@ def _lacks_brokers(topic: Topic) -> bool:
 def _zone_loss_cause(topic: Topic) -> str:
     rf, lost = max(_zone_concentration(topic).data, key=lambda held: held[1] - held[0])
     zones = room_by_zone(topic.cluster).or_else({})
-    there = len({*racks(topic.cluster).data.values()} if topic.placement.is_known else zones)
+    there = len(rack_names(topic.cluster) if topic.placement.is_known else zones)
     return (
         f"replication factor {rf} over {there} zones loses {lost} of {rf} replicas, which stops "
         f"acks=all writes (min.insync.replicas is {effective_min_isr(topic).data})"

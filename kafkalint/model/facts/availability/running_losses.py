@@ -7,18 +7,19 @@ take over. Partitions that are already offline or below min.insync.replicas coun
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Cluster, Partition, Running, Topic
-from kafkalint.model.facts import fact, once
+from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.availability import failure_formulas
 from kafkalint.model.facts.availability.racks import rack
-from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.health.broker_balance import broker_load
+from kafkalint.model.facts.health.partition_state import broker_id, brokers_down
 from kafkalint.model.facts.health.running_cluster import BEHIND_RECORDS, is_lagging
 from kafkalint.model.facts.nodes import brokers, controllers
 from kafkalint.model.facts.topics.resolution import min_isr, unclean_election
@@ -89,30 +90,49 @@ class UnavailablePartitions(NamedTuple):
     refusing: int
 
 
-class _PartitionGroup(NamedTuple):
-    """The inputs that determine a partition's state, used to group equivalent partitions."""
+class PartitionGroup(NamedTuple):
+    """Partitions on which every loss has the same effect; `part` is the first of them."""
 
     part: Partition
     least: int | None
     unclean: bool
     is_capped: bool
+    members: list[PartitionId]
 
     def state(self, lost: frozenset[int] = _NONE) -> int | None:
+        """Return their state after losing the brokers `lost`."""
         return state(self.part, self.least, self.unclean, lost, self.is_capped)
 
 
 @once
-def partition_groups(cluster: Cluster) -> dict[_PartitionGroup, list[PartitionId]]:
-    """Group the partitions on which every loss has the same effect."""
-    groups: dict[_PartitionGroup, list[PartitionId]] = {}
+def _groups(cluster: Cluster) -> list[PartitionGroup]:
+    groups: dict[object, PartitionGroup] = {}
     recent = {versions.at_least(node.version, "3.7").or_else(None) for node in brokers(cluster)}
     is_capped = True in recent or False not in recent
     for topic in cluster.declared_topics:
         least, unclean = _enforced_min_isr(topic), unclean_election(topic).or_else(False)
         for part in topic.placement.or_else(()):
-            group = _PartitionGroup(part._replace(id=0), least, unclean, is_capped)
-            groups.setdefault(group, []).append(PartitionId(topic.name, part.id))
-    return groups
+            replicas, in_sync = tuple(sorted(part.replicas)), tuple(sorted(part.in_sync))
+            key = replicas, in_sync, part.eligible, part.offline, part.leader == -1, least, unclean
+            if (group := groups.get(key)) is None:
+                group = groups[key] = PartitionGroup(part, least, unclean, is_capped, [])
+            group.members.append(PartitionId(topic.name, part.id))
+    return [*groups.values()]
+
+
+@once
+def _group_indexes(cluster: Cluster) -> defaultdict[int, list[int]]:
+    by_broker = defaultdict(list)
+    for index, group in enumerate(_groups(cluster)):
+        for number in {*group.part.replicas, *group.part.in_sync}:
+            by_broker[number].append(index)
+    return by_broker
+
+
+def groups_on(cluster: Cluster, ids: Iterable[int]) -> list[PartitionGroup]:
+    """Return the groups with a replica on any of these brokers, in the order of the topics."""
+    groups, indexes = _groups(cluster), _group_indexes(cluster)
+    return [groups[index] for index in sorted({i for number in ids for i in indexes[number]})]
 
 
 def _enforced_min_isr(topic: Topic) -> int | None:
@@ -122,31 +142,24 @@ def _enforced_min_isr(topic: Topic) -> int | None:
         return configured
     if topic.defaults is None:  # its settings were not read, and may have an override
         return None
-    sources = (topic.defaults, *(node.settings for node in brokers(topic.cluster)))
-    texts = {source[_MIN_ISR].data: source[_MIN_ISR] for source in sources if _MIN_ISR in source}
-    values = [settings.parse(_MIN_ISR, text, "topic") for text in texts.values()]
+    texts = (topic.defaults.get(_MIN_ISR, absent()), *_distinct_min_isr(topic.cluster))
+    values = [settings.parse(_MIN_ISR, text, "topic") for text in texts]
     return max((int(value.data) for value in values if value.is_known), default=configured)
 
 
 @once
-def _partitions(cluster: Cluster) -> dict[_PartitionGroup, Counter[str]]:
-    groups = partition_groups(cluster).items()
-    return {group: Counter(part.topic for part in parts) for group, parts in groups}
-
-
-@once
-def down_brokers(cluster: Cluster) -> frozenset[int]:
-    """Return the IDs of the brokers that are known to be down."""
-    return frozenset(broker_id(node) for node in brokers(cluster) if not node.is_up.or_else(True))
+def _distinct_min_isr(cluster: Cluster) -> Iterable[Value[str]]:
+    texts = (node.settings.get(_MIN_ISR, absent()) for node in brokers(cluster))
+    return {text.data: text for text in texts}.values()
 
 
 @once
 def _current_states(cluster: Cluster) -> dict[int | None, Counter[str]]:
     """Return the partitions of each topic by their state."""
-    now: dict[int | None, Counter[str]] = {end: Counter() for end in (FINE, REFUSES, OFFLINE, None)}
-    for group, topics in _partitions(cluster).items():
-        now[group.state()].update(topics)
-    return now
+    now: dict[int | None, list[PartitionId]] = {end: [] for end in (FINE, REFUSES, OFFLINE, None)}
+    for group in _groups(cluster):
+        now[group.state()] += group.members
+    return {end: Counter(member.topic for member in members) for end, members in now.items()}
 
 
 @fact
@@ -165,44 +178,49 @@ def losses(cluster: Cluster) -> tuple[Loss, ...]:
     """
     if cluster.running is None or not brokers(cluster):
         return ()
-    at_broker: dict[int, list[_PartitionGroup]] = {}
-    for group in _partitions(cluster):
-        for number in group.part.replicas:
-            at_broker.setdefault(number, []).append(group)
-    sizes: Counter[str] = sum(_partitions(cluster).values(), Counter())
-    return tuple(_loss(cluster, domain, at_broker, sizes) for domain in _domains(cluster))
+    return tuple(
+        _partition_loss(cluster, lost)._replace(
+            kind=kind, name=name, quorum=quorum_left(cluster, voters, maybe)
+        )
+        for kind, name, lost, voters, maybe in _domains(cluster)
+    )
 
 
-def _loss(
-    cluster: Cluster,
-    domain: _Domain,
-    at_broker: dict[int, list[_PartitionGroup]],
-    sizes: Counter[str],
-) -> Loss:
-    ends = {end: Counter(topics) for end, topics in _current_states(cluster).items()}
+@once_per_key
+def _partition_loss(cluster: Cluster, lost: frozenset[int]) -> Loss:
+    """Return the loss of these brokers, without its kind, name and quorum."""
+    changes: defaultdict[int | None, Counter[str]] = defaultdict(Counter)
     uncounted = 0
-    for group in {member for number in domain.brokers for member in at_broker.get(number, ())}:
-        topics, end = _partitions(cluster)[group], group.state(domain.brokers)
-        ends[group.state()].subtract(topics)
-        ends[end].update(topics)
-        uncounted += topics.total() if end is None else 0
-    offline, refusing = +ends[OFFLINE], +ends[REFUSES]
-    worst = sorted(
-        (AffectedTopic(name, sizes[name], offline[name], refusing[name]))
-        for name in offline.keys() | refusing.keys()
+    for group in groups_on(cluster, lost):
+        if (after := group.state(lost)) is None:
+            uncounted += len(group.members)
+        elif after != FINE and after != (before := group.state()):
+            for member in group.members:
+                changes[before][member.topic] -= 1
+                changes[after][member.topic] += 1
+    now, unavailable = _current_states(cluster), unavailable_now(cluster)
+    # No topic recovers by a loss, so an unchanged topic cannot enter the list of the worst.
+    names = {*changes[OFFLINE], *changes[REFUSES], *_worst_now(cluster)}
+    affected = (
+        AffectedTopic(
+            name,
+            sum(counts[name] for counts in now.values()),
+            *(now[end][name] + changes[end][name] for end in (OFFLINE, REFUSES)),
+        )
+        for name in names
     )
-    worst.sort(key=lambda hit: (-hit.offline, -hit.refusing))
-    return Loss(
-        domain.kind,
-        domain.name,
-        tuple(sorted(domain.brokers)),
-        sizes.total(),
-        offline.total(),
-        refusing.total(),
-        uncounted,
-        quorum_left(cluster, domain.voters, domain.maybe),
-        tuple(worst[:MAX_LISTED_TOPICS]),
-    )
+    worst = sorted(affected, key=lambda hit: (-hit.offline, -hit.refusing, hit.topic))
+    offline = unavailable.offline + changes[OFFLINE].total()
+    refusing = unavailable.refusing + changes[REFUSES].total()
+    counts = broker_load(cluster).leaders.total(), offline, refusing, uncounted
+    return Loss("", "", tuple(sorted(lost)), *counts, absent(), tuple(worst[:MAX_LISTED_TOPICS]))
+
+
+@once
+def _worst_now(cluster: Cluster) -> list[str]:
+    offline, refusing = (_current_states(cluster)[end] for end in (OFFLINE, REFUSES))
+    names = sorted(offline + refusing, key=lambda name: (-offline[name], -refusing[name], name))
+    return names[:MAX_LISTED_TOPICS]
 
 
 def state(
@@ -213,11 +231,11 @@ def state(
     `least` is min.insync.replicas, None if unknown. It `is_capped` at the number of replicas since
     Kafka 3.7 (KAFKA-15583).
     """
-    left = [number for number in part.in_sync if number not in lost and part.leader != -1]
-    able = [n for n in part.eligible if n not in lost and n not in part.offline]
-    others = [n for n in part.replicas if n not in lost and n not in part.offline]
-    if not left and (able or (unclean and part.leader != -1)):
-        left = (able or others)[:1]
+    has_leader = part.leader != -1
+    left = [number for number in part.in_sync if number not in lost] if has_leader else []
+    if not left:
+        electable = part.eligible + (part.replicas if unclean and has_leader else ())
+        left = [n for n in electable if n not in lost and n not in part.offline][:1]
     if not left:
         return OFFLINE
     if least is None:
@@ -243,7 +261,7 @@ def _domains(cluster: Cluster) -> Iterator[_Domain]:
             for name in sorted({named[number] for number in by_broker}):
                 here = frozenset(number for number, place in named.items() if place == name)
                 yield _Domain(
-                    kind, name, here & by_broker.keys(), here & votes, votes - named.keys()
+                    kind, name, here.intersection(by_broker), here & votes, votes - named.keys()
                 )
 
 
@@ -267,7 +285,7 @@ def quorum_left(
     if len(well) < needed:
         return known(False, cluster.anchor)
     # A voter that stopped a moment ago does not count as lagging yet.
-    well -= down_brokers(cluster) | running.unreachable
+    well -= brokers_down(cluster) | running.unreachable
     well -= {voter.id for voter in voters if voter.silent.or_else(0) > _FETCH_TIMEOUT_SECONDS}
     well -= {voter.id for voter in voters if voter.lag.or_else(0) > BEHIND_RECORDS}
     if len(well) < needed:

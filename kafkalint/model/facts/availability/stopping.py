@@ -9,7 +9,7 @@ from kafkalint.model import Cluster, Node, Running
 from kafkalint.model.facts.availability import running_losses
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.availability.running_losses import OFFLINE, REFUSES, PartitionId
-from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.health.partition_state import broker_id, brokers_down
 from kafkalint.model.facts.nodes import brokers
 
 ZONE = "zone:"
@@ -65,7 +65,7 @@ def evaluate(cluster: Cluster, names: Collection[str]) -> Stop:
     """Return the damage of stopping the targets `names` together."""
     valid, running = targets(cluster), cluster.running or Running()
     stopped = frozenset(number for name in names for number in valid.get(name, ()))
-    down = running_losses.down_brokers(cluster)
+    down = brokers_down(cluster)
     # A broker that has just crashed stays in the ISR until its session expires.
     suspect = running.unreachable - down - stopped
     quorum = running_losses.quorum_left(cluster, stopped)
@@ -73,19 +73,20 @@ def evaluate(cluster: Cluster, names: Collection[str]) -> Stop:
     reasons += [f"{name} is not among the nodes read" for name in names if name not in valid]
     added: dict[int, list[PartitionId]] = {OFFLINE: [], REFUSES: []}
     unclean: list[PartitionId] = []
-    for group, partitions in running_losses.partition_groups(cluster).items():
-        if group.part.leader == -1 or (stopped - down).isdisjoint(group.part.in_sync):
+    leaving, lost = stopped - down, stopped | down
+    for group in running_losses.groups_on(cluster, leaving):
+        if group.part.leader == -1 or leaving.isdisjoint(group.part.in_sync):
             continue
-        after = group.state(down | stopped)
+        after = group.state(lost)
         if after is None:
             reasons.append("min.insync.replicas of some affected topics is unknown")
         elif after != group.state(down):
-            added[after] += partitions
-        elif after != group.state(down | stopped | suspect):
+            added[after] += group.members
+        elif suspect and after != group.state(lost | suspect):
             silent = sorted(suspect.intersection(group.part.replicas))
             reasons += [f"broker {number} is needed but unreachable" for number in silent]
-        if group.unclean and after != group._replace(unclean=False).state(down | stopped):
-            unclean += partitions
+        if group.unclean and after != group._replace(unclean=False).state(lost):
+            unclean += group.members
     return Stop(
         tuple(sorted(added[OFFLINE])),
         tuple(sorted(added[REFUSES])),

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from kafkalint.core.values import Value, absent, derive, known, unknown
 from kafkalint.model import Cluster, Directory, Node, Partition
-from kafkalint.model.facts import fact, once
+from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.amounts import format_bytes
@@ -141,6 +141,12 @@ def affected_topics(directory: Directory) -> tuple[str, ...]:
 def top_topics(counts: Counter[str]) -> tuple[str, ...]:
     """Return the few topics with the highest counts."""
     return tuple(name for name, _ in counts.most_common(MAX_LISTED_TOPICS))
+
+
+@once_per_key
+def partitions_on(cluster: Cluster, ids: frozenset[int]) -> Counter[str]:
+    """Count the partitions with a replica on any of these brokers, by topic."""
+    return count_partitions(cluster, lambda part: not ids.isdisjoint(part.replicas))
 
 
 def count_partitions(cluster: Cluster, matches: Callable[[Partition], bool]) -> Counter[str]:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.core.values import Value, any_of, known, unknown
-from kafkalint.model import Cluster, ConsumerGroup, Topic
-from kafkalint.model.facts import fact, once
+from kafkalint.model import Cluster, ConsumerGroup
+from kafkalint.model.facts import fact
 from kafkalint.model.facts.storage.retention import cleanup_policy, retention_bytes, retention_ms
+from kafkalint.model.facts.topics.resolution import topics_by_name
 
 SMALL_LAG, LARGE_LAG, EXTREME_LAG = 100, 10_000, 10_000_000
 """Records: in flight at any time, written to a busy topic within seconds, and within hours."""
@@ -102,14 +103,9 @@ def _expiring(group: ConsumerGroup) -> dict[str, int]:
 
 def _limits(cluster: Cluster, name: str) -> list[str]:
     """Return the keys that limit a topic's retention. By default, only time does."""
-    if (topic := _topics_by_name(cluster).get(name)) is None:
+    if (topic := topics_by_name(cluster).get(name)) is None:
         return ["retention.ms"]
     age, size = retention_ms(topic).or_else(0), retention_bytes(topic).or_else(-1)
     deletes = "delete" in cleanup_policy(topic).or_else(("delete",))
     limits = {"retention.ms": age, "retention.bytes": size}
     return [key for key, limit in limits.items() if deletes and limit >= 0]
-
-
-@once
-def _topics_by_name(cluster: Cluster) -> dict[str, Topic]:
-    return {topic.name: topic for topic in cluster.declared_topics}

@@ -7,12 +7,12 @@ Replicas that a reassignment is still copying do not count as missing.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from typing import NamedTuple
 
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Cluster, Node, Partition, Topic
-from kafkalint.model.facts import fact, once
+from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.availability.racks import rack
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.settings.resolution import effective
@@ -96,15 +96,16 @@ def partitions_sharing_racks(topic: Topic) -> Value[tuple[int, ...]]:
     if not by_broker.is_known or not topic.placement.is_known:
         unclear = by_broker if not by_broker.is_known else topic.placement
         return unknown(unclear.reason, *unclear.origins)
-    names: dict[int, str | None] = by_broker.data
-    spreads = [(part.id, _spread(topic.cluster, part, names)) for part in topic.placement.data]
-    sharing = [number for number, spread in spreads if spread is not None and spread.is_uneven]
-    if not sharing and None in names.values() and _is_unclear(topic.placement.data, names):
+    spreads = zip(topic.placement.data, _spreads(topic), strict=True)
+    sharing = [part.id for part, spread in spreads if spread is not None and spread.is_uneven]
+    names = by_broker.data
+    if not sharing and None in rack_names(topic.cluster) and _is_unclear(topic, names):
         return unknown("the rack of a broker that is down is not known", topic.anchor)
     return known(tuple(sharing), *topic.placement.origins)
 
 
-def _is_unclear(parts: Iterable[Partition], names: dict[int, str | None]) -> bool:
+def _is_unclear(topic: Topic, names: dict[int, str | None]) -> bool:
+    parts = topic.placement.data
     return any(names.get(number) is None for part in parts for number in part.replicas)
 
 
@@ -120,25 +121,25 @@ class RackSpread(NamedTuple):
 
 
 @once
-def _spreads(cluster: Cluster) -> dict[object, RackSpread | None]:
-    """Return the cache of spreads by placement."""
-    return {}
+def _spreads(topic: Topic) -> list[RackSpread | None]:
+    """Return the spread of each partition over the racks; None if a rack is unknown."""
+    names = racks(topic.cluster).data
+    kept = ({*part.replicas}.difference(part.removing) for part in topic.placement.data)
+    return [_spread(topic.cluster, tuple(map(names.get, replicas))) for replicas in kept]
 
 
-def _spread(cluster: Cluster, part: Partition, names: dict[int, str | None]) -> RackSpread | None:
-    """Return the spread of `part` over the racks; None if a rack is unknown."""
-    cache = _spreads(cluster)
-    placement = (part.replicas, part.removing)
-    if placement in cache:
-        return cache[placement]
-    taken = Counter(names.get(number) for number in set(part.replicas) - set(part.removing))
-    spread = None
-    if None not in taken:
-        replicas, there = taken.total(), len({*names.values()} - {None})
-        is_uneven = replicas > 1 and len(taken) < min(replicas, there)
-        spread = RackSpread(replicas, max(taken.values(), default=0), is_uneven)
-    cache[placement] = spread
-    return spread
+@once_per_key
+def _spread(cluster: Cluster, used: tuple[str | None, ...]) -> RackSpread | None:
+    taken = Counter(used)
+    is_uneven = len(taken) < min(len(used), len(rack_names(cluster) - {None}))
+    most = max(taken.values(), default=0)
+    return None if None in taken else RackSpread(len(used), most, is_uneven)
+
+
+@once
+def rack_names(cluster: Cluster) -> set[str | None]:
+    """Return the distinct values of `racks`, which must be known."""
+    return {*racks(cluster).data.values()}
 
 
 @fact
@@ -148,7 +149,7 @@ def worst_rack(topic: Topic) -> Value[tuple[RackSpread, ...]]:
     for value in (by_broker, placement):
         if not value.is_known:
             return unknown(value.reason, *value.origins)
-    spreads = {_spread(topic.cluster, part, by_broker.data): None for part in placement.data}
+    spreads = dict.fromkeys(_spreads(topic))
     if None in spreads:
         return unknown("the rack of a broker that is down is not known", topic.anchor)
     return known(tuple(spreads), *placement.origins)

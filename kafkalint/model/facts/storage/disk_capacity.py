@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections import Counter, defaultdict
+from operator import mul
 from typing import Any, NamedTuple
 
-from kafkalint.core.values import Value, absent, all_origins, derive, known, unknown
-from kafkalint.model import Directory, Node, Topic
+from kafkalint.core.values import Origin, Value, absent, derive, known, unknown
+from kafkalint.model import Cluster, Directory, Node, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.nodes import broker_count
@@ -28,6 +30,7 @@ _MIN_WRITE_RATE = 50_000
 """Minimum write rate assumed for a production broker, in bytes per second."""
 _BUSY_PARTITION_COUNT = 10
 """Partition count from which the assumed write rate doubles."""
+_MAX_LOCATIONS = 3
 _WEEK = 7 * 86_400
 _LONG_TERM_WRITE_RATE = 5_000
 """Write rate assumed for retention beyond a week, in bytes per second."""
@@ -46,17 +49,20 @@ def retained_bytes(node: Node) -> Value[int]:
 
     Absent if there are none.
     """
-    shares = [share for share in _shares(node) if not share.size.is_absent]
+    shares = _shares(node.cluster)[broker_id(node)]
     if not shares or node.replicas.or_else(1) == 0:
         return absent(node.anchor)
-    parts = [derive(lambda number, size: number * size, *share) for share in shares]
-    total = derive(lambda *sizes: sum(sizes), *parts)
-    places = all_origins([share.size for share in shares])[:3]
-    is_running = node.cluster.running is not None
-    if not total.is_known:  # the number of brokers, perhaps: then one replica may be too much
-        alone = max((share.size for share in shares), key=lambda size: size.or_else(0))
-        return alone if alone.or_else(0) > (disk_bytes(node).data or alone.data or 0) else total
-    return known(total.data, *((node.anchor, *places) if is_running else places))
+    total, places = 0, dict[Origin, None]()
+    for replicas, size in shares:
+        if not (replicas.is_known and size.is_known):  # one replica may already be too much
+            alone = max((share.size for share in shares), key=lambda size: size.or_else(0))
+            is_too_large = alone.or_else(0) > (disk_bytes(node).data or alone.data or 0)
+            return alone if is_too_large else derive(mul, replicas, size)
+        total += replicas.data * size.data
+        if len(places) < _MAX_LOCATIONS:
+            places |= dict.fromkeys(size.origins)
+    own = [node.anchor] if node.cluster.running else []
+    return known(total, *own, *[*places][:_MAX_LOCATIONS])
 
 
 @fact
@@ -68,7 +74,7 @@ def needed_bytes(node: Node) -> Value[int]:
     retained, kept = retained_bytes(node), longest_retention(node)
     if not kept.is_known:
         return retained
-    partitions = (_replicas(x, node).or_else(0) or 0 for x in topics(node.cluster) if x.partitions)
+    partitions = (_equal_share(x).or_else(0) or 0 for x in topics(node.cluster) if x.partitions)
     slow = _MIN_WRITE_RATE if sum(partitions) < _BUSY_PARTITION_COUNT else 2 * _MIN_WRITE_RATE
     streamed = kept.map(
         lambda age: max(slow * min(age // 1000, _WEEK), _LONG_TERM_WRITE_RATE * (age // 1000))
@@ -108,26 +114,31 @@ def _disk(directory: Directory) -> Value[int]:
 
 
 @once
-def _shares(node: Node) -> list[_Share]:
-    """Return the replica count and maximum replica size of each topic on the broker."""
-    shares = []
-    for topic in topics(node.cluster):
-        replicas = _replicas(topic, node)
-        if replicas.or_else(1):
-            shares.append(_Share(replicas, _bytes_of_a_replica(topic)))
+def _shares(cluster: Cluster) -> defaultdict[int, list[_Share]]:
+    """Return the shares of the topics with a size limit, by broker ID."""
+    shares, ids = defaultdict(list), {*map(broker_id, cluster.nodes)}
+    for topic in topics(cluster):
+        if (size := _bytes_of_a_replica(topic)).is_absent:
+            continue
+        if topic.placement.is_known:
+            held = Counter(number for part in topic.placement.data for number in {*part.replicas})
+            by_count = {count: _Share(known(count), size) for count in {*held.values()}}
+            for number, count in held.items():
+                shares[number].append(by_count[count])
+        elif (replicas := _equal_share(topic)).or_else(1):
+            for number in ids:
+                shares[number].append(_Share(replicas, size))
     return shares
 
 
-def _replicas(topic: Topic, node: Node) -> Value[int]:
-    """Return the replicas on one broker: placed ones, else its equal share."""
-    if topic.placement.is_known:
-        mine = [part for part in topic.placement.data if broker_id(node) in part.replicas]
-        return known(len(mine), topic.anchor)
+@once
+def _equal_share(topic: Topic) -> Value[int]:
+    """Return the replicas on each broker if they are spread evenly."""
     return derive(
         lambda partitions, copies, members: partitions * copies // members if members else 0,
         partition_count(topic),
         replication_factor(topic),
-        broker_count(node.cluster),
+        broker_count(topic.cluster),
     )
 
 

@@ -12,7 +12,7 @@ from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.storage.data_directories import directories
 from kafkalint.model.facts.storage.retention import cleanup_policy
-from kafkalint.model.facts.topics.resolution import topic_setting
+from kafkalint.model.facts.topics.resolution import topic_setting, topics_by_name
 
 _SEGMENTS = 10
 """Segment limit for a replica with few keys; compaction leaves two or three segments."""
@@ -27,28 +27,39 @@ def uncompacted_replicas(node: Node) -> Value[tuple[str, ...]]:
     Internal topics hold few keys. Other topics are compared across replicas, because each broker
     compacts independently.
     """
-    topics = {topic.name: topic for topic in node.cluster.declared_topics}
+    limits = _compacted_size_limits(node.cluster)
     grown = {
         replica: size
         for directory in directories(node)
         for replica, size in directory.sizes.items()
-        if _is_uncompacted(replica, size, topics.get(replica.rpartition("-")[0]))
+        if size > limits.get(name := replica.rpartition("-")[0], size)
+        and _is_uncompacted(replica, size, topics_by_name(node.cluster)[name])
     }
     largest = sorted(grown, key=grown.__getitem__, reverse=True)
     texts = tuple(f"{replica} ({format_bytes(grown[replica])})" for replica in largest)
-    unread = next(
-        (t.partial for t in topics.values() if t.partial), node.cluster.unknown_topics_reason
-    )
+    unread = _unread_settings_reason(node.cluster)
     if not texts and (unread or node.explicit_directories is None):
         return unknown(unread or "the log directories were not read", node.anchor)
     return known(texts, node.anchor)
 
 
-def _is_uncompacted(replica: str, size: int, topic: Topic | None) -> bool:
-    if topic is None or "compact" not in (cleanup_policy(topic).or_else(None) or ()):
-        return False
-    if size <= _SEGMENTS * topic_setting(topic, "segment.bytes").or_else(size):
-        return False
+@once
+def _unread_settings_reason(cluster: Cluster) -> str:
+    reasons = (topic.partial for topic in topics_by_name(cluster).values())
+    return next(filter(None, reasons), cluster.unknown_topics_reason)
+
+
+@once
+def _compacted_size_limits(cluster: Cluster) -> dict[str, int]:
+    return {
+        name: _SEGMENTS * segment.data
+        for name, topic in topics_by_name(cluster).items()
+        if "compact" in (cleanup_policy(topic).or_else(None) or ())
+        and (segment := topic_setting(topic, "segment.bytes")).is_known
+    }
+
+
+def _is_uncompacted(replica: str, size: int, topic: Topic) -> bool:
     return topic.kind == "internal" or size > _SIZE_FACTOR * min(
         _replica_sizes(topic.cluster)[replica]
     )

@@ -17,11 +17,15 @@ from kafkalint.core.values import (
     unknown,
 )
 from kafkalint.model import Cluster, Topic
-from kafkalint.model.facts import fact
+from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.settings.resolution import effective, is_set
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.model.facts.storage.amounts import format_duration
-from kafkalint.model.facts.topics.resolution import common_broker_value, topic_setting
+from kafkalint.model.facts.topics.resolution import (
+    common_broker_value,
+    is_set_on_any_broker,
+    topic_setting,
+)
 
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")
 _DAY = 86_400_000
@@ -127,22 +131,15 @@ def explicit_origins(value: Value[Any]) -> tuple[Origin, ...]:
     return () if value.is_default else value.origins
 
 
+@once_per_key
 def duration(cluster: Cluster, stem: str) -> Value[Any]:
     """Return the first set of `stem`.ms, .minutes and .hours, or the default, in milliseconds.
 
     The order is Kafka's own (ServerTopicConfigSynonyms): a finer unit wins.
     """
-    memo_key = f"duration of {stem}"
-    value: Value[Any] | None = cluster.memo.get(memo_key)
-    if value is None:
-        value = cluster.memo[memo_key] = _duration(cluster, stem)
-    return value
-
-
-def _duration(cluster: Cluster, stem: str) -> Value[Any]:
     units = ("ms", "minutes", "hours") if stem == "log.retention" else ("ms", "hours")
     for unit in units:
-        if any(is_set(node, f"{stem}.{unit}") for node in brokers(cluster)):
+        if is_set_on_any_broker(cluster, f"{stem}.{unit}"):
             return _scaled(common_broker_value(cluster, f"{stem}.{unit}"), unit)
     for unit in units:
         values = [effective(node, f"{stem}.{unit}") for node in brokers(cluster)]
@@ -159,15 +156,19 @@ def _scaled(value: Value[Any], unit: str) -> Value[Any]:
 def is_kept_twice(topic: Topic) -> Value[bool]:
     """Return whether a tiered topic has no separate local retention limit."""
     tiered = topic.settings.get("remote.storage.enable", known("false", topic.anchor))
-    members = brokers(topic.cluster)
-    if topic.partial or any(node.partial for node in members):
+    if topic.partial or _has_partial_broker(topic.cluster):
         return unknown("local.retention.ms may be set elsewhere", *tiered.origins)
     is_limited = any(
         f"local.retention.{unit}" in topic.settings
-        or any(is_set(node, f"log.local.retention.{unit}") for node in members)
+        or is_set_on_any_broker(topic.cluster, f"log.local.retention.{unit}")
         for unit in ("ms", "bytes")
     )
     return tiered.map(lambda text: text.strip().lower() == "true" and not is_limited)
+
+
+@once
+def _has_partial_broker(cluster: Cluster) -> bool:
+    return any(node.partial for node in brokers(cluster))
 
 
 @fact

@@ -83,6 +83,7 @@ _PROGRAMS = (
 """Names that these programs' own documentation gives the topics."""
 
 
+@once
 def state_program(topic: Topic) -> Program | None:
     """Return the program that keeps its state in the topic, if one is known to."""
     named = _by_setting(topic.cluster).get(topic.name)

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
+from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Topic
-from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts import fact, once, once_per_key, subject
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers, is_broker
 from kafkalint.model.facts.settings.resolution import effective, is_set
 
@@ -187,14 +187,16 @@ def unclean_election(topic: Topic) -> Value[bool]:
     In KRaft, the active controller elects leaders by its own configuration, and each may become it.
     """
     value = topic_setting(topic, _UNCLEAN)
-    if _UNCLEAN in topic.settings:
-        return value
-    enabled = [
-        own for node in controllers(topic.cluster) if (own := effective(node, _UNCLEAN)).or_else(0)
-    ]
+    return value if _UNCLEAN in topic.settings else _default_unclean_election(topic.cluster, value)
+
+
+@once_per_key
+def _default_unclean_election(cluster: Cluster, value: Value[bool]) -> Value[bool]:
+    values = (effective(node, _UNCLEAN) for node in controllers(cluster))
+    enabled = [own for own in values if own.or_else(False)]
     if enabled and not is_set_for_all_brokers(value):
         return enabled[0].at(all_origins(enabled))
-    return controller_value(topic.cluster, _UNCLEAN, value, since="")
+    return controller_value(cluster, _UNCLEAN, value, since="")
 
 
 @fact
@@ -228,15 +230,30 @@ def topic_setting(topic: Topic, key: str) -> Value[Any]:
     return inherited
 
 
+@once_per_key
 def _inherited(cluster: Cluster, key: str) -> Value[Any]:
-    """Return the value for all topics that do not set the key, cached for thousands of them."""
-    memo_key = f"inherited {key}"
-    value: Value[Any] | None = cluster.memo.get(memo_key)
-    if value is None:
-        synonyms = kafka_settings.synonyms(key) or (key,)
-        written = (s for s in synonyms if any(is_set(node, s) for node in brokers(cluster)))
-        value = cluster.memo[memo_key] = common_broker_value(cluster, next(written, synonyms[-1]))
-    return value
+    """Return the value for all topics that do not set the key."""
+    synonyms = kafka_settings.synonyms(key) or (key,)
+    written = (synonym for synonym in synonyms if is_set_on_any_broker(cluster, synonym))
+    return common_broker_value(cluster, next(written, synonyms[-1]))
+
+
+@once_per_key
+def is_set_on_any_broker(cluster: Cluster, key: str) -> bool:
+    """Return whether a user set the key on at least one broker."""
+    return any(is_set(node, key) for node in brokers(cluster))
+
+
+@once_per_key
+def brokers_at_least(cluster: Cluster, version: str) -> Value[bool]:
+    """Return whether all brokers run this version of Kafka or a later one."""
+    return all_of([versions.at_least(node.version, version) for node in brokers(cluster)])
+
+
+@once
+def topics_by_name(cluster: Cluster) -> dict[str, Topic]:
+    """Return the declared topics by name."""
+    return {topic.name: topic for topic in cluster.declared_topics}
 
 
 def controller_value(cluster: Cluster, key: str, value: Value[Any], since: str) -> Value[Any]:
@@ -270,20 +287,13 @@ def is_set_for_all_brokers(value: Value[Any]) -> bool:
     return bool(value.origins) and value.origins[0].logical.startswith("all brokers · ")
 
 
+@once_per_key
 def common_broker_value(cluster: Cluster, key: str) -> Value[Any]:
     """Return the brokers' value of `key`: the lowest if they differ, unknown if one is unknown.
 
     Replica counts cannot be lower than 1, so a known 1 decides even if others are unknown.
     False counts as lower than true; different texts give an unknown value.
     """
-    memo_key = f"agreed {key}"
-    if memo_key not in cluster.memo:
-        cluster.memo[memo_key] = _agree(cluster, key)
-    value: Value[Any] = cluster.memo[memo_key]
-    return value
-
-
-def _agree(cluster: Cluster, key: str) -> Value[Any]:
     values = [effective(node, key) for node in brokers(cluster)]
     if not values:
         reason = cluster.unknown_nodes_reason

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, absent, known
-from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.nodes import OPERATORS, broker_count, brokers
 from kafkalint.model.facts.topics.resolution import (
+    brokers_at_least,
     min_isr,
     min_isr_key,
     replication_factor,
@@ -36,6 +36,7 @@ def durable_replicas(topic: Topic) -> Value[int]:
     return known(max(DURABLE, min(wanted, count)), topic.anchor)
 
 
+@once
 def _is_on_one_machine(cluster: Cluster) -> bool:
     """Return whether the only broker described here finds ZooKeeper on its own machine."""
     servers = [node.settings.get("zookeeper.connect", absent()) for node in brokers(cluster)]
@@ -96,9 +97,7 @@ def _blocked_by(least: int, topic: Topic) -> list[tuple[str, list[Topic]]]:
     """
     if not _shares_min_isr(topic):
         return []
-    is_capped = all(
-        versions.at_least(node.version, "3.7").or_else(False) for node in brokers(topic.cluster)
-    )
+    is_capped = brokers_at_least(topic.cluster, "3.7").or_else(False)
     return [
         (key, others)
         for (replicas, key), others in _sharing_by_replicas(topic.cluster).items()

@@ -112,6 +112,10 @@ def _partition(
     looked_twice: bool,
 ) -> Partition:
     """Build a partition, marking it settled if both health samples agree."""
+    if not (move or later) and seen.leader != -1 and {*seen.isr}.issuperset(seen.replicas):
+        return Partition(
+            seen.id, seen.leader, seen.replicas, seen.isr, seen.elr or (), seen.offline
+        )
     adding = move.adding if move else ()
     awaited = {*seen.replicas}.difference(adding)
     unwell = (seen.leader == -1, not awaited.issubset(seen.isr))
@@ -182,14 +186,12 @@ def _newest(snapshot: Snapshot) -> dict[str, float]:
 
 def _sums(anchor: Origin, numbers: Iterable[tuple[str, int | None]]) -> dict[str, Value[int]]:
     """Sum record counts by topic; a missing count makes the sum unknown."""
-    sums: dict[str, Value[int]] = {}
-    for topic, number in sorted(numbers, key=lambda pair: pair[0]):
-        before = sums.get(topic, known(0, anchor))
-        if number is None or before.is_unknown:
-            sums[topic] = unknown("the end offset of a partition is unknown", anchor)
-        else:
-            sums[topic] = known(before.data + max(number, 0), anchor)
-    return sums
+    sums: dict[str, int | None] = {}
+    for topic, number in numbers:
+        before = sums.get(topic, 0)
+        sums[topic] = None if number is None or before is None else before + max(number, 0)
+    unread = unknown("the end offset of a partition is unknown", anchor)
+    return {name: unread if n is None else known(n, anchor) for name, n in sorted(sums.items())}
 
 
 def acls(snapshot: Snapshot) -> tuple[Acl, ...]:
