@@ -30,7 +30,7 @@ PEER_OPTIONS = {
     "checkov": "--directory . --quiet --compact --soft-fail --skip-download",
     "trivy": "config . --quiet --skip-check-update --skip-version-check --disable-telemetry",
 }
-PEER_SECONDS = 300
+PEER_SECONDS = 30  # per directory; a slower tool is reported with a lower bound
 TIMED_OUT = 124  # the exit status of timeout(1)
 
 

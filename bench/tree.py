@@ -1,12 +1,7 @@
-"""A generated tree of 400 files, as a platform repository looks: most of it is not Kafka.
-
-50 Compose projects (every second one with a broker), 250 Kubernetes manifests, 50 property
-files (every fifth a broker's), 50 Terraform files. The same seed gives the same tree.
-"""
+"""Generated inputs: a Compose file with one broker, and a repository without Kafka."""
 
 from __future__ import annotations
 
-import random
 from itertools import islice
 from pathlib import Path
 
@@ -80,26 +75,6 @@ spec:
   ports: [{{port: 80, targetPort: 8080}}]
 """
 
-BROKER = """\
-broker.id={n}
-listeners=SASL_SSL://0.0.0.0:9093
-advertised.listeners=SASL_SSL://kafka-{n}.example.com:9093
-security.inter.broker.protocol=SASL_SSL
-log.dirs=/var/lib/kafka/data
-num.partitions=3
-default.replication.factor={replicas}
-min.insync.replicas=2
-zookeeper.connect=zk-1.example.com:2181,zk-2.example.com:2181,zk-3.example.com:2181/kafka
-"""
-
-APPLICATION = """\
-server.port=8080
-spring.application.name=service-{n}
-spring.kafka.bootstrap-servers=kafka-1.example.com:9093
-spring.datasource.url=jdbc:postgresql://db/service-{n}
-logging.level.root=INFO
-"""
-
 TERRAFORM = """\
 resource "aws_s3_bucket" "logs_{n}" {{
   bucket = "logs-{n}"
@@ -118,28 +93,7 @@ resource "aws_security_group" "service_{n}" {{
 """
 
 
-def write(root: Path, seed: int = 7) -> int:
-    """Write the tree below `root`; gives the number of files."""
-    chance = random.Random(seed)
-    count = 0
-    for n in range(50):
-        text = COMPOSE_BROKER if n % 2 else COMPOSE_OTHER
-        count += _put(root / f"services/s{n}/compose.yml", text, n, chance)
-    for n in range(250):
-        count += _put(root / f"k8s/team-{n % 9}/app-{n}.yaml", MANIFEST, n, chance)
-    for n in range(50):
-        broker = n % 5 == 0
-        path = root / (
-            f"brokers/b{n}/server.properties" if broker else f"apps/a{n}/application.properties"
-        )
-        count += _put(path, BROKER if broker else APPLICATION, n, chance)
-    for n in range(50):
-        count += _put(root / f"terraform/m{n}/main.tf", TERRAFORM, n, chance)
-    return count
-
-
-def _put(path: Path, template: str, n: int, chance: random.Random | None = None) -> int:
-    kafka = chance is not None and chance.random() < 0.3
+def _put(path: Path, template: str, n: int) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(
         template.format(
@@ -149,12 +103,11 @@ def _put(path: Path, template: str, n: int, chance: random.Random | None = None)
             patch=n % 4,
             port=19000 + n,
             replicas=1 + n % 3,
-            variable="KAFKA_BOOTSTRAP_SERVERS" if kafka else "DATABASE_HOST",
-            value="kafka-1.example.com:9093" if kafka else "db.example.com",
+            variable="DATABASE_HOST",
+            value="db.example.com",
         ),
         encoding="utf-8",
     )
-    return 1
 
 
 SOURCE = """\
