@@ -99,6 +99,15 @@ def test_one_compose_file_needs_click_pyyaml_and_rich_alone(of_one_compose_file:
     assert packages(of_one_compose_file) <= NEEDED_ANYWAY
 
 
+def test_one_compose_file_imports_a_bounded_number_of_modules(
+    of_one_compose_file: set[str],
+) -> None:
+    own = {module for module in of_one_compose_file if module.startswith("kafkalint.")}
+
+    assert len(own) <= 440
+    assert not own & {"kafkalint.checks.msk", "kafkalint.checks.swarm"}
+
+
 def test_heavy_standard_modules_are_not_imported(of_one_compose_file: set[str]) -> None:
     assert of_one_compose_file & HEAVY == set()
 
