@@ -314,7 +314,7 @@ def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
     """
     branches = (
         f"{re.escape(first)}(?:{'|'.join(re.escape(text[1:]) for text in group)})"
-        for first, group in groupby(sorted(texts, reverse=True), itemgetter(0))
+        for first, group in groupby(sorted(filter(None, texts), reverse=True), itemgetter(0))
     )
     return re.compile("|".join(branches) or _NOTHING)
 

@@ -328,6 +328,24 @@ def test_setting_after_empty_password_is_not_redacted() -> None:
     assert any("log.retention.ms" in finding.message for finding in report.findings)
 
 
+@pytest.mark.parametrize("between", ["", "log.dirs=/var/lib/kafka\n"])
+def test_password_below_its_key_is_hidden_after_an_empty_setting(between: str) -> None:
+    settings = "ssl.keystore.type=JKS\nssl.endpoint.identification.algorithm=\n"
+    secret = "  ssl.key.password=\n  Tr0ub4dor.horse\n"
+    report = audited(server_properties=BROKER + settings + between + secret)
+    assert "Tr0ub4dor" not in everything(report)
+
+
+def test_line_of_spaces_in_a_secret_does_not_affect_the_findings() -> None:
+    def messages(blank_line: str) -> list[str]:
+        lines = (LOGIN, blank_line, 'username="orders" password="Tr0ub4dor";')
+        value = "".join(f"        {line}\n" for line in lines)
+        report = audited(compose_yml=f"{SERVICE}      KAFKA_SASL_JAAS_CONFIG: |\n{value}")
+        return [finding.message for finding in report.findings]
+
+    assert messages(" " * 8) == messages("") != []
+
+
 def test_a_password_without_its_equals_sign_is_hidden() -> None:
     secret = password(random.Random(5))
     report = audited(compose_yml=f"{LISTED}      - KAFKA_SSL_KEY_PASSWORD {secret}\n")

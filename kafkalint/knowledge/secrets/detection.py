@@ -27,7 +27,7 @@ _SECRET = regex(
     re.VERBOSE,
 )
 SENSITIVE_WORD = regex("pass|pw|secret|token|key|jaas|truststore|credential|auth|license")
-"""Every sensitive key contains one of these words, in lower case."""
+"""A prefilter for `_SECRET`: each of its alternatives must contain one of these words."""
 
 # What Docker images of Kafka call credentials are names of files that hold them.
 _FILE_NAMES = regex(r"ssl[.-](key|keystore|truststore)[.-]credentials$")

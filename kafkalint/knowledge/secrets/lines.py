@@ -70,10 +70,13 @@ _BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")
 _ESCAPED_BREAK = regex(r"\\{1,2}[nr]")
 _DETACHED_VALUE = regex(
     r"""(?m)^[ \t"'-]{0,80}(?P<key>[\w.-]{1,200})"""
-    r"""(?:[ \t]{0,9}[=:][ \t]{0,9}\r?\n[ \t]{0,80}|[ \t]{1,9})"""
-    r"""(?=(?P<value>[^\s#!\[\]{}<=:"'$|>-][^\s"']{0,200})["']?[ \t]{0,9}\r?$)"""
+    r"""(?=(?:[ \t]{0,9}[=:][ \t]{0,9}\r?\n[ \t]{0,80}|[ \t]{1,9})"""
+    r"""(?P<value>[^\s#!\[\]{}<=:"'$|>-][^\s"']{0,200})["']?[ \t]{0,9}\r?$)"""
 )
-"""A value on the line after its key, or without an equals sign before it."""
+"""A value on the line after its key, or without an equals sign before it.
+
+A match consumes only the key, because the next line can itself be the key of a secret.
+"""
 _GLUED = regex(r"(?m)^[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S{4,200})")
 """A value without anything between it and its key."""
 _TRAILING_SECRET = regex(
