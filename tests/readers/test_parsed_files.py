@@ -94,6 +94,8 @@ def test_overlay_reaches_kafka_in_its_base(tmp_path: Path, base: str, reference:
         f"name: x\n--- {{{SERVICES}}}",
         f"name: &key services\n{SERVICES.replace('services', '*key ')}",
         f"{{{{- /*\nlicense: MIT\n*/}}}}\nname: x\n{SERVICES}",
+        "{#\nauthor: platform team\n#}\nkafka:\n  image: wurstmeister/kafka\n",
+        'kafka:\n  image: wurstmeister/kafka\n  labels: ["first\nnote: second"]\n',
     ],
 )
 def test_top_level_scalar_hides_no_compose_service(tmp_path: Path, content: str) -> None:

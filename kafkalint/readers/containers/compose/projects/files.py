@@ -23,9 +23,7 @@ WORKFLOWS = ".github/workflows/"
 _STARTED_BY = (b"image", b"build", b"extends")
 _INCLUDE = regex(rb"include[\"']?\s*:")
 _DOCUMENT_START = regex(rb"\n---(?=\s)")
-_TEMPLATE_HEADER = regex(rb"(?:\{\{-? ?/\*[^*]*+\*/ ?-?\}\})?")
-_TOP_LEVEL_SCALAR = regex(rb"\n[a-z]\w*: +[\w\"']")
-"""Rules out format 1, in which every top-level key is a service."""
+_TEMPLATE_HEADER = regex(rb"\A\{\{-? ?/\*[^*]*+\*/ ?-?\}\}")
 _KAFKA_HINTS = (
     *("kafka", "zoo", "redpanda", "env_file", "extends"),
     *("confluent", "cp-server", "fast-data-dev", "lensesio", "landoop"),  # need no variable
@@ -65,7 +63,7 @@ def may_run_kafka(text: Text) -> bool:
 
     Any build, variable, escape or include counts, even if Kafka is never named.
     """
-    content = _TEMPLATE_HEADER.sub(b"\n", text.plain.encode(errors="replace"), count=1)
+    content = b"\n" + _TEMPLATE_HEADER.sub(b"", text.plain.encode(errors="replace"))
     documents = _DOCUMENT_START.split(content.replace(b"\r", b"\n"))
     if WORKFLOWS not in text.path and not any(map(_may_have_services, documents)):
         return False
@@ -75,9 +73,12 @@ def may_run_kafka(text: Text) -> bool:
 
 
 def _may_have_services(document: bytes) -> bool:
-    if not _TOP_LEVEL_SCALAR.search(document) and any(word in document for word in _STARTED_BY):
+    key = _first_key(document)
+    # In format 1, every top-level key is a service and none has a scalar value.
+    has_top_level_scalar = (key and key[1]) or b"\napiVersion:" in document
+    if not has_top_level_scalar and any(word in document for word in _STARTED_BY):
         return True
-    if _first_key(document):
+    if key:
         return _SECTION.search(document) is not None
     return b"services" in document or _INCLUDE.search(document) is not None
 

@@ -45,9 +45,9 @@ def join(projects: Sequence[Layers], documents: Documents) -> list[Layers]:
     users = Counter(network for project in seen for network in project.networks)
     first = list(range(len(seen)))  # The index of the first project in each project's group.
     for index, project in enumerate(seen):
-        texts = [text for path, _ in projects[index] if (text := documents.perhaps(path))]
         if all(users[network] == 1 for network in project.networks):
             continue
+        texts = [text for path, _ in projects[index] if (text := documents.perhaps(path))]
         hosts = {host for text in texts for host in _HOST.findall(text.content)}
         for host in sorted(hosts - project.names):
             others = [n for n in providers.get(host, ()) if seen[n].networks & project.networks]
