@@ -13,18 +13,13 @@ import os
 import pickle
 import signal
 import threading
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from concurrent.futures import ProcessPoolExecutor
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import ExitStack, suppress
+from multiprocessing.connection import Connection, wait
 from typing import Any, TypeVar
 
 T = TypeVar("T")
 R = TypeVar("R")
-
-_ITEMS_PER_TASK = 8
-
-_task: Callable[[int], bytes]
-"""In a worker, the function that returns the pickled result for an index."""
 
 
 def map_forked(
@@ -38,39 +33,63 @@ def map_forked(
     """
     objects = {id(value): value for value in gc.get_objects() if issubclass(type(value), shared)}
 
-    def task(index: int) -> bytes:
+    def pickled_result(item: T) -> bytes:
         stream = io.BytesIO()
-        _Pickler(stream, objects).dump(function(items[index]))
+        _Pickler(stream, objects).dump(function(item))
         return stream.getvalue()
 
     done = 0
-    with suppress(Exception):
-        pool = ProcessPoolExecutor(workers, multiprocessing.get_context("fork"), _start, (task,))
-        try:
-            for data in pool.map(_run, range(len(items)), chunksize=_ITEMS_PER_TASK):
-                yield _Unpickler(io.BytesIO(data), objects).load()
-                done += 1
-        finally:
-            pool.shutdown(cancel_futures=True)
+    with suppress(EOFError, OSError, pickle.UnpicklingError), ExitStack() as cleanup:
+        # ProcessPoolExecutor shares one pipe, and hangs if a worker dies while writing to it.
+        pipes = [
+            _start((pickled_result(item) for item in items[first::workers]), cleanup)
+            for first in range(workers)
+        ]
+        for data in _receive_in_order(pipes, len(items)):
+            yield _Unpickler(io.BytesIO(data), objects).load()
+            done += 1
     yield from map(function, items[done:])
 
 
-def _start(task: Callable[[int], bytes]) -> None:
-    global _task
-    _task = task
-    signal.signal(signal.SIGINT, signal.SIG_DFL)  # only the parent reports an interrupt
+def _start(results: Iterable[bytes], cleanup: ExitStack) -> Connection:
+    """Start a worker that computes `results`, and return the pipe on which they arrive."""
+    receiver, sender = multiprocessing.Pipe(duplex=False)
+    cleanup.enter_context(receiver)
+    with sender:
+        worker = multiprocessing.get_context("fork").Process(target=_work, args=(results, sender))
+        worker.start()
+    cleanup.callback(worker.join)
+    cleanup.callback(worker.kill)
+    return receiver
+
+
+def _receive_in_order(pipes: Sequence[Connection], count: int) -> Iterator[bytes]:
+    """Yield `count` results, taking them from the pipes in turn. Raises EOFError or OSError."""
+    expected = {pipe: first for first, pipe in enumerate(pipes)}
+    received: dict[int, bytes] = {}
+    for index in range(count):
+        while index not in received:
+            # Read ahead, because a worker stops when its pipe is full.
+            ready = wait([pipe for pipe in pipes if expected[pipe] < count])
+            for pipe in (pipe for pipe in pipes if pipe in ready):
+                received[expected[pipe]] = pipe.recv_bytes()
+                expected[pipe] += len(pipes)
+        yield received.pop(index)
+
+
+def _work(results: Iterable[bytes], pipe: Connection) -> None:
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent reports it and stops the workers
     threading.Thread(target=_exit_with_parent, daemon=True).start()
+    with suppress(Exception):  # the parent repeats the item and reports the error
+        for result in results:
+            pipe.send_bytes(result)
 
 
 def _exit_with_parent() -> None:
-    # The workers of a killed parent would wait for tasks forever, and keep its output open.
+    # The workers of a killed parent would keep its output open.
     if parent := multiprocessing.parent_process():
         parent.join()
         os._exit(1)
-
-
-def _run(index: int) -> bytes:
-    return _task(index)
 
 
 class _Pickler(pickle.Pickler):

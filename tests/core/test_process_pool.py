@@ -56,6 +56,30 @@ def test_parent_takes_over_after_a_lost_worker_or_result(failure: str) -> None:
     assert result.stdout == f"{list(range(40))}\n"
 
 
+def test_parent_takes_over_from_a_worker_that_dies_while_sending() -> None:
+    result = run("""
+        import multiprocessing
+        results = map_forked(lambda broker: bytes(1_000_000), BROKERS, 2, (Record,))
+        first = next(results)
+        time.sleep(0.5)  # the workers fill their pipes
+        for worker in multiprocessing.active_children():
+            worker.kill()
+        print([first, *results] == [first] * 40)
+    """)
+
+    assert result.stdout == "True\n"
+
+
+def test_interrupt_stops_the_workers_and_is_reported_once() -> None:
+    result = run("""
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+        os.setpgrp()
+        mapped(lambda broker: broker.id == 3 and (os.killpg(0, signal.SIGINT) or time.sleep(600)))
+    """)
+
+    assert result.stderr.count("KeyboardInterrupt") == 1
+
+
 def test_error_is_raised_in_the_parent() -> None:
     result = run("mapped(lambda broker: 1 / (broker.id - 20))")
 
