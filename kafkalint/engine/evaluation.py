@@ -29,7 +29,7 @@ from kafkalint.model import Cluster, Entity, Node, Topic, Transition, facts
 from kafkalint.model.unread import UnreadInput
 
 CLUSTERS_PER_WORKER = 40
-"""The number of clusters that pay for starting a process and loading the rules in it."""
+"""The minimum number of clusters per worker. With fewer, its start-up outweighs the gain."""
 
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
 _SETTINGS_GROUPS = ("settings", "listeners", "encryption", "quorum", "monitoring", "zookeeper")
@@ -125,12 +125,12 @@ def evaluate(
     is_shown: IsShown = lambda cluster, locations: True,
     configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
     progress: Callable[[str], None] = lambda step: None,
-    is_worded: bool = True,
+    render_messages: bool = True,
 ) -> Evaluation:
     """Evaluate every rule on every cluster, in several processes if there are many clusters.
 
     If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
-    Findings have no message and fix if they are implied, or without `is_worded`: see `worded`.
+    Implied findings have an empty message and fix, as do all if `render_messages` is false.
     """
     suppressions = suppressions or Suppressions()
 
@@ -147,7 +147,9 @@ def evaluate(
             other = _with_other(chosen, own, rules) if is_auto and not decided else chosen
             results.passed.extend(own.passed)
             for finding in own.findings(suppressions):
-                results.findings.append(worded(finding, results.notices) if is_worded else finding)
+                results.findings.append(
+                    with_message(finding, results.notices) if render_messages else finding
+                )
             results.implied.extend(own.findings(suppressions, implied=True))
             results.undecided.extend(own.undecided())
             if is_auto:
@@ -189,10 +191,10 @@ def evaluate_transition(
     evaluator = _ClusterEvaluator(transition.head, environment_name, notices, lambda *_: True)
     if applicable := [rule for rule in rules if rule.kind == transition.kind]:
         evaluator.evaluate_subject(transition, applicable)
-    return [worded(finding, notices) for finding in evaluator.findings(Suppressions())]
+    return [with_message(finding, notices) for finding in evaluator.findings(Suppressions())]
 
 
-def worded(finding: Finding, notices: list[Notice]) -> Finding:
+def with_message(finding: Finding, notices: list[Notice]) -> Finding:
     """Return a finding with its message and fix. A crash is added to `notices`."""
     message, fix, path = finding.problem.title, "", finding.locations[0].path
     with crashes.contained(notices, f"writing the message of {finding.rule.id}", path):

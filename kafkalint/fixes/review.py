@@ -64,7 +64,7 @@ class Reviewer:
             for rule in self.load_rules()
             if rule.has_variable_severity or (rule.severity.get(environment) or 0) >= Severity.HIGH
         ]
-        after = evaluation.evaluate([head], rules, environment, is_worded=False)
+        after = evaluation.evaluate([head], rules, environment, render_messages=False)
         notices += after.notices
         known = {_identity(f) for f in self.report.findings if f.cluster is audited}
         serious = (f for f in after.findings if f.severity >= Severity.HIGH)
@@ -72,10 +72,14 @@ class Reviewer:
             return []
         # The report lacks the findings of deselected rules and those that yield to others.
         rules = [*{finding.rule: None for finding in suspects}]
-        before = evaluation.evaluate([base], rules, environment, is_worded=False)
+        before = evaluation.evaluate([base], rules, environment, render_messages=False)
         old, new = (Report(environment, "", (cluster,)) for cluster in (base, head))
         existed = Comparison(old, new, "", {}).matcher((*before.findings, *before.implied))
-        return [evaluation.worded(finding, notices) for finding in suspects if not existed(finding)]
+        return [
+            evaluation.with_message(finding, notices)
+            for finding in suspects
+            if not existed(finding)
+        ]
 
 
 @cache

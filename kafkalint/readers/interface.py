@@ -137,7 +137,7 @@ def reader(
 ) -> Callable[[Sequence[SourceFile], Workspace], Reading]:
     """Return a function that imports `module` on first use and calls its `read_files`.
 
-    It does neither unless some file `is_relevant`: the other claimed files only add context.
+    If `is_relevant` accepts none of the files, the function returns an empty result instead.
     """
 
     def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:

@@ -43,7 +43,7 @@ _WORDS = regex(
     """,
     re.VERBOSE,
 )
-_LONGEST_WORD = 70
+_LONGEST_WORD = 70  # an upper bound on the length of a match of _WORDS
 _COMMA = regex(r"\{[^{}]*\}|(,)")
 _BRACED = regex(r"\{[^{}]*\}")
 

@@ -212,7 +212,8 @@ def _partition_loss(cluster: Cluster, lost: frozenset[int]) -> Loss:
     worst = sorted(affected, key=lambda hit: (-hit.offline, -hit.refusing, hit.topic))
     offline = unavailable.offline + changes[OFFLINE].total()
     refusing = unavailable.refusing + changes[REFUSES].total()
-    counts = broker_load(cluster).leaders.total(), offline, refusing, uncounted
+    partitions = broker_load(cluster).leaders.total()  # offline ones count for the leader -1
+    counts = partitions, offline, refusing, uncounted
     return Loss("", "", tuple(sorted(lost)), *counts, absent(), tuple(worst[:MAX_LISTED_TOPICS]))
 
 

@@ -50,7 +50,7 @@ def claims(path: str, content: bytes) -> bool:
 
 
 def may_set_values(file: SourceFile) -> bool:
-    """Return whether a file is claimed by itself, and not only with the rest of its chart."""
+    """Return whether a file may set Kafka values, rather than just belong to a chart."""
     return bool(file.text.built) or claims(file.path, file.text.plain.encode())
 
 
