@@ -249,6 +249,8 @@ class Cluster:
         for order in self._begin(node, node.host):
             node.host.expect_yes(order, node.host.answer(START_SECONDS + 30))
         self.agree()
+        if not any(other.port for other in self.nodes.values() if other is not node):
+            vars(self).pop("admin", None)  # it may have lost all addresses: see `Workload.run`
 
     def _begin(self, node: Node, host: Host) -> list[str]:
         """Tell the host to start the node; gives the orders that it will answer."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import threading
 import time
 from collections import Counter
@@ -55,11 +56,30 @@ class Workload:
         )
 
     def run(self, stop: threading.Event) -> None:
-        """Produce and consume until `stop` is set."""
-        producer = Producer(self._producer_settings)
-        with closing(self._consumer(self._partitions)) as consumer:
-            while not stop.wait(_INTERVAL_SECONDS):
-                self._send(producer)
+        """Produce and consume until `stop` is set.
+
+        A single broker briefly reports that there are no brokers when it restarts. librdkafka can
+        then drop all addresses for good (confluentinc/librdkafka#5301), and must be replaced.
+        """
+        while not stop.is_set():
+            self._run_clients(stop)
+
+    def _run_clients(self, stop: threading.Event) -> None:
+        has_no_address = threading.Event()
+
+        def check_addresses(statistics: str) -> None:
+            sources = {broker["source"] for broker in json.loads(statistics)["brokers"].values()}
+            if sources.isdisjoint({"configured", "learned"}):
+                has_no_address.set()
+
+        monitoring = {"statistics.interval.ms": 500, "stats_cb": check_addresses}
+        producer = Producer({**self._producer_settings, **monitoring})
+        for number in sorted({*range(self._sent)} - self.acknowledged):
+            self._send(producer, number)
+        with closing(self._consumer(self._partitions, **monitoring)) as consumer:
+            while not (stop.wait(_INTERVAL_SECONDS) or has_no_address.is_set()):
+                self._send(producer, self._sent)
+                self._sent += 1
                 for message in consumer.consume(1000, timeout=0):
                     if (error := message.error()) is None:
                         self.consumed.add(_number(message))
@@ -98,18 +118,17 @@ class Workload:
             wait_until(has_read_all, f"{self._topic} is read to its end", lambda: unfinished)
         return len(missing)
 
-    def _send(self, producer: Producer) -> None:
+    def _send(self, producer: Producer, number: int) -> None:
         try:
             producer.produce(
                 self._topic,
-                str(self._sent).ljust(RECORD_BYTES).encode(),
-                str(self._sent % _KEYS).encode(),
-                partition=self._sent % self._partitions,
+                str(number).ljust(RECORD_BYTES).encode(),
+                str(number % _KEYS).encode(),
+                partition=number % self._partitions,
                 on_delivery=self._count_delivery,
             )
         except KafkaException as rejection:
             self.failures[rejection.args[0].name()] += 1
-        self._sent += 1
         producer.poll(0)
 
     def _count_delivery(self, error: KafkaError | None, message: Message) -> None:
@@ -122,7 +141,7 @@ class Workload:
         topic = self._cluster.admin.list_topics(timeout=SECONDS).topics.get(self._topic)
         return 0 if topic is None else len(topic.partitions)
 
-    def _consumer(self, partitions: int) -> Consumer:
+    def _consumer(self, partitions: int, **options: object) -> Consumer:
         settings = {
             "group.id": "workload",
             "enable.auto.commit": False,
@@ -130,7 +149,7 @@ class Workload:
             "auto.offset.reset": "earliest",
             "fetch.wait.max.ms": 10,  # below the producer's interval, to reach the end
         }
-        consumer = Consumer({**self._cluster.settings, **settings})
+        consumer = Consumer({**self._cluster.settings, **settings, **options})
         consumer.assign(
             [TopicPartition(self._topic, number, OFFSET_BEGINNING) for number in range(partitions)]
         )
