@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from confluent_kafka import Producer
 from confluent_kafka.admin import AclOperation, NewTopic, ResourceType
 from harness.acls import allow
 from harness.cluster import Node, wait_until
@@ -16,7 +17,7 @@ from harness.ports import LOOPBACK, free_port
 from harness.secured import Secured, secured
 
 from kafkalint.core.errors import UsageError
-from kafkalint.readers.live.canary import with_canary
+from kafkalint.readers.live.canary import clients, with_canary
 from kafkalint.readers.live.client import properties
 from kafkalint.readers.live.client import settings as client_settings
 from kafkalint.readers.live.snapshot import Snapshot
@@ -90,6 +91,15 @@ def test_finds_unreachable_advertised_address(shape: Secured) -> None:
     assert outcomes(snapshot) == [(1, True, ""), (2, False, "unreachable")]
     (finding,) = (f for f in judge(snapshot).active if f.rule.id == "canary-failed")
     assert "Connection refused" in finding.message
+
+
+def test_finds_unreachable_address_without_delivery_report(
+    shape: Secured, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    late_expiry = {"message.timeout.ms": 600_000}
+    monkeypatch.setattr(clients, "Producer", lambda config: Producer(config | late_expiry))
+
+    assert outcomes(run(shape.application)) == [(1, True, ""), (2, False, "unreachable")]
 
 
 def test_reports_missing_write_permission(shape: Secured) -> None:

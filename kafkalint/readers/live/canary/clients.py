@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 from uuid import uuid4
 
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
 from msgspec.structs import replace
 
 from kafkalint.core.errors import UsageError
@@ -91,7 +91,7 @@ class Client:
     def write(self, records: Sequence[CanaryRecord], cluster_id: str | None) -> list[CanaryRecord]:
         """Produce the records and return their outcomes. Raises NotStarted."""
         self._connect({record.broker for record in records} - {-1}, cluster_id)
-        results = {r: replace(r, cause="not-written", error="timed out") for r in records}
+        results: dict[CanaryRecord, CanaryRecord] = {}
 
         def report(record: CanaryRecord, error: Any, message: Any) -> None:
             if error:
@@ -111,7 +111,9 @@ class Client:
             except KafkaException as problem:
                 report(record, problem.args[0], None)
         self._producer.flush(self._seconds + 2)  # librdkafka expires records once a second
-        return [*results.values()]
+        # If the leader is down, librdkafka 2.16 often reports the expiry even later.
+        timeout = KafkaError(KafkaError._MSG_TIMED_OUT)
+        return [results.get(record) or self._write_failure(record, timeout) for record in records]
 
     def read(self, records: Sequence[CanaryRecord]) -> list[CanaryRecord]:
         """Consume the written records without joining a group, and return all outcomes."""
