@@ -27,7 +27,7 @@ _ACTIONS = ("set_fact", "include_vars", "template", *EDITS)
 _UNKNOWN_CONDITION = "ansible_facts"
 _MAX_TASKS = 50_000
 _MAX_DEPTH = 20
-_EXPRESSION = regex(r"\{\{.{0,300}?\}\}")
+_EXPRESSION = regex(r"\{\{(?:(?!\{\{).){0,300}?\}\}")
 _ARGUMENT = regex(r"""\b(\w+)=(?:"([^"]*)"|'([^']*)'|((?:\{\{.{0,300}?\}\}|\S)*))""")
 
 
