@@ -39,7 +39,8 @@ REPEATED = (
 )
 """What a stranger can put into a file as often as there is room."""
 LENGTHS = (500, 8000)
-MOST = 0.06  # seconds; where each place is tried again up to the end, it is five times that
+QUADRATIC = re.compile("a+b")
+"""The cheapest kind of pattern that scans to the end of the text from every position."""
 
 
 def test_search_is_fast_on_repetitive_input() -> None:
@@ -48,6 +49,7 @@ def test_search_is_fast_on_repetitive_input() -> None:
         for name in MODULES
     }
     everywhere = "\n".join(sources.values())
+    limit = measure_limit()
     slow = []
     for module, source in sources.items():
         for name, value in vars(importlib.import_module(module)).items():
@@ -57,15 +59,29 @@ def test_search_is_fast_on_repetitive_input() -> None:
                 and f"\n{name} = " in source
                 and searches.search(source if name.startswith("_") else everywhere)
             ):
-                slow += [f"{module}.{name}: {text!r}" for text in REPEATED if is_slow(value, text)]
+                texts = [text for text in REPEATED if is_slow(value, text, limit)]
+                slow += [f"{module}.{name}: {text!r}" for text in texts]
     assert slow == []
 
 
-def is_slow(pattern: re.Pattern[Any], repeated: str) -> bool:
+@pytest.mark.parametrize(("pattern", "repeated"), [(r"\w+=", "a"), (r"\{\{.*?\}\}", "{{")])
+def test_quadratic_pattern_counts_as_slow(pattern: str, repeated: str) -> None:
+    assert is_slow(re.compile(pattern), repeated, measure_limit())
+
+
+def measure_limit() -> float:
+    """Return half the processor seconds that `QUADRATIC` takes on this machine now."""
+    return seconds_of(QUADRATIC, "a" * max(LENGTHS)) / 2
+
+
+def is_slow(pattern: re.Pattern[Any], repeated: str, limit: float) -> bool:
     for length in LENGTHS:
         text = (repeated * length)[:length]
         whole = text.encode() if isinstance(pattern.pattern, bytes) else text
-        if all(seconds_of(pattern, whole) > MOST for _ in range(3)):
+        # The load changes during the test, so a suspect is compared with a fresh limit.
+        if seconds_of(pattern, whole) > limit and all(
+            seconds_of(pattern, whole) > measure_limit() for _ in range(3)
+        ):
             return True
     return False
 
