@@ -3,7 +3,7 @@ title: MSK bootstrap address is empty
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: cluster
-when: has(cluster.managed)
+when: cluster.platform.startsWith("msk")
 check: msk.connections.bootstrap_address
 references:
   - https://registry.terraform.io/providers/hashicorp/aws/latest/docs/resources/msk_cluster#attribute-reference

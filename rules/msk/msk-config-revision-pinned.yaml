@@ -3,7 +3,7 @@ title: MSK configuration changes never reach the cluster
 impact: broken
 severity: {production: medium, test: medium, development: low}
 for: cluster
-when: has(cluster.managed)
+when: cluster.platform.startsWith("msk")
 require: "!has(cluster.managed.pinned_revision)"
 message: >-
   Cluster {cluster.name} is pinned to revision {cluster.managed.pinned_revision} of its configuration.

@@ -3,7 +3,7 @@ title: IAM policies do not allow connecting to MSK
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: cluster
-when: has(cluster.managed)
+when: cluster.platform.startsWith("msk")
 check: msk.access.connect_permission
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/iam-access-control-use-cases.html

@@ -3,7 +3,7 @@ title: IAM policies lack a permission that MSK clients need
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: cluster
-when: has(cluster.managed)
+when: cluster.platform.startsWith("msk")
 check: msk.access.permissions
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/kafka-actions.html

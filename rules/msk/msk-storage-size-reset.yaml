@@ -4,7 +4,8 @@ impact: broken
 severity: {production: medium, test: medium, development: low}
 for: cluster
 when: >-
-  is_known(cluster.managed.storage_autoscaling) && cluster.managed.storage_autoscaling && cluster.managed.enforces_storage_size
+  cluster.is_msk && is_known(cluster.managed.storage_autoscaling)
+  && cluster.managed.storage_autoscaling && cluster.managed.enforces_storage_size
 require: "!has(cluster.managed.storage_size)"
 message: Cluster {cluster.name} has storage autoscaling, but volume_size is not in ignore_changes.
 references:
