@@ -16,6 +16,11 @@ from typing import Any
 DEPTHS = ("--depth=20", "--depth=500", "--unshallow")
 REMOTE = "refs/remotes/origin/"
 SECONDS = 300
+WRONG_CHECKOUT = (
+    "::error title=kafkalint::The checkout does not contain the pull request. Under "
+    "pull_request_target, actions/checkout takes the base by default, which would be compared with "
+    "itself. Use the pull_request event, or check out github.event.pull_request.head.sha."
+)
 
 
 def main() -> None:
@@ -26,6 +31,11 @@ def main() -> None:
     if base:
         fetch(base)
         base = git("rev-parse", "--verify", base) or base
+    if os.environ.get("GITHUB_EVENT_NAME") == "pull_request_target":
+        head = event["pull_request"]["head"]["sha"]
+        if git("merge-base", "--is-ancestor", head, "HEAD") is None:
+            print(WRONG_CHECKOUT)
+            raise SystemExit(2)
     with Path(os.environ["GITHUB_OUTPUT"]).open("a", encoding="utf-8") as file:
         file.write(f"since={base}\ntrusted={trusted}\n")
 

@@ -515,10 +515,11 @@ class Hosted:
         self.git("commit", "-qm", message)
         return self.git("rev-parse", "HEAD")
 
-    def run(self, event: dict[str, Any], **inputs: str) -> Job:
+    def run(self, event: dict[str, Any], event_name: str = "", **inputs: str) -> Job:
         shutil.rmtree(self.checkout, ignore_errors=True)
         self.git("clone", "--depth=1", self.origin.as_uri(), str(self.checkout))
         environment = {"GITHUB_API_URL": self.api.url, "GITHUB_SHA": self.git("rev-parse", "HEAD")}
+        environment["GITHUB_EVENT_NAME"] = event_name
         return self.runner.run(self.checkout, event, environment, **inputs)
 
     def pull_request(self, **inputs: str) -> Job:
@@ -558,6 +559,17 @@ class TestChanges:
         job = hosted.pull_request()
         assert (job.status, job.commands) == (1, ["error"]), job.log
         assert "Kafkalint-Accept: deletes-data topic orders" in hosted.comment
+
+    @pytest.mark.parametrize(("branch", "status"), [("main", 2), ("change", 1)])
+    def test_pull_request_target_needs_a_checkout_of_the_head(
+        self, hosted: Hosted, branch: str, status: int
+    ) -> None:
+        head = {"sha": hosted.commit(RENAMED_RESOURCE), "repo": {"fork": True}}
+        request = {"number": 7, "base": {"sha": hosted.base}, "head": head}
+        hosted.git("checkout", branch)
+        job = hosted.run({"pull_request": request}, "pull_request_target")
+        assert job.status == status, job.log
+        assert ("does not contain the pull request" in job.log) is (branch == "main")
 
     def test_trailer_deep_in_the_history_accepts_the_effect(self, hosted: Hosted) -> None:
         old = alerts(hosted.run({}))
