@@ -19,9 +19,6 @@ from kafkalint.reporters.text.paint import MAX_PROSE, Paint
 if TYPE_CHECKING:
     from kafkalint.engine.findings import Finding
     from kafkalint.fixes.rounds import Consent, Outcome
-    from kafkalint.fixes.source_text import SourceText
-
-_MANY_LINES = 1_000
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -74,7 +71,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         if args.write:
             _write(fixed, path, args.paths, chosen.configuration.alerts)
         else:
-            click.echo("\n".join(_diff(fixed, path)))
+            _print_diff(fixed, path)
         for line in _with_locations(_warnings(fixed, path, printed), paint):
             click.echo(line, err=True)
     for line in summary:
@@ -103,35 +100,18 @@ def _write(fixed: Outcome, path: str, around: Sequence[str], configured: Sequenc
     click.echo(f"fixed {visible(path)}")
 
 
-def _diff(fixed: Outcome, path: str) -> Iterator[str]:
-    """Yield a unified diff without context lines, with secrets redacted."""
-    from difflib import SequenceMatcher
-
-    from kafkalint.fixes.source_text import SourceText
+def _print_diff(fixed: Outcome, path: str) -> None:
+    from kafkalint.fixes.patch import unified_diff
     from kafkalint.workspace import disk
 
-    content = fixed.contents[path]
-    old, new = (_lines(SourceText(path, data)) for data in (disk.content(path), content))
-    yield from (f"--- a/{visible(path)}", f"+++ b/{visible(path)}")
-    # `autojunk` takes frequent lines such as "}" for changed ones, but long files need it.
-    matcher = SequenceMatcher(None, old, new, autojunk=len(old) > _MANY_LINES)
-    for kind, start, end, new_start, new_end in matcher.get_opcodes():
-        if kind != "equal":
-            yield f"@@ -{_range(start, end)} +{_range(new_start, new_end)} @@"
-            yield from (f"-{fixed.first.hide_line(path, line)}" for line in old[start:end])
-            yield from (f"+{fixed.first.hide_line(path, line)}" for line in new[new_start:new_end])
-
-
-def _lines(text: SourceText) -> list[str]:
-    """Return the lines, with diff's marker if the final newline is missing."""
-    *lines, last = text.lines()
-    return [*lines, f"{last}\n\\ No newline at end of file"] if last else lines
-
-
-def _range(start: int, end: int) -> str:
-    """Format a hunk range: "3", "3,2", or "2,0" for an insertion after line 2."""
-    number = end - start
-    return f"{start + 1}" if number == 1 else f"{start + bool(number)},{number}"
+    patch = unified_diff(path, disk.content(path), fixed.contents[path], fixed.first)
+    click.echo(patch.content, nl=False)
+    if not patch.applies:
+        click.echo(
+            f"The diff of {visible(path)} does not apply: lines marked with ! hide secrets or "
+            "unprintable characters. Use --write.",
+            err=True,
+        )
 
 
 def _summary(fixed: Outcome, consent: Consent, paint: Paint) -> Iterator[str]:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import subprocess
 from pathlib import Path
 
 import pytest
 
 from kafkalint.cli import run
+from kafkalint.core.values import HIDDEN
 from kafkalint.workspace import disk
 
 BROKER = """\
@@ -28,7 +30,7 @@ def broker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return path
 
 
-def test_diff_shows_changed_lines_alone_and_changes_nothing(
+def test_diff_masks_secrets_in_its_context_and_changes_nothing(
     broker: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(["fix", "--unsafe", "--select", "min-isr-too-low"]) == 1
@@ -37,13 +39,59 @@ def test_diff_shows_changed_lines_alone_and_changes_nothing(
     assert out == (
         "--- a/server.properties\n"
         "+++ b/server.properties\n"
-        "@@ -6 +6 @@\n"
+        "@@ -3,4 +3,4 @@\n"
+        " log.dirs=/srv/kafka\n"
+        f"!ssl.key.password={HIDDEN}\n"
+        " default.replication.factor=3\n"
         "-min.insync.replicas=1\n"
         "+min.insync.replicas=2\n"
     )
     assert "server.properties:6: min-isr-too-low\n    Effect stops-clients (possible)" in err
     assert "kafka-reassign-partitions" in err
+    assert "Use --write" in err
+    assert subprocess.run(["git", "apply"], input=out.encode(), capture_output=True).returncode
     assert broker.read_text() == BROKER
+
+
+WITHOUT_SECRET = BROKER.replace("ssl.key.password=hunter2-is-no-password", "# Zürich")
+
+
+@pytest.mark.parametrize("tool", ["git apply", "patch -p1 --binary"])
+@pytest.mark.parametrize(
+    "content",
+    [
+        pytest.param(f"{WITHOUT_SECRET}\nnum.io.threads=8\n".encode(), id="UTF-8"),
+        pytest.param(WITHOUT_SECRET.replace("\n", "\r\n").encode(), id="CRLF"),
+        pytest.param(WITHOUT_SECRET.encode("latin-1"), id="Latin-1"),
+        pytest.param(WITHOUT_SECRET.rstrip().encode(), id="no final newline"),
+    ],
+)
+def test_applying_the_diff_gives_the_same_file_as_write(
+    broker: Path, capsysbinary: pytest.CaptureFixture[bytes], tool: str, content: bytes
+) -> None:
+    Path("node 1").mkdir()
+    broker = broker.rename("node 1/server.properties")
+    broker.write_bytes(content)
+    run(["fix", "--unsafe", *SELECT])
+    subprocess.run(tool.split(), input=capsysbinary.readouterr().out, check=True)
+    patched = broker.read_bytes()
+
+    broker.write_bytes(content)
+    run(["fix", "--unsafe", "--write", *SELECT])
+
+    assert patched == broker.read_bytes() != content
+
+
+def test_diff_masks_a_secret_that_continues_into_its_context(
+    broker: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    broker.write_text(BROKER.replace("hunter2-is-no-password", "\\\n  correct\\\n  h0rse-battery"))
+
+    run(["fix", "--unsafe", *SELECT])
+
+    out = capsys.readouterr().out
+    assert "+min.insync.replicas=2" in out
+    assert "correct" not in out and "h0rse" not in out
 
 
 def test_write_alone_makes_only_harmless_edits(
