@@ -25,7 +25,7 @@ from kafkalint.reporters._language import plural
 from kafkalint.reporters.text.paint import Paint
 
 POLL_SECONDS = 1.0
-_TASKS = ("topics", "topic settings", "brokers", "versions", "quorum", "ACLs")
+_TASKS = ("topics", "topic settings", "brokers", "versions", "quorum", "ACLs", "log directories")
 _EXIT_STATUS = {True: 0, False: 1, None: 3}
 _VERDICTS = {
     True: ("✓ safe", "ready"),

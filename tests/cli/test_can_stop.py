@@ -18,9 +18,11 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.values import known
 from kafkalint.readers.live.model import nodes
 from kafkalint.readers.live.snapshot import (
+    Acl,
     Broker,
     Config,
     Endpoint,
+    LogDir,
     Partition,
     Quorum,
     QuorumMember,
@@ -82,7 +84,24 @@ NO_QUORUM = (Refusal("DescribeQuorum", "cluster", "timeout", ""),)
 HIDDEN = (Refusal("Metadata", "topics", "permission", ""),)
 CRASHED = (Refusal("Connect", "broker 2", "unavailable", "connection refused"),)
 DIFFERING = tuple(broker(number, {MIN_ISR: str(number)}) for number in (1, 2, 3))
+DENY = Acl("TOPIC", "hr.", "PREFIXED", "User:sre", "*", "DESCRIBE", "DENY")
+
+
+def with_authorizer(*acls: Acl, stored: tuple[str, ...] = (), unnamed: int = 0) -> Snapshot:
+    directory = LogDir("/data", replicas=len(stored) + unnamed, sizes=dict.fromkeys(stored, 1))
+    brokers = tuple(
+        replace(broker(n), log_dirs=(directory,) if stored else None) for n in (1, 2, 3)
+    )
+    return snapshot(HEALTHY, brokers=brokers, authorizer=True, acls=acls, principal="sre")
+
+
 CASES = {
+    "topic only in log directories": (with_authorizer(stored=("orders-0", "hr.pay-0")), "1", 3),
+    "more replicas in log directories": (with_authorizer(stored=("orders-0",), unnamed=1), "1", 3),
+    "denied prefix": (with_authorizer(DENY), "1", 3),
+    "denied prefix without topics": (with_authorizer(DENY, stored=("orders-0",)), "1", 0),
+    "denied to another user": (with_authorizer(replace(DENY, principal="User:app")), "1", 0),
+    "denied but visible": (with_authorizer(replace(DENY, resource_name="ord")), "1", 0),
     "no KRaft quorum": (snapshot(HEALTHY), "zone:a", 0),
     "eligible replica": (snapshot(topic(1, elr=(2,))), "1", 0),
     "eligible replica stops too": (snapshot(topic(1, elr=(2,))), "1 2", 1),

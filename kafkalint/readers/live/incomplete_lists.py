@@ -5,10 +5,14 @@ Kafka silently omits resources that the principal may not describe.
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Set
+
 from msgspec.structs import replace
 
+from kafkalint.model.authorizer import EVERY_CLIENT, Resource
 from kafkalint.readers.live.required_permissions import NEEDS
-from kafkalint.readers.live.snapshot import Refusal, Snapshot
+from kafkalint.readers.live.snapshot import Acl, Refusal, Snapshot
 
 ADMINISTRATES = frozenset({"ALL", "ALTER"})
 
@@ -33,3 +37,52 @@ def with_incomplete_lists(snapshot: Snapshot) -> Snapshot:
 def _hidden(call: str, what: str, some: bool) -> Refusal:
     error = f"only {what} that this user may describe are visible" if some else "none are visible"
     return Refusal(call, what, "permission", error, NEEDS[call].permission)
+
+
+def hidden_topics_reason(snapshot: Snapshot) -> str:
+    """Return the evidence that ACLs hide topics from the auditing principal, or "".
+
+    DescribeLogDirs needs only Describe on the cluster, and is not filtered by topic (Kafka:
+    KafkaApis.handleDescribeLogDirsRequest). Deny ACLs decide where it was not answered.
+    """
+    if snapshot.authorizer is False:
+        return ""
+    visible = {topic.name for topic in snapshot.topics or ()}
+    brokers = snapshot.brokers or ()
+    for broker in brokers:
+        stored = {name.rpartition("-")[0] for at in broker.log_dirs or () for name in at.sizes}
+        if hidden := sorted(stored - visible):
+            return f"broker {broker.id} stores topic {hidden[0]}, which this user cannot see"
+    if snapshot.authorizer and (number := _broker_with_extra_replicas(snapshot)) is not None:
+        return f"broker {number} stores more replicas than this user can see"
+    if any(broker.log_dirs is None for broker in brokers):
+        for acl in snapshot.acls or ():
+            if _hides_topics(acl, snapshot.principal, visible):
+                return f"an ACL denies {acl.principal} Describe on topic {acl.resource_name}"
+    return ""
+
+
+def _broker_with_extra_replicas(snapshot: Snapshot) -> int | None:
+    """Compare counts where the snapshot names only the largest replicas of a directory."""
+    stored = {
+        broker.id: sum(at.replicas or 0 for at in broker.log_dirs)
+        for broker in snapshot.brokers or ()
+        if broker.log_dirs and any(len(at.sizes) < (at.replicas or 0) for at in broker.log_dirs)
+    }
+    partitions = (part for topic in snapshot.topics or () if stored for part in topic.partitions)
+    assigned = Counter(number for part in partitions for number in part.replicas)
+    return next((number for number, count in stored.items() if count > assigned[number]), None)
+
+
+def _hides_topics(acl: Acl, principal: str, visible: Set[str]) -> bool:
+    if (acl.resource_type, acl.permission) != ("TOPIC", "DENY"):
+        return False
+    # With a client certificate the principal is unknown, so any ACL may apply.
+    may_apply = not principal or acl.principal in (f"User:{principal}", EVERY_CLIENT)
+    pattern = Resource("topic", acl.resource_name, acl.pattern_type.lower())
+    # A visible topic shows that the ACL does not apply, as for a super user.
+    return (
+        may_apply
+        and acl.operation in ("ALL", "DESCRIBE")
+        and not any(pattern in Resource("topic", name).matching_patterns() for name in visible)
+    )

@@ -9,6 +9,7 @@ from typing import Any
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Acl, ConsumerGroup, Partition, Topic
+from kafkalint.readers.live.incomplete_lists import hidden_topics_reason
 from kafkalint.readers.live.model import running_state
 from kafkalint.readers.live.model import settings as live_settings
 from kafkalint.readers.live.model.settings import logical_origin
@@ -57,7 +58,7 @@ def unknown_topics_reason(snapshot: Snapshot) -> str:
     """Return why the topic list may be incomplete, or ""."""
     refusals = (running_state.refusal(snapshot, call, "topics") for call in TOPIC_CALLS)
     if (reason := next(filter(None, refusals), "")) or snapshot.topics is not None:
-        return reason
+        return reason or hidden_topics_reason(snapshot)
     return "the topics were not read"
 
 
