@@ -1,0 +1,178 @@
+"""Compare the reports of two builds of kafkalint on public repositories.
+
+A build is a directory with kafkalint's source, or a Git revision of this repository. Both run with
+this Python and its packages. The reports of revisions are cached.
+
+Exit status: 0 no difference; 1 differences; 2 a build or a repository could not be used.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+HERE = Path(__file__).resolve().parent
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "kafkalint-ecosystem"
+TIMEOUT_SECONDS = 600
+
+
+class ComparisonError(Exception):
+    """A build or a repository cannot be used."""
+
+
+@dataclass(frozen=True)
+class Build:
+    source: Path
+    commit: str = ""  # empty for a directory, whose content can change
+
+    @classmethod
+    def resolve(cls, name: str) -> Build:
+        if Path(name, "kafkalint/__main__.py").is_file():
+            return cls(Path(name).resolve())
+        commit = run("git", "rev-parse", "--verify", f"{name}^{{commit}}", cwd=HERE)
+        source = CACHE / "builds" / commit
+        if not source.is_dir():
+            export(Path(run("git", "rev-parse", "--absolute-git-dir", cwd=HERE)), commit, source)
+        return cls(source, commit)
+
+    def report(self, tree: Path) -> Any:
+        cached = CACHE / "reports" / self.commit / f"{tree.name}@{tree.parent.name}.json"
+        if self.commit and cached.is_file():
+            return json.loads(cached.read_bytes())
+        # -P: import nothing from the checked repository.
+        text = run(
+            *(sys.executable, "-P", "-m", "kafkalint", "check", ".", "--format=json"),
+            *("--fail-on=never", "--allow-incomplete"),
+            cwd=tree,
+            PYTHONPATH=str(self.source),
+        )
+        if self.commit:
+            cached.parent.mkdir(parents=True, exist_ok=True)
+            cached.write_text(text, encoding="utf-8")
+        return json.loads(text)
+
+
+def run(*command: str, cwd: Path | None = None, **variables: str) -> str:
+    """Return the output of a command. Raises ComparisonError."""
+    inherited = {k: v for k, v in os.environ.items() if not k.startswith("KAFKALINT_")}
+    environment = inherited | {"GIT_TERMINAL_PROMPT": "0"} | variables
+    try:
+        done = subprocess.run(
+            command, cwd=cwd, env=environment, capture_output=True, timeout=TIMEOUT_SECONDS
+        )
+    except subprocess.TimeoutExpired as error:
+        raise ComparisonError(error) from None
+    if done.returncode:
+        raise ComparisonError(f"{' '.join(command)}: {done.stderr.decode(errors='replace')}")
+    return done.stdout.decode().strip()
+
+
+def export(git_dir: Path, commit: str, target: Path) -> None:
+    """Write the files of a commit to `target`, without changing the clone."""
+    target.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=target.parent) as scratch:
+        tree, index = Path(scratch, "tree"), str(Path(scratch, "index"))
+        tree.mkdir()
+        git = ("git", f"--git-dir={git_dir}", f"--work-tree={tree}")
+        run(*git, "read-tree", commit, GIT_INDEX_FILE=index)
+        try:
+            run(*git, "checkout-index", "--all", GIT_INDEX_FILE=index, GIT_LFS_SKIP_SMUDGE="1")
+        except ComparisonError:  # A partial clone lacks large files, for both builds alike.
+            print(f"{target.name}: some files are missing from the clone", file=sys.stderr)
+        tree.rename(target)
+
+
+def checkout(repository: str, commit: str, clones: Path) -> Path:
+    """Return a directory with the files of a commit, which is fetched if `clones` lacks it."""
+    name = repository.replace("/", "+")
+    tree, clone = CACHE / "trees" / commit / name, clones.resolve() / name
+    if not tree.is_dir():
+        patterns = ("HEAD", "*/HEAD", "*/.git/HEAD")
+        git_dir = next((head.parent for glob in patterns for head in clone.glob(glob)), clone)
+        if not git_dir.exists():
+            run("git", "init", "--bare", str(clone))
+        git = ("git", f"--git-dir={git_dir}")
+        try:
+            run(*git, "cat-file", "-e", commit)
+        except ComparisonError:
+            run(*git, "fetch", "--depth=1", f"https://github.com/{repository}", commit)
+        export(git_dir, commit, tree)
+    return tree
+
+
+def statements(report: Any) -> Iterator[tuple[str, str, str]]:
+    """Yield the heading, subject and value of each statement in a JSON report."""
+    for cluster in report["clusters"]:
+        yield "clusters", cluster["id"], f"{cluster['environment']}, {cluster['verdict']}"
+        for requirement in cluster["requirements"]:
+            yield f"requirement {requirement['id']}", cluster["id"], requirement["status"]
+    for finding in report["findings"]:
+        first = finding["locations"][0]
+        subject = f"{first.get('path')}:{first.get('line')} {finding['message']}"
+        yield f"rule {finding['rule']}", f"{subject} [{finding['cluster']}]", finding["severity"]
+    for notice in report["notices"]:
+        yield "notices", f"{notice.get('path')} {notice['message']}", notice["kind"]
+
+
+def differences(baseline: Any, candidate: Any) -> Iterator[tuple[str, str, str]]:
+    """Yield the heading, sign (+ appeared, - disappeared, ~ changed) and text of each one."""
+    before, after = Counter(statements(baseline)), Counter(statements(candidate))
+    old = {(heading, subject): value for heading, subject, value in before - after}
+    new = {(heading, subject): value for heading, subject, value in after - before}
+    for key in sorted(old | new):
+        sign = "+" if key not in old else "-" if key not in new else "~"
+        values = " -> ".join(side[key] for side in (old, new) if key in side)
+        yield key[0], sign, f"({values}) {key[1]}"
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("baseline")
+    parser.add_argument("candidate")
+    parser.add_argument(
+        "--clones", type=Path, default=CACHE / "clones", help="directory of OWNER+NAME clones"
+    )
+    parser.add_argument(
+        "--list", type=Path, default=HERE / "ecosystem.txt", help="lines of OWNER/NAME COMMIT"
+    )
+    args = parser.parse_args()
+    try:
+        builds = Build.resolve(args.baseline), Build.resolve(args.candidate)
+    except ComparisonError as error:
+        parser.error(str(error))
+    pinned = dict(line.split() for line in args.list.read_text().splitlines() if line)
+
+    def compare(repository: str) -> list[tuple[str, str, str]]:
+        try:
+            tree = checkout(repository, pinned[repository], args.clones)
+            return [*differences(*(build.report(tree) for build in builds))]
+        except ComparisonError as error:
+            return [("failures", "!", str(error))]
+
+    sections: defaultdict[str, list[str]] = defaultdict(list)
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        for repository, rows in zip(pinned, pool.map(compare, pinned), strict=True):
+            for heading, sign, text in rows:
+                sections[heading].append(f"{sign} {repository} {text}")
+    for heading, lines in sorted(sections.items()):
+        counts = sorted(Counter(line[0] for line in lines).items())
+        print(f"## {heading} ({' '.join(f'{sign}{count}' for sign, count in counts)})")
+        print(*lines, "", sep="\n")
+    failed = len(sections.pop("failures", ()))
+    total = sum(map(len, sections.values()))
+    print(f"{total} differences; {len(pinned) - failed} of {len(pinned)} repositories compared")
+    return 2 if failed else int(total > 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
