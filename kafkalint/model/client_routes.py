@@ -3,16 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.core.record import Record
-from kafkalint.core.values import Origin, Value
-
-
-class LoopbackRedirect(Record):
-    """A Redpanda listener that the client uses, and the loopback address that it advertises."""
-
-    server: str
-    port: str
-    advertised: str
-    origins: tuple[Origin, ...]
+from kafkalint.core.values import Value
 
 
 class BootstrapService(Record):
@@ -44,6 +35,5 @@ class Routes(Record):
         mixed_brokers: The brokers of each address list that spans several clusters.
     """
 
-    redirects: tuple[LoopbackRedirect, ...] = ()
     mixed_brokers: tuple[Value[tuple[str, ...]], ...] = ()
     service: BootstrapService | None = None

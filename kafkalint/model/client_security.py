@@ -34,8 +34,6 @@ _FOLDER = regex(r"(?i)ssl|tls|certs?|certificates|conf(?:ig)?|keys|secrets|secur
 _IN_BASE64 = ("KAFKA_PROPERTIES", "KAFKA_TRUSTSTORE", "KAFKA_KEYSTORE")
 """Variables from which Kafdrop's start script writes files."""
 _BASE64 = regex(r"[A-Za-z0-9+/=\s]*")
-OBSOLETE_CONNECTOR_SETTING = "connector.former-name"
-"""The pseudo-variable that holds an obsolete setting found in a connector's file."""
 
 
 def is_unsecured(container: Container) -> bool:
@@ -62,8 +60,6 @@ def client_settings(container: Container) -> Iterator[Problem]:
         text = str(variable.value.or_else("") or "")
         if _is_malformed_jaas(variable):
             yield Problem("jaas-malformed", origins, name)
-        if name == OBSOLETE_CONNECTOR_SETTING:
-            yield Problem("debezium-setting-renamed", origins, text)
         if not is_complete or not text or placeholder(text):
             continue
         if _STORE.search(name):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from kafkalint.core.record import Record, field, replace
+from kafkalint.core.record import field, replace
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.startup import StartupError
@@ -53,22 +53,12 @@ UNSEEN_BROKERS = "the brokers on these machines are configured elsewhere"
 """Why nodes are unknown where only their machines are described."""
 
 
-class ChangeStream(Record):
-    """A Debezium connector, and the `key` and `position` by which its database identifies it."""
-
-    connector: str
-    topic_prefix: str
-    host: str
-    port: str
-    key: str
-    position: Value[str]
-
-
 class RelatedService(Part):
-    """A service related to the cluster, such as an exporter, a UI, Connect or a client.
+    """A service related to the cluster, such as an exporter, a UI or Connect.
 
     `role`: "exporter", "ui", "connect", "schema-registry", "rest-proxy", "ksqldb", "init",
-    "cruise-control", "operator", "client", "host" (a file beside the brokers' own),
+    "cruise-control", "operator", "client" (a known tool such as kcat, never an application),
+    "host" (a file beside the brokers' own),
     "collector" (an agent with a built-in exporter, which needs no scraping).
     `settings` are its Kafka-related keys as text, by the key of that program
     ("config.storage.replication.factor").
@@ -79,13 +69,11 @@ class RelatedService(Part):
     container: Container | None = None
     host_setup: HostSetup = field(default_factory=HostSetup)
     certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)
-    refusals: tuple[StartupError, ...] = ()  # why its image or its Kafka client exits
+    refusals: tuple[StartupError, ...] = ()  # why its image exits
     partial: str = ""  # why it may have settings that are not in these files
     routes: Routes = field(default_factory=Routes)
-    change_streams: tuple[ChangeStream, ...] = ()
     group_peers: dict[str, Value[str]] = field(default_factory=dict)
     """Other Connect clusters that are deployed with it and have its group.id, with that ID."""
-    unparsed_jaas: tuple[Value[str], ...] = ()  # the keys whose values are not valid JAAS
 
 
 class Mirror(Entity):
@@ -185,9 +173,6 @@ class Cluster(Entity):
     unknown_alerts_reason: str = "these files define no alerts"
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     consumer_groups: tuple[ConsumerGroup, ...] = ()
-    client_bootstrap_addresses: tuple[
-        Value[str], ...
-    ] = ()  # bootstrap addresses of clients on other hosts
     managed: Managed | None = None  # set for a managed cloud service
     ingress: tuple[Ingress, ...] = ()  # the firewall rules of its hosts
     mirrors: tuple[Mirror, ...] = ()  # flows from other clusters in these files

@@ -100,7 +100,8 @@ class Container(Record):
     resolves: frozenset[str] | None = None  # all names in its networks; None if unknown
     service_ports: dict[str, Value[tuple[int, ...]]] = field(default_factory=dict)
     """The ports of the Services in its variables, by name; empty if one selects no pod."""
-    awaited_by: tuple[str, ...] = ()  # the project's own programs that wait until it runs
+    is_network_joined: bool = False  # another container runs in its network namespace
+    has_prepared_mounts: bool = False  # a container of its project may change their owner or mode
     healthy_for: Value[str] = absent()  # the first service that waits until it is healthy
     waits_for_readiness: bool = False  # until a dependency is healthy or has completed
     command: Value[str] = absent()

@@ -10,7 +10,6 @@ from typing import NamedTuple, Protocol
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record, field
-from kafkalint.core.values import Value
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.syntax.text import Text
 
@@ -106,15 +105,14 @@ def read_or_none(workspace: Workspace, path: str) -> Text | None:
 class Reading(Record):
     """The result of a reader.
 
-    `alerts` and `scrape_targets` are assigned to nearby clusters later, as are the bootstrap
-    addresses of clients. `consumed` lists files that were loaded as part of another, such as a
-    mounted server.properties, and that no other reader should audit.
+    `alerts` and `scrape_targets` are assigned to nearby clusters later. `consumed` lists files
+    that were loaded as part of another, such as a mounted server.properties, and that no other
+    reader should audit.
     """
 
     clusters: list[Cluster] = field(default_factory=list)
     alerts: list[Alert] = field(default_factory=list)
     scrape_targets: list[ScrapeTarget] = field(default_factory=list)
-    client_bootstrap_addresses: list[Value[str]] = field(default_factory=list)
     notices: list[Notice] = field(default_factory=list)
     consumed: set[str] = field(default_factory=set)
 
@@ -123,7 +121,6 @@ class Reading(Record):
         self.clusters.extend(other.clusters)
         self.alerts.extend(other.alerts)
         self.scrape_targets.extend(other.scrape_targets)
-        self.client_bootstrap_addresses.extend(other.client_bootstrap_addresses)
         self.notices.extend(other.notices)
         self.consumed.update(other.consumed)
 

@@ -81,13 +81,13 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: localhost:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:9092
-        orders:
-          image: example/orders:1.0
+        console:
+          image: kafbat/kafka-ui:v1.3.0
           network_mode: host
           environment:
             # finding: admin-server
             SERVER_PORT: 8080
-            KAFKA_BOOTSTRAP_SERVERS: localhost:9092
+            KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: localhost:9092
   - bad: compose
     name: a console's usual port on the host's network
     text: |

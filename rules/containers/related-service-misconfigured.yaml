@@ -6,7 +6,6 @@ for: related-service
 check: containers.related_services.service_config
 references:
   - https://kafka.apache.org/documentation/#connect_running
-  - https://debezium.io/documentation/reference/stable/connectors/postgresql.html
   - >-
     https://docs.confluent.io/platform/current/installation/docker/config-reference.html
 why: The service cannot connect to Kafka with this configuration.
@@ -36,31 +35,6 @@ problems:
         Give each Connect cluster its own group.id and its own config, offset and status topics
       effect: restart
       note: Copy the offsets of source connectors first, or they lose their position.
-  change-stream-shared:
-    title: Connectors share a replication slot or server ID
-    message: >-
-      Connectors {item} and {other} of {related_service.name} both use {key}={value} on {host}.
-    why: The database streams changes to only one of the connectors at a time.
-    fix:
-      summary: Give the connector that is failing its own {key}
-      note: Take a new snapshot with that connector, because it may have missed changes.
-  jaas-invalid:
-    title: JAAS configuration cannot be parsed
-    message: "{item} in {related_service.name} is not valid JAAS syntax."
-    fix:
-      summary: >-
-        Write the login module class, the flag required, options as name="value", and one final
-        semicolon
-      effect: restart
-  redirected-to-localhost:
-    title: Redpanda advertises localhost to another container
-    message: >-
-      {related_service.name} connects to {item}:{port}, which advertises {advertised}.
-    fix:
-      summary: >-
-        Add a listener that advertises {item} in --advertise-kafka-addr, and connect containers
-        to it
-      effect: restart
   brokers-of-several-clusters:
     title: Bootstrap servers belong to separate clusters
     message: >-
@@ -97,15 +71,6 @@ problems:
     fix:
       summary: Configure {required} in the client
       effect: restart
-  transaction-timeout-long:
-    title: Transaction timeout exceeds the brokers' limit
-    message: >-
-      {related_service.name} sets transaction.timeout.ms={timeout}, but the brokers have transaction.max.timeout.ms={maximum}.
-    why: The brokers reject the producer when it initializes transactions.
-    fix:
-      summary: >-
-        Lower transaction.timeout.ms to {maximum}, or raise transaction.max.timeout.ms on all
-        brokers
 ko:
   title: 관련 서비스의 설정이 잘못되었습니다
   why: 이 설정으로는 서비스가 Kafka에 연결할 수 없습니다.
@@ -129,22 +94,6 @@ ko:
       fix:
         summary: Connect 클러스터마다 group.id와 설정, 오프셋, 상태 토픽을 따로 지정합니다
         note: 소스 커넥터가 읽던 위치를 잃지 않도록 먼저 오프셋을 복사합니다.
-    change-stream-shared:
-      title: 커넥터들이 복제 슬롯이나 서버 ID를 공유합니다
-      message: >-
-        {related_service.name}의 {item}, {other} 커넥터가 모두 {host}에서 {key}={value} 설정을 사용합니다.
-      why: 데이터베이스는 한 번에 한 커넥터에만 변경 내용을 전달합니다.
-      fix:
-        summary: 실패하는 커넥터에 별도의 {key} 값을 지정합니다
-        note: 놓친 변경이 있을 수 있으므로 그 커넥터로 스냅샷을 다시 만듭니다.
-    jaas-invalid:
-      title: JAAS 설정을 해석할 수 없습니다
-      message: "{related_service.name}의 {item} 값이 JAAS 문법에 맞지 않습니다."
-      fix: 로그인 모듈 클래스, required 플래그, name="value" 형식의 옵션, 마지막 세미콜론 하나를 차례로 적습니다
-    redirected-to-localhost:
-      title: Redpanda가 다른 컨테이너에 localhost를 광고합니다
-      message: "{related_service.name} 서비스가 연결하는 {item}:{port} 리스너가 {advertised} 주소를 광고합니다."
-      fix: --advertise-kafka-addr에 {item} 주소를 광고하는 리스너를 추가하고 컨테이너를 그 리스너에 연결합니다
     brokers-of-several-clusters:
       title: 부트스트랩 서버들이 서로 다른 클러스터에 속합니다
       message: "{related_service.name}에 함께 나열된 {names} 브로커는 서로 다른 클러스터에 속합니다."
@@ -167,67 +116,7 @@ ko:
       title: 리스너가 요구하는 보안 설정이 클라이언트에 없습니다
       message: "{related_service.name}에서 리스너가 요구하는 {required} 없이 {item}:{port}에 연결합니다."
       fix: 클라이언트에 {required} 설정을 추가합니다
-    transaction-timeout-long:
-      title: 트랜잭션 제한 시간이 브로커 한도를 넘습니다
-      message: >-
-        {related_service.name}의 transaction.timeout.ms={timeout} 설정이 브로커의 transaction.max.timeout.ms={maximum}
-        한도를 넘습니다.
-      why: 프로듀서가 트랜잭션을 초기화할 때 브로커가 거부합니다.
-      fix: >-
-        transaction.timeout.ms를 {maximum} 이하로 낮추거나 모든 브로커의 transaction.max.timeout.ms를 높입니다
 examples:
-  - bad: compose
-    name: transactions that the brokers refuse
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: apache/kafka:4.1.0
-          payments:
-            image: example.net/payments:1
-            environment: {BROKERS: "kafka:9092"}
-            volumes: ["./producer.properties:/app/producer.properties"]
-      producer.properties: |
-        bootstrap.servers=kafka:9092
-        transactional.id=payments
-        # finding: transaction-timeout-long
-        transaction.timeout.ms=3600000
-  - bad: compose
-    name: Redpanda advertises localhost to other containers
-    text: |
-      services:
-        redpanda:
-          image: redpandadata/redpanda:v24.3.1
-          command: redpanda start --kafka-addr 0.0.0.0:9092 --advertise-kafka-addr localhost:9092
-        console:
-          image: redpandadata/console:v2.8.0
-          environment:
-            # finding: redirected-to-localhost
-            KAFKA_BROKERS: redpanda:9092
-  - bad: application.yml
-    name: a login of Spring Boot that is not in Java's form
-    text: |
-      spring:
-        kafka:
-          bootstrap-servers: kafka-1.example.net:9093
-          properties:
-            security.protocol: SASL_SSL
-            sasl.mechanism: SCRAM-SHA-256
-            # finding: jaas-invalid
-            sasl.jaas.config: "org.apache.kafka.common.security.scram.ScramLoginModule required username: ${KAFKA_USER} password: ${KAFKA_PASSWORD}"
-  - good: server.properties
-    name: the same login as Java reads it
-    files:
-      server.properties: |
-        broker.id=0
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      application.yml: |
-        spring:
-          kafka:
-            properties:
-              security.protocol: SASL_SSL
-              sasl.mechanism: SCRAM-SHA-256
-              sasl.jaas.config: org.apache.kafka.common.security.scram.ScramLoginModule required username="${KAFKA_USER}" password="${KAFKA_PASSWORD}";
   - bad: compose
     name: each broker votes for itself, and the client takes them for one cluster
     by-hand: the brokers need one quorum
@@ -248,8 +137,8 @@ examples:
             <<: *settings
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka2:9093
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka2:9092
-        orders:
-          image: example.net/orders:1
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
             # finding: brokers-of-several-clusters
             KAFKA_BROKERS: kafka1:9092,kafka2:9092
@@ -287,7 +176,7 @@ examples:
           spec:
             containers:
               - name: shop
-                image: example.net/shop:1
+                image: redpandadata/console:v3.1.0
                 env:
                   # finding: namespace-missing
                   - {name: KAFKA_BROKERS, value: "orders-kafka-bootstrap:9092"}
@@ -364,30 +253,6 @@ examples:
             CONNECT_BOOTSTRAP_SERVERS: kafka:9092
             # finding: rest-port-ignored
             CONNECT_REST_PORT: 28083
-  - bad: compose
-    name: two connectors with the default replication slot
-    files:
-      compose.yml: |
-        services:
-          connect:
-            image: quay.io/debezium/connect:3.2
-            environment:
-              BOOTSTRAP_SERVERS: kafka.example.com:9092
-              CONFIG_STORAGE_TOPIC: configs
-              OFFSET_STORAGE_TOPIC: offsets
-      orders.json: |
-        {"name": "orders", "config": {
-          "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
-          "database.hostname": "db",
-          "topic.prefix": "shop"
-        }}
-      users.json: |
-        {"name": "users", "config": {
-          "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
-          # finding: change-stream-shared
-          "database.hostname": "db",
-          "topic.prefix": "crm"
-        }}
   - good: compose
     name: ZooKeeper servers elsewhere may be one ensemble
     text: |
@@ -402,8 +267,8 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk2.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka2:9092
-        orders:
-          image: example.net/orders:1
+        console:
+          image: redpandadata/console:v3.1.0
           environment: {KAFKA_BROKERS: "kafka1:9092,kafka2:9092"}
   - good: strimzi
     text: |

@@ -101,47 +101,6 @@ problems:
     fix:
       summary: Set Type=simple
       effect: restart
-  client-value-invalid:
-    title: Client setting has an invalid value
-    message: "{related_service.name} sets {item} to the invalid value {value}."
-    why: >-
-      The Kafka client throws an exception when it is created, so the application cannot produce
-      or consume.
-    fix:
-      summary: "Set {item} to a valid value: {allowed}"
-      effect: restart
-  producer-settings-conflict:
-    title: Producer settings are incompatible
-    message: >-
-      {related_service.name} sets {item}={value}, which is incompatible with {cause}.
-    why: >-
-      The Kafka client throws an exception when it is created, so the application cannot produce
-      or consume.
-    fix:
-      summary: Set {item}={required}
-      effect: restart
-  delivery-timeout-short:
-    title: Delivery timeout is shorter than one request
-    message: >-
-      delivery.timeout.ms in {related_service.name} is less than request.timeout.ms plus linger.ms
-      ({minimum} ms).
-    why: >-
-      The Kafka client throws an exception when it is created, so the application cannot produce
-      or consume.
-    fix:
-      summary: Raise delivery.timeout.ms well above {minimum}; the default is 120000
-      effect: restart
-  heartbeat-interval-long:
-    title: Heartbeat interval is not below the session timeout
-    message: >-
-      heartbeat.interval.ms in {related_service.name} is not below session.timeout.ms ({timeout}
-      ms).
-    why: >-
-      The Kafka client throws an exception when it is created, so the application cannot produce
-      or consume.
-    fix:
-      summary: Set heartbeat.interval.ms to at most a third of session.timeout.ms
-      effect: restart
 ko:
   title: 관련 서비스가 시작되지 않습니다
   why: 필수 변수가 없거나 폐기된 변수가 있으면 서비스가 시작 중에 종료됩니다.
@@ -199,29 +158,6 @@ ko:
       message: "{related_service.name} 유닛은 Type=forking인데 -daemon 없이 서버를 시작합니다."
       why: 시작 제한 시간이 지나면 systemd가 서버를 중지합니다.
       fix: Type=simple로 설정합니다
-    client-value-invalid:
-      title: 클라이언트 설정 값이 잘못되었습니다
-      message: "{related_service.name}의 {item} 값({value})이 잘못되었습니다."
-      why: Kafka 클라이언트 생성 시 예외가 발생하므로 애플리케이션이 메시지를 보내거나 받을 수 없습니다.
-      fix: "{item} 설정에 유효한 값을 지정합니다: {allowed}"
-    producer-settings-conflict:
-      title: 프로듀서 설정이 서로 충돌합니다
-      message: "{related_service.name}의 {item}={value} 설정이 {cause} 설정과 충돌합니다."
-      why: Kafka 클라이언트 생성 시 예외가 발생하므로 애플리케이션이 메시지를 보내거나 받을 수 없습니다.
-      fix: "{item}={required} 설정을 사용합니다"
-    delivery-timeout-short:
-      title: 전송 제한 시간이 요청 한 번보다 짧습니다
-      message: >-
-        {related_service.name}의 delivery.timeout.ms가 request.timeout.ms와 linger.ms의 합({minimum}
-        ms)보다 작습니다.
-      why: Kafka 클라이언트 생성 시 예외가 발생하므로 애플리케이션이 메시지를 보내거나 받을 수 없습니다.
-      fix: delivery.timeout.ms를 {minimum}보다 충분히 크게 늘립니다(기본값 120000)
-    heartbeat-interval-long:
-      title: 하트비트 간격이 세션 제한 시간 이상입니다
-      message: >-
-        {related_service.name}의 heartbeat.interval.ms가 session.timeout.ms({timeout} ms) 이상입니다.
-      why: Kafka 클라이언트 생성 시 예외가 발생하므로 애플리케이션이 메시지를 보내거나 받을 수 없습니다.
-      fix: heartbeat.interval.ms를 session.timeout.ms의 3분의 1 이하로 설정합니다
 examples:
   - bad: compose
     name: an exporter that is faster than the broker
@@ -247,29 +183,6 @@ examples:
           image: danielqsj/kafka-exporter:v1.9.0
           command: ["--kafka.server=kafka:9092"]
           restart: unless-stopped
-  - bad: producer.properties
-    name: settings of a producer that exclude each other
-    text: |
-      bootstrap.servers=kafka-1.example.net:9092
-      enable.idempotence=true
-      # finding: producer-settings-conflict
-      acks=1
-  - bad: consumer.properties
-    name: a consumer whose session ends between two heartbeats
-    text: |
-      bootstrap.servers=kafka-1.example.net:9092
-      session.timeout.ms=10000
-      # finding: heartbeat-interval-long
-      heartbeat.interval.ms=10000
-  - bad: application.yml
-    name: a word that consumers do not know
-    text: |
-      spring:
-        kafka:
-          bootstrap-servers: kafka-1.example.net:9092
-          consumer:
-            # finding: client-value-invalid
-            auto-offset-reset: earlyest
   - bad: server.properties
     name: a systemd unit that puts Kafka into the background
     files:
@@ -454,11 +367,6 @@ examples:
             SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: kafka:9092
             # finding: host-name-shared
             SCHEMA_REGISTRY_HOST_NAME: registry
-  - bad: producer.properties
-    text: |
-      bootstrap.servers=kafka-1.example.net:9092
-      # finding: delivery-timeout-short
-      delivery.timeout.ms=10000
   - good: compose
     name: an exporter that waits for a healthy broker
     text: |

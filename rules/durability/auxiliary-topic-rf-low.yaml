@@ -63,14 +63,6 @@ ko:
         Kafka 3.7 이전에는 복제본이 min.insync.replicas보다 적은 토픽이 오프셋 커밋과 트랜잭션을 포함한
         모든 acks=all 쓰기를 거부합니다.
 examples:
-  - bad: streams.properties
-    name: state of Kafka Streams with a single copy
-    by-hand: the files do not show that enough brokers exist
-    text: |
-      application.id=order-totals
-      bootstrap.servers=kafka-1.example.net:9092,kafka-2.example.net:9092,kafka-3.example.net:9092
-      # finding: replicas-low
-      replication.factor=1
   - bad: connect-distributed.properties
     name: a worker whose brokers are described elsewhere
     by-hand: the files do not show that enough brokers exist
@@ -88,19 +80,6 @@ examples:
       offset.storage.replication.factor=1
       # finding: replicas-low
       status.storage.replication.factor=1
-  - bad: server.properties
-    name: the state of an application of Kafka Streams
-    by-hand: the files do not show that enough brokers exist
-    files:
-      server.properties: |
-        broker.id=0
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      streams.properties: |
-        application.id=invoices
-        bootstrap.servers=kafka1:9092,kafka2:9092,kafka3:9092
-        # finding: replicas-low
-        replication.factor=1
   - bad: compose
     text: |
       services:

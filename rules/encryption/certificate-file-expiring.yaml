@@ -76,29 +76,6 @@ examples:
         A0cAMEQCIEcPdEMtyW3nPRE+Kv+Hd+7gamJDaB2RrWYgxlB6lmTTAiBNI/e37nyh
         1eiIPitHP+pviGJIObAMaRgGwGpioIhLtQ==
         -----END CERTIFICATE-----
-  - bad: server.properties
-    name: the authority that a producer trusts
-    files:
-      server.properties: |
-        process.roles=broker
-        node.id=1
-        controller.quorum.voters=9@c:9093
-        controller.listener.names=CONTROLLER
-      producer.properties: |
-        bootstrap.servers=kafka-1.example.net:9093
-        security.protocol=SSL
-        ssl.truststore.type=PEM
-        # finding:
-        ssl.truststore.location=ca.pem
-      ca.pem: |
-        -----BEGIN CERTIFICATE-----
-        MIIBBTCBraADAgECAgEHMAoGCCqGSM49BAMCMA0xCzAJBgNVBAMMAmNhMB4XDTI0
-        MDEwMTAwMDAwMFoXDTI1MDEwMTAwMDAwMFowDTELMAkGA1UEAwwCY2EwWTATBgcq
-        hkjOPQIBBggqhkjOPQMBBwNCAATTwe+M4FLpjOpEWP5oayAHdZN24ElosZIlVWuN
-        e82ThaBehqTBgEemyDPJRu4dMfo1iYDyzCS0LKUOdkHYkSLQMAoGCCqGSM49BAMC
-        A0cAMEQCIEcPdEMtyW3nPRE+Kv+Hd+7gamJDaB2RrWYgxlB6lmTTAiBNI/e37nyh
-        1eiIPitHP+pviGJIObAMaRgGwGpioIhLtQ==
-        -----END CERTIFICATE-----
   - good: server.properties
     name: an expired authority beside a new one, while certificates are replaced
     files:

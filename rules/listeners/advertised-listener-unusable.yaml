@@ -2,9 +2,6 @@ id: advertised-listener-unusable
 title: Broker advertises an address that clients cannot use
 impact: broken
 severity: {production: critical, test: critical, development: high}
-escalate:
-  - when: broker.redirects_known_clients
-    severity: {production: high, test: high, development: medium}
 for: broker
 check: listeners.advertised.advertised_addresses
 yields-to: [image-refuses-to-start, image-defaults-discarded]
@@ -257,23 +254,6 @@ problems:
     fix:
       summary: Add {item}://HOST:{listener.port} to advertised.listeners, or remove the listener
       effect: rolling-restart
-  client-redirected:
-    title: Remote client is sent to an unreachable address
-    message: >-
-      Listener {item} on {broker.name} redirects clients of {bootstrap} ({path}) to
-      {listener.advertised_host}, which they cannot reach.
-    fix: &client-redirected-fix
-      summary: Set the host of {item} in advertised.listeners to the one that these clients use
-      set: *set
-      service: *service
-      effect: rolling-restart
-      unsafe: true
-  host-not-set:
-    title: Remote client is sent to the machine's host name
-    message: >-
-      Listener {item} on {broker.name} has no host in advertised.listeners and redirects clients of
-      {bootstrap} ({path}) to the machine's host name.
-    fix: *client-redirected-fix
 ko:
   title: 브로커가 클라이언트에서 쓸 수 없는 주소를 광고합니다
   why: 클라이언트는 부트스트랩 주소로 메타데이터만 가져온 뒤 광고된 주소로 연결합니다. 이 주소가 잘못되면 첫 연결은 성공하지만 레코드를 보내거나 읽을 수 없습니다.
@@ -423,18 +403,6 @@ ko:
       message: "{broker.name}의 {item} 리스너가 {listener.port} 포트에서 수신하지만 advertised.listeners에 없습니다."
       why: 이 리스너의 클라이언트는 브로커 주소를 받지 못하므로 어떤 파티션의 리더도 찾을 수 없습니다.
       fix: advertised.listeners에 {item}://HOST:{listener.port} 항목을 추가하거나 리스너를 제거합니다
-    client-redirected:
-      title: 원격 클라이언트가 접근할 수 없는 주소로 안내됩니다
-      message: >-
-        {broker.name}의 {item} 리스너가 {bootstrap}의 클라이언트({path})를 접근할 수 없는
-        {listener.advertised_host} 주소로 보냅니다.
-      fix: &ko-client-redirected-fix advertised.listeners에서 {item}의 호스트를 이 클라이언트가 사용하는 호스트로 설정합니다
-    host-not-set:
-      title: 원격 클라이언트가 서버의 호스트 이름으로 안내됩니다
-      message: >-
-        {broker.name}의 {item} 리스너가 advertised.listeners에 호스트가 없어
-        {bootstrap}의 클라이언트({path})를 서버의 호스트 이름으로 보냅니다.
-      fix: *ko-client-redirected-fix
 examples:
   - bad: swarm
     name: Swarm gives every new container another name
@@ -466,75 +434,6 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:9092,OUTSIDE://_{HOSTNAME_COMMAND}:9094
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
-  - bad: compose
-    name: a program on another machine is sent to itself
-    by-hand: other machines can then use the listener without a login
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: confluentinc/cp-kafka:7.6.1
-            ports: ["9091:9091"]
-            environment:
-              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-              # finding: client-redirected
-              KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:19091,OUTSIDE://${DOCKER_HOST_IP:-127.0.0.1}:9091
-              KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT
-              KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
-      shop/application.properties: |
-        spring.kafka.bootstrap-servers=10.0.4.12:9091
-  - bad: server.properties
-    name: a program knows the machine by its address alone
-    by-hand: other machines can then use the listener without a login
-    files:
-      server.properties: |
-        broker.id=0
-        # finding: host-not-set
-        listeners=PLAINTEXT://:9092
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      thingsboard.conf: |
-        export TB_KAFKA_SERVERS=10.10.10.10:9092
-  - bad: server.properties
-    name: a name that clients in other domains do not resolve
-    by-hand: other machines can then use the listener without a login
-    files:
-      server.properties: |
-        broker.id=0
-        listeners=PLAINTEXT://:9092
-        # finding: client-redirected
-        advertised.listeners=PLAINTEXT://kafka1:9092
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      application.yml: |
-        spring:
-          kafka:
-            bootstrap-servers:
-              - kafka1.eu.example.com:9092
-  - bad: server.properties
-    name: a private address for clients outside
-    by-hand: other machines can then use the listener without a login
-    files:
-      server.properties: |
-        broker.id=0
-        listeners=PLAINTEXT://:9092
-        # finding: client-redirected
-        advertised.listeners=PLAINTEXT://172.31.4.7:9092
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      .env: |
-        KAFKA_BROKERS=ec2-203-0-113-25.eu-west-1.compute.amazonaws.com:9092
-  - good: server.properties
-    name: clients that mean another cluster or listener
-    files:
-      server.properties: |
-        broker.id=0
-        listeners=PLAINTEXT://:9092
-        advertised.listeners=PLAINTEXT://kafka1:9092
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      application.yml: |
-        spring.kafka.bootstrap-servers: kafka.example.com:9092
-      application-prod.yml: |
-        spring.kafka.bootstrap-servers: kafka1.eu.example.com:9092
-      worker.env: |
-        KAFKA_BROKERS=kafka1.eu.example.com:9094
   - bad: compose
     name: the image advertises the port that Docker picks
     by-hand: nobody has chosen a port of the host

@@ -17,10 +17,6 @@ fix:
       "{variable}": "{repaired}"
   effect: restart
   note:
-    - when: working != "" && source == "spring.kafka.bootstrap-servers"
-      text: >-
-        To override the file in the container only, set SPRING_KAFKA_BOOTSTRAP_SERVERS={working} in
-        the service.
     - when: working == "" && size(cluster.nodes) > 0
       text: Give the broker a listener that advertises its service name, and connect to that listener.
     - when: working == "" && size(cluster.nodes) == 0
@@ -223,17 +219,6 @@ problems:
     fix:
       summary: Repeat security.protocol and the TLS and SASL settings under producer.* and consumer.*
       effect: restart
-  connector-localhost:
-    title: Connector connects to localhost in its own container
-    message: >-
-      A connector of {related_service.name} sets {key} to {address}, which is the Connect container
-      itself.
-    fix: Use the name of the service or machine that runs the server in {key}.
-  debezium-setting-renamed:
-    title: Connector uses a setting that Debezium 2 renamed
-    message: A connector of {related_service.name} sets {item}, which Debezium 2 no longer reads.
-    why: The connector fails to start without brokers for its schema history.
-    fix: Rename the database.history.* settings to schema.history.internal.*.
   variable-ignored:
     title: Address is in a variable that the program ignores
     message: "{related_service.name} ignores {item} and reads {variable} instead."
@@ -283,7 +268,6 @@ ko:
   fix:
     summary: '컨테이너에서 접근할 수 있는 주소{working == "" ? "" : " (" + working + ")"}를 사용합니다'
     note:
-      - 컨테이너에서만 파일의 값을 덮어쓰려면 서비스에 SPRING_KAFKA_BOOTSTRAP_SERVERS={working} 변수를 설정합니다.
       - 브로커에 서비스 이름을 광고하는 리스너를 추가하고 그 리스너에 연결합니다.
       - 브로커가 광고하는 이름을 사용합니다. 컨테이너에서 Docker 호스트의 이름은 host.docker.internal입니다.
     platforms:
@@ -412,15 +396,6 @@ ko:
       message: "{related_service.name}의 security.protocol={protocol} 설정이 워커에만 있고 커넥터에는 없습니다."
       why: 커넥터는 이 설정을 상속하지 않습니다. PLAINTEXT로 연결하므로 레코드를 전송하지 못합니다.
       fix: security.protocol과 TLS, SASL 설정을 producer.*와 consumer.*에도 적습니다
-    connector-localhost:
-      title: 커넥터가 자기 컨테이너의 localhost에 연결합니다
-      message: "{related_service.name} 커넥터의 {key} 값({address})이 Connect 컨테이너 자신을 가리킵니다."
-      fix: "{key}에 해당 서버를 실행하는 서비스나 호스트의 이름을 적습니다."
-    debezium-setting-renamed:
-      title: 커넥터가 Debezium 2에서 이름이 바뀐 설정을 사용합니다
-      message: "{related_service.name}의 커넥터가 Debezium 2에서 읽지 않는 {item} 설정을 사용합니다."
-      why: 스키마 이력을 저장할 브로커가 없으면 커넥터가 시작되지 않습니다.
-      fix: database.history.* 설정의 이름을 schema.history.internal.*로 바꿉니다.
     variable-ignored:
       title: 프로그램이 읽지 않는 변수에 주소가 있습니다
       message: "{related_service.name}에서는 {item} 변수를 무시하고 {variable} 변수를 읽습니다."
@@ -453,33 +428,13 @@ ko:
           - 이 포트를 유지하려면 sasl_mechanism = "{required}" 값을 설정합니다.
 examples:
   - bad: compose
-    name: an address in the source of a program
-    by-hand: the program has to read its address from a variable
-    environment: development
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: apache/kafka:4.1.0
-          orders:
-            build: ./orders
-            environment: {KAFKA_BROKERS: "kafka:9092"}
-      orders/Dockerfile: |
-        FROM python:3.13
-        COPY orders.py .
-        CMD ["python", "orders.py"]
-      orders/orders.py: |
-        from kafka import KafkaProducer
-        # finding: localhost
-        producer = KafkaProducer(bootstrap_servers="localhost:9092")
-  - bad: compose
     name: the host's name, which Linux does not give to containers
     by-hand: extra_hosts has to map it
     environment: development
     text: |
       services:
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
             # finding: docker-host-unmapped
             KAFKA_BROKERS: host.docker.internal:9092
@@ -495,11 +450,11 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:29092,HOST://localhost:9092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,HOST:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
             # finding: localhost
-            SPRING_KAFKA_BOOTSTRAP_SERVERS: localhost:9092
+            KAFKA_BROKERS: localhost:9092
   - bad: compose
     name: Kafka runs on the host, beside Docker
     by-hand: nothing here says how Kafka advertises itself
@@ -525,12 +480,12 @@ examples:
           environment:
             SCHEMA_REGISTRY_HOST_NAME: registry
             SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: kafka:9092
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
             KAFKA_BROKERS: kafka:9092
             # finding: localhost
-            SCHEMA_REGISTRY_URL: http://localhost:18081
+            SCHEMAREGISTRY_URLS: http://localhost:18081
   - bad: compose
     name: a letter too few
     text: |
@@ -540,8 +495,8 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
             # finding: host-unknown
             KAFKA_BROKERS: kafa:9092
@@ -555,8 +510,8 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           network_mode: host
           environment:
             # finding: name-on-host-network
@@ -589,8 +544,8 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
             # finding: port-closed
             KAFKA_BROKERS: kafka:19092
@@ -738,7 +693,7 @@ examples:
       ssl.truststore.location=/etc/kafka/trust.p12
   - bad: kubernetes
     name: localhost is the client's own pod
-    by-hand: the host and the port are two variables
+    by-hand: the file does not show the intended value
     text: |
       apiVersion: apps/v1
       kind: StatefulSet
@@ -754,67 +709,18 @@ examples:
       ---
       apiVersion: apps/v1
       kind: Deployment
-      metadata: {name: orders}
+      metadata: {name: console}
       spec:
-        selector: {matchLabels: {app: orders}}
+        selector: {matchLabels: {app: console}}
         template:
-          metadata: {labels: {app: orders}}
+          metadata: {labels: {app: console}}
           spec:
             containers:
-              - name: orders
-                image: example.net/orders:1
+              - name: console
+                image: redpandadata/console:v3.1.0
                 env:
                   # finding: localhost
-                  - {name: KAFKA_HOST, value: localhost}
-                  - {name: KAFKA_PORT, value: "9092"}
-  - bad: compose
-    name: the producer has an address of its own, which the variable does not replace
-    by-hand: the address is in a file of the program
-    check: compose.yml
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: confluentinc/cp-kafka:7.6.1
-            environment:
-              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-          orders:
-            build: ./orders
-            environment: {SPRING_KAFKA_BOOTSTRAP_SERVERS: "kafka:9092"}
-      orders/Dockerfile: FROM eclipse-temurin:21
-      orders/src/main/resources/application.yml: |
-        spring:
-          kafka:
-            producer:
-              # finding: localhost
-              bootstrap-servers: localhost:9092
-  - bad: compose
-    name: a connector looks for its database beside itself
-    by-hand: the database may run elsewhere
-    check: compose.yml
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: confluentinc/cp-kafka:7.6.1
-            environment:
-              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-          connect:
-            image: debezium/connect:2.7.0.Final
-            environment:
-              BOOTSTRAP_SERVERS: kafka:9092
-              GROUP_ID: connect
-              CONFIG_STORAGE_TOPIC: configs
-              OFFSET_STORAGE_TOPIC: offsets
-      orders.json: |
-        {"name": "orders", "config": {
-          "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
-          "topic.prefix": "shop",
-          # finding: connector-localhost
-          "database.hostname": "localhost"
-        }}
+                  - {name: KAFKA_BROKERS, value: "localhost:9092"}
   - bad: compose
     name: a command line
     by-hand: the address is a part of the command
@@ -1112,14 +1018,14 @@ examples:
       ---
       apiVersion: v1
       kind: Pod
-      metadata: {name: orders}
+      metadata: {name: console}
       spec:
         containers:
-          - name: orders
-            image: example/orders:1.0
+          - name: console
+            image: redpandadata/console:v3.1.0
             env:
               # finding: service-without-pods
-              - {name: KAFKA_BOOTSTRAP_SERVERS, value: "broker:9092"}
+              - {name: KAFKA_BROKERS, value: "broker:9092"}
   - bad: main.tf
     name: a login on the port for clients without one
     by-hand: the provider has no command that changes its port
@@ -1148,29 +1054,6 @@ examples:
         partitions         = 6
       }
   - bad: compose
-    name: the settings that Spring Boot packs into the program
-    by-hand: the file is also for those who start the program without a container
-    check: compose.yml
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: confluentinc/cp-kafka:7.6.1
-            environment:
-              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-          orders:
-            build: ./orders
-      orders/Dockerfile: |
-        FROM eclipse-temurin:21
-        COPY target/orders.jar /orders.jar
-        CMD ["java", "-jar", "/orders.jar"]
-      orders/src/main/resources/application.yml: |
-        spring:
-          kafka:
-            # finding: localhost
-            bootstrap-servers: ${SERVERS:localhost:9092}
-  - bad: compose
     name: a mounted configuration
     check: compose.yml
     files:
@@ -1181,38 +1064,16 @@ examples:
             environment:
               KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
               KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-          collector:
-            image: otel/opentelemetry-collector-contrib:0.140.0
-            volumes: ["./collector.yaml:/etc/otelcol-contrib/config.yaml"]
-          logstash:
-            image: logstash:9.2.0
-            volumes: ["./pipeline:/usr/share/logstash/pipeline"]
-          filebeat:
-            image: elastic/filebeat:9.2.0
-            volumes: ["./filebeat.yml:/usr/share/filebeat/filebeat.yml"]
-          fluentd:
-            image: fluent/fluentd:v1.19
-            volumes: ["./fluent.conf:/fluentd/etc/fluent.conf"]
-      collector.yaml: |
-        exporters:
-          kafka:
-            brokers:
-              # finding: localhost
-              - localhost:9092
-      pipeline/orders.conf: |
-        # finding: localhost
-        input { kafka { bootstrap_servers => "localhost:9092" } }
-      filebeat.yml: |
-        output.kafka:
-          topic: logs
-          # finding: localhost
-          hosts: ["localhost:9092"]
-      fluent.conf: |
-        <match **>
-          @type kafka2
-          # finding: localhost
-          brokers localhost:9092
-        </match>
+          console:
+            image: tchiotludo/akhq:0.25.1
+            volumes: ["./akhq.yml:/app/application.yml"]
+      akhq.yml: |
+        akhq:
+          connections:
+            local:
+              properties:
+                # finding: localhost
+                bootstrap.servers: localhost:9092
   - bad: compose
     name: a user that the listener does not know
     by-hand: whose login is meant is not in the file
@@ -1253,8 +1114,8 @@ examples:
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
             KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
             # finding: controller-listener
             KAFKA_BROKERS: kafka:9093
@@ -1287,8 +1148,8 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           # finding: host-mapped-to-loopback
           extra_hosts: ["kafka:127.0.0.1"]
           environment:
@@ -1314,30 +1175,6 @@ examples:
             KAFKA_CLUSTERS_0_PROPERTIES_SASL_MECHANISM: PLAIN
             # finding: store-is-directory
             KAFKA_CLUSTERS_0_PROPERTIES_SSL_TRUSTSTORE_LOCATION: /certs
-  - bad: compose
-    name: a connector for Debezium 1
-    by-hand: the connector must be registered again
-    check: compose.yml
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: confluentinc/cp-kafka:7.6.1
-            environment:
-              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-          connect:
-            image: debezium/connect:2.7.0.Final
-            environment:
-              BOOTSTRAP_SERVERS: kafka:9092
-              CONFIG_STORAGE_TOPIC: configs
-              OFFSET_STORAGE_TOPIC: offsets
-      orders.json: |
-        {"name": "orders", "config": {
-          "connector.class": "io.debezium.connector.mysql.MySqlConnector",
-          # finding: debezium-setting-renamed
-          "database.history.kafka.bootstrap.servers": "kafka:9092"
-        }}
   - bad: kubernetes
     name: a port that the Service does not have
     by-hand: the file does not show the intended value
@@ -1365,31 +1202,14 @@ examples:
       ---
       apiVersion: v1
       kind: Pod
-      metadata: {name: orders}
+      metadata: {name: console}
       spec:
         containers:
-          - name: orders
-            image: example/orders:1.0
+          - name: console
+            image: redpandadata/console:v3.1.0
             env:
               # finding: service-port-missing
-              - {name: KAFKA_BOOTSTRAP_SERVERS, value: "broker:29092"}
-  - good: compose
-    name: a variable wins over the program's own settings
-    check: compose.yml
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: confluentinc/cp-kafka:7.6.1
-            environment:
-              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-          orders:
-            build: ./orders
-            environment: {SPRING_PROFILES_ACTIVE: docker}
-      orders/Dockerfile: FROM eclipse-temurin:21
-      orders/src/main/resources/application.yml: |
-        spring.kafka.bootstrap-servers: localhost:9092
+              - {name: KAFKA_BROKERS, value: "broker:29092"}
   - good: compose
     name: a user interface with two clusters, one of them secured
     text: |
@@ -1417,12 +1237,12 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:29092,HOST://localhost:9092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,HOST:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
-        orders:
-          image: example/orders:1.0
+        console:
+          image: redpandadata/console:v3.1.0
           environment:
-            SPRING_KAFKA_BOOTSTRAP_SERVERS: kafka:29092
+            KAFKA_BROKERS: kafka:29092
         on-the-host:
-          image: example/orders:1.0
+          image: redpandadata/console:v3.1.0
           network_mode: host
           environment:
-            SPRING_KAFKA_BOOTSTRAP_SERVERS: localhost:9092
+            KAFKA_BROKERS: localhost:9092

@@ -27,15 +27,15 @@ examples:
           kafka-exporter:
             image: danielqsj/kafka-exporter:v1.9.0
             command: --kafka.server=kafka:9092
-          orders:
-            image: example.com/orders:1.0.0
-            environment: {SPRING_KAFKA_BOOTSTRAP_SERVERS: "kafka:9092"}
+          console:
+            image: redpandadata/console:v3.1.0
+            environment: {KAFKA_BROKERS: "kafka:9092"}
       prometheus.yml: |
         scrape_configs:
           - job_name: applications
             static_configs:
               # finding:
-              - targets: ["orders:8080"]
+              - targets: ["console:8080"]
   - good: compose.yml
     files:
       compose.yml: |

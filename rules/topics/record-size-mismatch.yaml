@@ -138,16 +138,16 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181/analytics
         listeners=PLAINTEXT://analytics-1.example.net:9092
   - bad: server.properties
-    name: a producer sends larger records than the brokers take
+    name: Connect sends larger records than the brokers take
     files:
       server.properties: |
         # finding: broker-limit
         broker.id=1
         log.dirs=/var/lib/kafka
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      producer.properties: |
+      connect-distributed.properties: |
         bootstrap.servers=kafka-1.example.net:9092
-        max.request.size=10485760
+        producer.max.request.size=10485760
   - bad: strimzi
     name: MirrorMaker 2 of Strimzi
     text: |

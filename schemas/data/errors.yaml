@@ -1421,7 +1421,6 @@ The JAAS configuration is not written correctly:
       rules:
         - sasl-mechanism-mismatch/jaas-invalid
         - client-cannot-connect/jaas-malformed
-        - related-service-misconfigured/jaas-invalid
       do: Put the whole value into single quotes, and print what the program receives
 
 Client and listener use different SASL mechanisms:
@@ -1757,7 +1756,6 @@ The consumer may not use its group:
   causes:
     - cause: The principal has an ACL for the topic, but none for the group
       rules:
-        - client-not-authorized/group-denied
         - acl-consumer-without-group/group-read-missing
         - msk-iam-permission-missing/group-action-missing
       do: kafka-acls.sh --bootstrap-server HOST:PORT --add --allow-principal User:NAME --operation Read --group GROUP
@@ -1940,8 +1938,6 @@ Kafka Connect or the Schema Registry cannot use its own topics:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
       signs: [Error initializing kafka store, could not be established, Connection refused, UnknownHost, disconnected, "Timed out trying to create or validate"]
       do: Compare its bootstrap servers with the brokers' listeners
     - cause: A connector of Confluent has settings of its own for the topic with its licence
@@ -1989,7 +1985,6 @@ Another connector reads the database with the same identity:
   meaning: MySQL tells its readers apart by server ID, and PostgreSQL by replication slot.
   causes:
     - cause: Another connector has the same slot.name or database.server.id, or an earlier one still runs
-      rules: [related-service-misconfigured/change-stream-shared]
       do: Give each connector its own, and drop slots that nothing uses (pg_drop_replication_slot)
     - cause: The replication slot belongs to another database of the same server
       only: [was not created in this database]
@@ -2609,7 +2604,6 @@ The connector does not reach the other system:
   meaning: Kafka is not involved. The connector's worker has no connection to the database or service.
   causes:
     - cause: Host, port or login in the connector's configuration is wrong from where the worker runs
-      rules: [client-cannot-connect/connector-localhost]
       do: In a container, localhost is the container itself. Try the address from there
 
 The connector's licence has ended:
@@ -2658,7 +2652,6 @@ Debezium's schema history is not configured:
     own.
   causes:
     - cause: Settings of the schema history are missing, or have the names of another version
-      rules: [client-cannot-connect/debezium-setting-renamed]
       do: >-
         Set schema.history.internal.kafka.bootstrap.servers and schema.history.internal.kafka.topic; before
         Debezium 2 they begin with database.history
@@ -3339,7 +3332,6 @@ The producer's settings contradict each other:
   meaning: Since Kafka 3.0, producers are idempotent by default. That needs acks=all, retries, and at most 5 requests in flight.
   causes:
     - cause: acks, retries or max.in.flight.requests.per.connection was set for older clients
-      rules: [related-service-refuses-to-start/producer-settings-conflict]
       do: Remove these settings, or set enable.idempotence=false
     - cause: Sarama's SyncProducer needs to be told of each success
       only: [Producer.Return.Successes]
@@ -3566,8 +3558,6 @@ The producer gets no transactional ID:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
         - broker-down
       do: Look for the address in the client's log, and try it from there
 
@@ -3679,7 +3669,6 @@ The transaction timeout is longer than the brokers allow:
     15 minutes by default.
   causes:
     - cause: The program has a longer timeout of its own (Flink has 1 hour)
-      rules: [related-service-misconfigured/transaction-timeout-long]
       do: Set transaction.timeout.ms=900000 in the producer, or raise transaction.max.timeout.ms on the brokers
 
 The record's timestamp is too far from the broker's time:
@@ -3756,11 +3745,8 @@ Records were not delivered in time:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
         - published-port-mismatch
         - published-port-not-advertised
-        - related-service-misconfigured/redirected-to-localhost
       signs: ["Expiring 1 record(s)", "containing 1 record(s)", "Local: Message timed out"]
       do: Set advertised.listeners to an address that clients reach, and security.protocol to that of the listener
 
@@ -4008,8 +3994,6 @@ Consumer groups have no coordinator:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
       do: Compare the address of the coordinator in the client's log with the broker's
 
 # Machine
@@ -4756,7 +4740,6 @@ The host name cannot be resolved:
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
         - advertised-listener-unusable/private-name
-        - advertised-listener-unusable/client-redirected
         - client-cannot-connect/host-unknown
         - client-cannot-connect/other-network
         - client-cannot-connect/name-on-host-network
@@ -4778,7 +4761,6 @@ The host name cannot be resolved:
       only: [container-id]
       rules:
         - advertised-listener-unusable/container-id-changes
-        - advertised-listener-unusable/host-not-set
         - published-port-not-advertised/container-id
       do: Set advertised.listeners to an address that clients reach
     - cause: The pod has not started, or its Service does not name pods that are not ready
@@ -4930,12 +4912,9 @@ The client does not reach the address that a broker advertises:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
         - client-cannot-connect/redirected-to-localhost
         - published-port-mismatch
         - published-port-not-advertised
-        - related-service-misconfigured/redirected-to-localhost
       advertised: yes
       do: Set advertised.listeners to an address that clients reach; give containers and the host a listener each
     - cause: That broker or controller is down
@@ -5037,11 +5016,8 @@ The network lets no connection through:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
         - client-cannot-connect/redirected-to-localhost
         - published-port-not-advertised
-        - related-service-misconfigured/redirected-to-localhost
       advertised: yes
       do: Set advertised.listeners to an address that clients reach; give containers and the host a listener each
     - *blocked
@@ -5203,11 +5179,8 @@ The client does not learn about the topic:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
         - published-port-mismatch
         - published-port-not-advertised
-        - related-service-misconfigured/redirected-to-localhost
       do: >-
         kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic TOPIC from where the client runs shows whether the
         topic exists; if that fails too, compare advertised.listeners with the client's network
@@ -5312,8 +5285,6 @@ The partition has no leader:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
         - inter-broker-listener-invalid/protocol-mismatch
       do: Compare advertised.listeners with the broker's own address
     - cause: The brokers with its replicas are down
@@ -5377,8 +5348,6 @@ The coordinator of the group has moved or still starts:
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
-        - advertised-listener-unusable/client-redirected
-        - advertised-listener-unusable/host-not-set
 
 The topic was deleted and created again:
   codes: [UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID]
@@ -5681,7 +5650,6 @@ The connector's configuration is refused:
       do: PUT /connector-plugins/CLASS/config/validate lists every value with its error
     - cause: Debezium 2 calls the setting topic.prefix that was database.server.name
       only: [topic.prefix, schema.history.internal]
-      rules: [client-cannot-connect/debezium-setting-renamed]
       do: Set topic.prefix; database.history.* became schema.history.internal.*
     - cause: The records have no key, and the connector makes the document's ID of it
       only: [document id]
@@ -5726,7 +5694,6 @@ A setting has a value that Kafka refuses:
         - topic-definition-invalid/out-of-range
         - topic-definition-invalid/not-allowed
         - topic-definition-invalid/empty
-        - related-service-refuses-to-start/client-value-invalid
       do: Correct it; if it is set, print what the program receives, for example with docker compose config
 
 The broker has an internal error:

@@ -130,9 +130,6 @@ def test_a_broker_on_localhost_needs_a_published_port() -> None:
     closed = in_container("kafka", "A://:1", "A://localhost:1")
     compose(closed)
     assert "port-not-published" in problem(closed)
-    shared = in_container("kafka", "A://:1", "A://localhost:1")
-    compose(shared, related_services=(client("kafka:1", network="service:kafka"),))
-    assert "port-not-published" not in problem(shared)
 
 
 def test_host_address_requires_a_published_port() -> None:

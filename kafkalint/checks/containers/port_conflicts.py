@@ -16,7 +16,7 @@ from kafkalint.syntax.numbers import whole_number
 
 _ANY = frozenset({"", "0.0.0.0", "::"})
 _OWN_PORT = frozenset({"PORT", "SERVER_PORT", "HTTP_PORT"})
-"""Variables that set the port an application listens on."""
+"""Variables that set the port a console or registry listens on."""
 
 
 class _Need(NamedTuple):
@@ -90,10 +90,10 @@ def _needs(member: Node | RelatedService) -> Iterator[_Need]:
         if isinstance(member, Node):
             yield from _of_node(member, container)
         else:
-            yield from _of_application(member, container)
+            yield from _of_service(member, container)
 
 
-def _of_application(member: RelatedService, container: Container) -> Iterator[_Need]:
+def _of_service(member: RelatedService, container: Container) -> Iterator[_Need]:
     written = [v for v in container.variables if v.name in _OWN_PORT]
     for variable in written:
         port = whole_number(str(variable.value.or_else("")))

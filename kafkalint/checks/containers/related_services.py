@@ -8,10 +8,8 @@ from kafkalint.core.values import absent, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.model import RelatedService
 from kafkalint.model.client_routes import Routes
-from kafkalint.model.cluster import ChangeStream
 from kafkalint.model.connect_workers import unprefixed_client_settings
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.topics.resolution import common_broker_value
 from kafkalint.syntax.numbers import whole_number
 
 _CONFLUENT_CONNECT = ("cp-kafka-connect", "cp-server-connect")
@@ -33,15 +31,11 @@ def service_startup(service: RelatedService) -> Problems:
 def service_config(service: RelatedService) -> Problems:
     """Yield the settings of a service that are ignored or cannot work."""
     yield from _rest_port(service)
-    yield from _shared_change_streams(service)
     yield from _routes(service.routes)
-    yield from _transaction_timeout(service)
     for key, client in unprefixed_client_settings(service).items():
         yield Problem("client-prefix-missing", service.settings[key].origins, key, client=client)
     for peer, group in service.group_peers.items():
         yield Problem("group-id-shared", group.origins, peer, group=group)
-    for setting in service.unparsed_jaas:
-        yield Problem("jaas-invalid", setting.origins, setting.data)
 
 
 def _config_topic(service: RelatedService) -> Problems:
@@ -99,34 +93,7 @@ def _rest_port(service: RelatedService) -> Problems:
         yield Problem("rest-port-ignored", value.origins, port=port)
 
 
-def _shared_change_streams(service: RelatedService) -> Problems:
-    owners: dict[tuple[str, ...], ChangeStream] = {}
-    for stream in service.change_streams:
-        owner = owners.setdefault(
-            (stream.host, stream.port, stream.key, stream.position.data), stream
-        )
-        # Files with the same name or topic prefix are variants of one connector.
-        if owner.connector != stream.connector and owner.topic_prefix != stream.topic_prefix:
-            yield Problem(
-                "change-stream-shared",
-                stream.position.origins,
-                stream.connector,
-                other=owner.connector,
-                key=stream.key,
-                value=stream.position,
-                host=stream.host,
-            )
-
-
 def _routes(routes: Routes) -> Problems:
-    for redirect in routes.redirects:
-        yield Problem(
-            "redirected-to-localhost",
-            redirect.origins,
-            redirect.server,
-            port=redirect.port,
-            advertised=redirect.advertised,
-        )
     for names in routes.mixed_brokers:
         yield Problem("brokers-of-several-clusters", names.origins, names=names)
     if (target := routes.service) is None:
@@ -139,19 +106,4 @@ def _routes(routes: Routes) -> Problems:
     if target.missing_security:
         yield Problem(
             "security-missing", origins, host, port=port, required=target.missing_security
-        )
-
-
-def _transaction_timeout(service: RelatedService) -> Problems:
-    value = service.settings.get("producer.transaction.timeout.ms", absent())
-    timeout = whole_number(str(value.or_else("") or ""))
-    if timeout is None or not brokers(service.cluster):
-        return
-    maximum = common_broker_value(service.cluster, "transaction.max.timeout.ms")
-    if timeout > maximum.or_else(timeout):
-        yield Problem(
-            "transaction-timeout-long",
-            all_origins((value, maximum)),
-            timeout=timeout,
-            maximum=maximum.data,
         )

@@ -22,8 +22,8 @@ from kafkalint.model.kubernetes.strimzi_index import (
     distance,
     share_namespace,
 )
-from kafkalint.syntax import flat_settings
 from kafkalint.syntax.placeholders import may_be_same_name, placeholder
+from kafkalint.syntax.tree_node import Scalar
 
 _OPERATORS = {"KafkaTopic": "topicOperator", "KafkaUser": "userOperator"}
 _LISTENER_AUTHENTICATION = {"tls": "tls", "tls-external": "tls", "scram-sha-512": "scram-sha-512"}
@@ -148,7 +148,7 @@ def _config_providers(connector: StrimziConnector) -> Problems:
     worker = connector.worker
     providers = root(worker).get("spec", "config", "config.providers").text()
     names = providers.or_else("").replace(" ", "").split(",")
-    for _, scalar in flat_settings.flatten(connector.manifest.root):
+    for scalar in (node for node in connector.manifest.root.all() if isinstance(node, Scalar)):
         for name in _PROVIDER_REFERENCE.findall(scalar.text):
             if providers.is_unknown:
                 yield providers

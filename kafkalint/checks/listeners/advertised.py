@@ -29,7 +29,6 @@ from kafkalint.model.facts.listeners.advertised_ports import advertised_listener
 from kafkalint.model.facts.listeners.bound_addresses import is_published
 from kafkalint.model.facts.listeners.controllers import ADVERTISED
 from kafkalint.model.facts.listeners.host_access import host_name, split_advertised, split_listeners
-from kafkalint.model.facts.listeners.known_clients import redirected_client
 from kafkalint.model.facts.listeners.named_addresses import service_defect
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.listeners.repairs import written_text
@@ -82,16 +81,6 @@ def _unusable_addresses(node: Node) -> Problems:
             yield from inspect(listener)
     yield from _hostname_command(node)
     yield from _not_advertised(node)
-    if redirect := redirected_client(node):
-        listener, _, bootstrap = redirect
-        host = listener.advertised_host
-        yield Problem(
-            "client-redirected" if host.data else "host-not-set",
-            all_origins((host, bootstrap)),
-            listener.name,
-            bootstrap=bootstrap.data,
-            path=bootstrap.origins[0].path,
-        )
 
 
 def _invalid_host(listener: Listener) -> Problems:
@@ -275,10 +264,7 @@ def _repaired_advertised(node: Node, problems: list[Problem]) -> str:
         written_text(node, ADVERTISED),
         {problem.item: problem.code for problem in problems},
     )
-    redirecting, bootstrap_host = (redirected_client(node) or (None, ""))[:2]
     by_name = {listener.name: listener for listener in advertised_listeners(node)}
-    if redirecting and not written and len(by_name) == 1 and written_text(node, "listeners"):
-        return f"{redirecting.name}://{bootstrap_host}:{redirecting.port.data}"
     ports = node.container.ports if node.container else ()
     entries = []
     for entry in written.split(","):
@@ -289,8 +275,6 @@ def _repaired_advertised(node: Node, problems: list[Problem]) -> str:
                 code in ("host-unknown", "container-id-changes") and host_name(node)
             ):
                 entry = entry.replace(f"://{point.host}:", f"://{host_name(node)}:")
-            if listener is redirecting:
-                entry = entry.replace(f"://{point.host}:", f"://{bootstrap_host}:")
             bound = listener.port.or_else(None)
             public = [
                 port.published.or_else(None) for port in ports if port.target.or_else(0) == bound

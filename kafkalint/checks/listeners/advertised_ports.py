@@ -79,14 +79,13 @@ def _is_unheard(listener: Listener, container: Container) -> bool:
 
 def _is_closed(node: Node) -> bool:
     """Whether it advertises nothing but localhost, and neither the host nor others share that."""
-    container, others = node.container, node.cluster.related_services
-    containers = [other.container for other in others if isinstance(other.container, Container)]
+    container = node.container
     return (
         container is not None
         and not container.ports
         and node.pod is None
         and all(map(is_advertised_on_loopback, advertised_listeners(node)))
-        and all(has_own_network(other) for other in containers)
+        and not container.is_network_joined
     )
 
 

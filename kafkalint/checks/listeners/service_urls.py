@@ -40,7 +40,6 @@ _OF_CMAK = "ZK_HOSTS"
 _FOR_BROWSERS = regex(r"(?i)advertised|external|public|(?:\A|_)host_")
 _IN_BROWSERS = ("schema-registry-ui", "kafka-topics-ui")
 """Images whose pages ask the services themselves, unless PROXY is set."""
-_LOOPBACK = regex(r"(?:localhost|127\.0\.0\.1)(?::\d+)?")
 _NEAR = 60
 """Characters between a service's name in a configuration and its address."""
 _EMBEDDED = "KSQL_CONNECT_"
@@ -60,17 +59,15 @@ def address_problem(
         server: The name of the service that the client wants to reach.
     """
     name, text = variable.name, variable.value.data
-    editable = "" if name.startswith(("spring.", "connector.", "program.")) else name
     return Problem(
         cause.code,
         cause.origins,
-        f"{editable}={address}".lstrip("="),
+        f"{name}={address}".lstrip("="),
         **cause.values,
         address=address,
         server=server,
         working=working,
-        source=name,
-        variable=editable,
+        variable=name,
         repaired=text.replace(address, working) if working and address in text else "",
     )
 
@@ -84,7 +81,6 @@ def service_urls(client: RelatedService, container: Container) -> Iterator[Probl
         return
     yield from _ignored_variables(client, container)
     yield from _zookeeper_addresses(client, container)
-    yield from _connector_addresses(container)
     for variable, role, url in _named_services(client, container):
         if variable.value.provenance is Provenance.SUPPLIED:
             continue  # a default that the environment may replace
@@ -99,16 +95,6 @@ def service_urls(client: RelatedService, container: Container) -> Iterator[Probl
                     cause.code, (*match_origins(variable.value, url, "host"), *cause.origins)
                 )
                 yield address_problem(cause, variable, url[0], working, other.name)
-
-
-def _connector_addresses(container: Container) -> Iterator[Problem]:
-    for variable in container.variables:
-        kind, _, key = variable.name.partition(".")
-        if kind == "connector" and (url := _LOOPBACK.search(variable.value.or_else("") or "")):
-            cause = Problem(
-                "connector-localhost", variable.value.origins, key=key.partition(".")[2]
-            )
-            yield address_problem(cause, variable, url[0])
 
 
 def _wrong_services(client: RelatedService, container: Container) -> Iterator[Problem]:

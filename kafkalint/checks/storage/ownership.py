@@ -29,7 +29,6 @@ _OF_IMAGES = regex(
     r"/(?:var/lib/(?:kafka|zookeeper)|(?:opt/)?bitnami|opt/kafka|mnt/shared/config)(?:/|\Z)"
 )
 """Folders that the images give to their users; a new volume takes over the owner."""
-_HANDED_OVER = ("chown", "chmod")
 
 
 @check
@@ -37,7 +36,7 @@ def ownership(directory: Directory) -> Problems:
     """Yield a problem if root owns a new mount and the container runs as another user."""
     node, mount = directory.node, mount_of(directory)
     user = _image_user(node)
-    if mount is None or user is None or _is_handed_over(directory):
+    if mount is None or user is None or (node.container and node.container.has_prepared_mounts):
         return
     source = str(mount.source.or_else("") or "")
     if node.pod is not None:
@@ -67,11 +66,3 @@ def _is_unknown_to_image(directory: Directory) -> bool:
         return False
     target = mount.target.or_else("") or ""
     return target.startswith("/") and not mount.shared_storage and not _OF_IMAGES.match(target)
-
-
-def _is_handed_over(directory: Directory) -> bool:
-    """Whether another container may change who owns it before."""
-    services = directory.node.cluster.related_services
-    containers = [service.container for service in services if service.container]
-    lines = [container.command.or_else("") or "" for container in containers]
-    return any(word in line for line in lines for word in _HANDED_OVER)

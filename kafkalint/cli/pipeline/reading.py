@@ -328,7 +328,7 @@ def _standard_input(paths: Sequence[str], options: Options) -> dict[str, bytes]:
 def _with_observers(
     assembled: tuple[Cluster, ...], readings: _Readings, options: Options
 ) -> tuple[Cluster, ...]:
-    """Attach alerts, scrape targets and client bootstrap addresses to their clusters."""
+    """Attach alerts and scrape targets to their clusters."""
     configuration = options.configuration
     combined = Reading()
     for reading in readings.readings.values():
@@ -339,8 +339,4 @@ def _with_observers(
 
         with_alerts = watched.attach_alerts(assembled, alerts, configuration.alerts)
         assembled = watched.attach_scrape_targets(with_alerts, targets, configuration.alerts)
-    if addresses := combined.client_bootstrap_addresses:
-        from kafkalint.readers.assembly import client_addresses
-
-        assembled = client_addresses.connect(assembled, addresses)
     return assembled

@@ -95,10 +95,9 @@ def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
         for service in cluster.related_services
     ]
     for owner, settings, members in holders:
-        is_of_streams = "application.id" in settings
         is_mirror = any("->" in key for key in settings)
         for key, needed in AUXILIARY_KEYS.items():
-            needed = 3 if is_of_streams else max(needed, 2 * is_mirror)
+            needed = max(needed, 2 * is_mirror)
             needed = min(needed, cluster.required_min_isr + 1)
             written = settings.get(key)
             if written is not None and written.origins:

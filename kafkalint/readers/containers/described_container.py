@@ -8,10 +8,8 @@ from typing import NamedTuple
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.images import Family
 from kafkalint.model import Image, Mount
-from kafkalint.model.client_routes import LoopbackRedirect
 from kafkalint.readers.containers.command_lines import Start
 from kafkalint.readers.containers.files import ContainerFiles
-from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
 
 UNRENDERED_VARIABLES = "a template adds variables"
@@ -50,5 +48,3 @@ class DescribedContainer(NamedTuple):
     is_built: bool = False
     may_be_partial: bool = False
     read_only: Value[bool] = absent()  # whether it can write to its mounts alone
-    connectors: tuple[Text, ...] = ()  # the files that are sent to its API
-    redirects: tuple[LoopbackRedirect, ...] = ()

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import certificates
 from kafkalint.knowledge.definitions.variable_names import confluent
@@ -13,7 +12,6 @@ from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import RelatedService
 from kafkalint.model.addresses import Address, find_addresses
 from kafkalint.model.client_routes import Routes
-from kafkalint.model.cluster import ChangeStream
 from kafkalint.model.connect_workers import (
     add_connector_protocols,
     add_worker_defaults,
@@ -25,9 +23,7 @@ from kafkalint.readers.containers import startup_errors
 from kafkalint.readers.containers.cluster_membership import Group
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.network_names import NetworkNames, text_of
-from kafkalint.syntax import flat_settings
 from kafkalint.syntax.placeholders import placeholder
-from kafkalint.syntax.text import Lines, Text
 
 _PREFIXES = {
     "connect": ("CONNECT_",),
@@ -54,15 +50,6 @@ _REGISTRY_IDENTITY = (
     "SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID",
 )
 """Variables that identify a Schema Registry instance and its group."""
-_CONFIG_FILE = r"\.(?:ya?ml|json|toml|conf|cfg|ini|properties|sh)\Z"
-_TRANSACTIONS = regex(
-    r"(?m)^[ \t]*(?:[\w.-]+\.)?transaction\.timeout\.ms[ \t]*[=:][ \t]*(?P<time>\d{1,15})[ \t]*$"
-)
-_POSITION_SETTINGS = {
-    "PostgresConnector": ("slot.name", "debezium"),
-    "MySqlConnector": ("database.server.id", ""),
-}
-"""The setting that identifies a Debezium connector's read position, and its default."""
 
 
 def attach(
@@ -151,8 +138,7 @@ def read(
             *_shared_names(member, others),
         ),
         partial=member.described.missing,
-        routes=Routes(member.described.redirects, tuple(mixed)),
-        change_streams=tuple(_change_streams(member.described.connectors)),
+        routes=Routes(tuple(mixed)),
     )
 
 
@@ -184,11 +170,6 @@ def _settings(member: ContainerMember) -> dict[str, Value[str]]:
             if name.startswith(prefix):
                 settings[confluent(name[len(prefix) :])] = value
                 break
-    for path in member.described.files.named(_CONFIG_FILE):
-        text = member.described.files.text(path)
-        if text and (match := _TRANSACTIONS.search(text.content)):
-            place = Lines(text).origin(*match.span("time"))
-            settings["producer.transaction.timeout.ms"] = Value(match["time"], (place,))
     family = member.described.family
     if family and "CONNECT_CONFIG_STORAGE_TOPIC" in family.needs and _is_complete(member):
         add_worker_defaults(settings, member.described.anchor)
@@ -203,29 +184,8 @@ def _is_complete(member: ContainerMember) -> bool:
     return not described.missing and not described.is_built and described.start.runs == "image"
 
 
-def _change_streams(connectors: Iterable[Text]) -> Iterator[ChangeStream]:
-    for document in (part for text in connectors for part in flat_settings.read(text, text.path)):
-        settings = {key.removeprefix("config."): value for key, value in document.items()}
-        texts = {key: str(value.data or "") for key, value in settings.items()}
-        key, default = _POSITION_SETTINGS.get(
-            texts.get("connector.class", "").rpartition(".")[2], ("", "")
-        )
-        name, prefix, host, port = (
-            texts.get(part, "")
-            for part in ("name", "topic.prefix", "database.hostname", "database.port")
-        )
-        if name and prefix and host and (position := texts.get(key, default)):
-            origins = settings.get(key, settings["database.hostname"]).origins
-            yield ChangeStream(name, prefix, host, port, key, Value(position, origins))
-
-
 def is_auditable_alone(service: RelatedService) -> bool:
     """Return whether a service has data that checks can evaluate without its brokers."""
     return bool(
-        service.refusals
-        or service.routes.redirects
-        or service.unparsed_jaas
-        or len(service.change_streams) > 1
-        or unprefixed_client_settings(service)
-        or unsecured_connectors(service)
+        service.refusals or unprefixed_client_settings(service) or unsecured_connectors(service)
     )

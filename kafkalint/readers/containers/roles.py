@@ -39,10 +39,6 @@ _BY_VARIABLE = (
     ("KAFKA_REST_ZOOKEEPER_CONNECT", "rest-proxy"),
 )
 _KAFKA_HINT = regex(r"kafka|zoo|bootstrap[._-]?server|broker|\bcub\b|kcat", re.IGNORECASE)
-_KAFKA_REFERENCE = regex(
-    r"kafka|-\w*(?:bootstrap[-_.]?servers?|brokers?(?:[-_]\w+)?)[ =]\S+:\d?909\d\b"
-)
-"""Other brokers, such as those of MQTT, have other ports."""
 _SERVER_NAME = regex(r"kafka|broker|zoo|\bzk|controller", re.IGNORECASE)
 _SERVER_SERVICE = regex(
     r"(?i)(?:[a-z0-9]+[-_.])*(?:kafka|broker|controller|zookeeper|zk)[-_.]?\d*\Z"
@@ -180,7 +176,7 @@ def _role_of_unknown_image(
         return "zookeeper"
     if _is_server(environment, "zookeeper") and (not name or _ZOOKEEPER_NAME.search(name)):
         return "zookeeper"
-    return "client" if _mentions_kafka(environment, start) else ""
+    return ""
 
 
 def _by_variable(environment: Mapping[str, Value[str]]) -> str:
@@ -216,15 +212,4 @@ def _is_configured(environment: Mapping[str, Value[str]]) -> bool:
     """
     return _can_start_broker(
         {name: value for name, value in environment.items() if value.data != "ignored"}
-    )
-
-
-def _mentions_kafka(environment: Mapping[str, Value[str]], start: Start) -> bool:
-    if _KAFKA_REFERENCE.search((start.text.data or "").lower()):
-        return True
-    return any(
-        "KAFKA" in name.upper()
-        or "BOOTSTRAP_SERVERS" in name.upper()
-        or _KAFKA_REFERENCE.search(f"--{name}={value.data}".lower())
-        for name, value in environment.items()
     )

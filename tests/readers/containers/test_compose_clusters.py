@@ -270,7 +270,7 @@ class TestIdentity:
 
 
 class TestCompanions:
-    APP = "  app:\n    image: app:1\n    environment: ['KAFKA_BOOTSTRAP_SERVERS={}']\n"
+    APP = "  app:\n    image: cloudhut/kowl\n    environment: ['KAFKA_BROKERS={}']\n"
 
     def attached(self, read, *services):
         found = read({"compose.yml": "services:\n" + "".join(services)}).clusters

@@ -57,16 +57,12 @@ class TestImages:
     def test_programs_beside_a_cluster(self, role, image, expected):
         assert role(f"image: {image}") == expected
 
-    def test_a_client_by_its_variables(self, role):
-        client = "image: shop:1\nenvironment: [KAFKA_BOOTSTRAP_SERVERS=kafka:9092]"
-        assert role(client) == "client"
-
     @pytest.mark.parametrize(
         "variable",
         ["KAFKA_BROKERS: kafka:9092", "KAFKA_LISTENERS: none", "KAFKA_ZOOKEEPER_CONNECT: zk:2181"],
     )
     def test_unknown_image_with_client_variables_is_not_a_broker(self, role, variable):
-        assert role(f"image: shop:1\nenvironment: {{{variable}}}") == "client"
+        assert not role(f"image: shop:1\nenvironment: {{{variable}}}")
 
     def test_connect_is_recognised_in_custom_image(self, role):
         assert role("image: shop:1\nenvironment: {CONNECT_BOOTSTRAP_SERVERS: 'k:1'}") == "connect"

@@ -69,8 +69,7 @@ def redirected_containers(node: Node) -> Value[tuple[str, ...]]:
         for service in node.cluster.related_services
         if connects_to(service, node, advertised)
     ]
-    names = [client.name for client in clients] or (container.awaited_by if container else ())
-    return known(tuple(names), *(client.anchor for client in clients))
+    return known(tuple(client.name for client in clients), *(client.anchor for client in clients))
 
 
 def connects_to(related_service: RelatedService, node: Node, bound: Iterable[Listener]) -> bool:

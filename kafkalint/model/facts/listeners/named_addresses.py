@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from re import Match
 
 from kafkalint.core.hosts import SERVERS, is_loopback
@@ -19,7 +19,6 @@ _NAMES_ANOTHER = regex(
 )
 _ADDRESS_LIST = regex(r"(?P<servers>[A-Za-z][\w.-]*:\d+(?:,\s*[A-Za-z][\w.-]*:\d+)*)")
 """Matches a value that consists only of host:port addresses."""
-_HOST = regex(r"(?:HOST(?:_?NAME)?|UR[IL]|SERVERS?|IP|ADDR(?:ESS)?|BROKERS?)\Z")
 _FOR_OTHERS = regex(r"(?i)(?:\A|_)(?:external|public|advertised|outside|host|local)_")
 """Variables that a program shows to people or passes on."""
 SCHEME = regex(r"\A\s*[A-Za-z_]+://")
@@ -54,23 +53,15 @@ def named_addresses(container: Container) -> Iterator[tuple[str, Value[str], Mat
     Each item is the variable's name, its value, the match, and the list without protocol prefixes.
     """
     texts = [(v.name, v.value) for v in container.variables if not _FOR_OTHERS.search(v.name)]
-    ports = {name.upper(): value.data for name, value in texts if str(value.data).isdecimal()}
     for name, value in (*texts, ("", container.command)):
         text = value.data if value.is_known else ""
         matches = list(SERVERS.finditer(f"{name}={text}"))
         if not matches and _NAMES_KAFKA.search(name) and not _NAMES_ANOTHER.search(name):
-            port = _companion_port(name, ports) or ("9092" if is_loopback(text) else "")
-            alone = _ADDRESS_LIST.fullmatch(f"{text}:{port}" if port else text.strip())
+            alone = _ADDRESS_LIST.fullmatch(text.strip())
             matches = [alone] if alone else []
         for match in matches:
             listed = (SCHEME.sub("", part) for part in match["servers"].split(","))
             yield name, value, match, ",".join(listed)
-
-
-def _companion_port(name: str, ports: Mapping[str, str]) -> str:
-    """Return the port from a companion variable, such as KAFKA_PORT for KAFKA_HOST."""
-    names = (_HOST.sub("PORT", name.upper()), f"{name.upper()}_PORT")
-    return next((ports[candidate] for candidate in names if candidate in ports), "")
 
 
 def service_defect(address: Address, container: Container | None) -> Value[str]:

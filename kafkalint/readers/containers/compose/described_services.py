@@ -10,9 +10,8 @@ from kafkalint.core.values import Value, unknown
 from kafkalint.knowledge.images import recognise
 from kafkalint.model import Container
 from kafkalint.model.definition import Definition, flatten
-from kafkalint.readers.containers import command_lines, members, redpanda, roles
+from kafkalint.readers.containers import command_lines, members, roles
 from kafkalint.readers.containers.compose import (
-    applications,
     builds,
     client_files,
     service_environment,
@@ -39,7 +38,6 @@ def read(project: Project) -> list[ContainerMember]:
     """Return the Kafka-related services in order and add notices for skipped ones."""
     described: list[tuple[Reader, DescribedContainer]] = []
     servers: list[Mapping] = []
-    redpandas: list[DescribedContainer] = []
     for service in project.services.values():
         if _is_template(project, service):
             continue
@@ -49,13 +47,12 @@ def read(project: Project) -> list[ContainerMember]:
             continue
         reader = Reader(project, service)
         container = _described(reader)
-        if (container is None or container.role == "client") and _may_be_broker(reader):
+        if container is None and _may_be_broker(reader):
             project.documents.notices.append(_unknown(reader))
         if container is None:
             continue
         if container.role == "redpanda":
             project.documents.notices.append(_redpanda(reader))
-            redpandas.append(container)
             continue
         if container.role in SERVERS:
             if len(servers) == MAX_SERVERS:
@@ -65,12 +62,7 @@ def read(project: Project) -> list[ContainerMember]:
             servers.append(reader.node)
         described.append((reader, container))
     project.stack = bool(servers) and swarm_stacks.is_stack(project, servers)
-    return [
-        _member(
-            reader, container._replace(redirects=tuple(redpanda.redirects(container, redpandas)))
-        )
-        for reader, container in described
-    ]
+    return [_member(reader, container) for reader, container in described]
 
 
 def programs(project: Project) -> Iterator[Program]:
@@ -126,9 +118,8 @@ def _described(reader: Reader) -> DescribedContainer | None:
     """Describe a service as a container; return None if it is unrelated to Kafka."""
     project, service = reader.project, reader.service
     builds_server = False
-    in_files = client_files.read(reader) or applications.read(reader)
     is_collector = client_files.collects_metrics(reader)
-    if not (in_files or is_collector or _may_concern_kafka(reader)):
+    if not (is_collector or _may_concern_kafka(reader)):
         builds_server = builds.starts_server(reader)
         if not builds_server:
             return None
@@ -151,19 +142,14 @@ def _described(reader: Reader) -> DescribedContainer | None:
     role = roles.assign(reader.name, image, variables, start, family, _is_bare(reader), awaited)
     if is_collector and role.name in ("", "client"):
         role = role._replace(name="collector")
-    if not role.name and not in_files:
+    if not role.name:
         return None
-    texts = (*variables, *(scalar.text for _, scalar in reader.command_line()))
-    if role.name not in SERVERS and not any(map(applications.OVERRIDES.search, texts)):
-        variables = {**in_files, **variables}
-    elif role.name not in SERVERS:
-        variables = {**applications.read(reader, texts), **variables}
-    connectors = tuple(client_files.connectors(reader)) if role.name == "connect" else ()
-    variables = {**client_files.connector_settings(reader, connectors), **variables}
+    if role.name in ("ui", "exporter"):
+        variables = {**client_files.read(reader, variables), **variables}
     return DescribedContainer(
         reader.name,
         reader.anchor,
-        role.name or "client",
+        role.name,
         image,
         role.family,
         start,
@@ -175,7 +161,6 @@ def _described(reader: Reader) -> DescribedContainer | None:
         command_line=tuple(reader.command_line()),
         written_image=reader.raw("image").or_else("") or "",
         image_volumes=build.volumes if build else (),
-        connectors=connectors,
         missing=missing or _missing(project, reader),
         is_built="build" in reader.node,
         may_be_partial=_replaces_images(project),

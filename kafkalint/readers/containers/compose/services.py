@@ -37,14 +37,16 @@ def container(
     for key, read in _OPTIONS.items():
         if key in reader.node.entries:
             options.update(read(reader))
+    names = tuple(dict.fromkeys(filter(None, resolvable_names.names(reader))))
     return Container(
         service=reader.name,
         image=image,
         mounts=mounts,
-        names=tuple(dict.fromkeys(filter(None, resolvable_names.names(reader)))),
+        names=names,
         virtual_names=resolvable_names.virtual(reader) if reader.project.stack else frozenset(),
         resolves=resolvable_names.read(reader),
-        awaited_by=reader.project.built_dependents(reader.name),
+        is_network_joined=not reader.project.joined_networks.isdisjoint(names),
+        has_prepared_mounts=reader.project.changes_permissions,
         healthy_for=reader.project.awaited(reader.name, "service_healthy"),
         waits_for_readiness=_waits_for_readiness(reader),
         is_built="build" in reader.node,

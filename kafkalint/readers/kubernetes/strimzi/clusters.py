@@ -33,8 +33,8 @@ from kafkalint.readers.containers.clusters import client_only_cluster
 from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import operator_manifests
-from kafkalint.readers.kubernetes.strimzi import applications, operator_releases
 from kafkalint.readers.kubernetes.strimzi import clients as strimzi_clients
+from kafkalint.readers.kubernetes.strimzi import operator_releases, workloads
 from kafkalint.readers.kubernetes.strimzi.clients import KafkaClient
 from kafkalint.readers.kubernetes.strimzi.node_pools import kafka_nodes, read_pool, zookeeper_node
 from kafkalint.readers.kubernetes.strimzi.settings import describe
@@ -46,7 +46,7 @@ _MORE_ACLS = "other KafkaUser resources may have ACLs"
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the Strimzi clusters in these files, with notices for invalid documents."""
     reading = Reading()
-    kinds = ("ConfigMap", "StorageClass", *applications.KINDS, *operator_releases.KINDS)
+    kinds = ("ConfigMap", "StorageClass", *workloads.KINDS, *operator_releases.KINDS)
     by_folder = operator_manifests.read(files, reading, GROUP, kinds)
     resources = StrimziIndex([resource for group in by_folder.values() for resource in group])
 
@@ -99,9 +99,6 @@ def _cluster_resources(
         yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
     for member in members:
         yield StrimziResource.of(member, kafka=kafka, index=index, operators=operators)
-    yield from applications.authorized_clients(
-        manifest, index, index.members(manifest, "KafkaUser")
-    )
     classes = used_storage_classes((manifest, *members, *index.of_kind("StorageClass")))
     yield from map(KubernetesResource.of, classes)
     for client in clients:
@@ -182,7 +179,7 @@ def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
     namespace = fields.root(resource).get("metadata", "namespace").text()
     inline_pools = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
     programs = [*strimzi_clients.related_services(clients)]
-    programs += applications.misconfigured_clients(resource, resources, described.listeners)
+    programs += workloads.misconfigured_clients(resource, resources, described.listeners)
     if exporter.is_known:
         programs.insert(0, RelatedService("Kafka Exporter", exporter.place, role="exporter"))
     return Cluster(

@@ -44,8 +44,6 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         reading.clusters.append(cluster(group, ensemble, host, programs))
         reading.consumed.update(path for node in ensemble for path in node.files)
         reading.consumed.update(program.anchor.path for program in programs)
-        beside = reading.clusters[-1].related_services
-        reading.consumed.update(x.anchor.path for x in beside if "application.id" in x.settings)
     reading.consumed.update(host.units())
     return reading
 

@@ -16,7 +16,6 @@ from posixpath import basename, dirname, join, normpath
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, unknown
 from kafkalint.knowledge import certificates, images, login_files
@@ -61,10 +60,9 @@ _CLEANER = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$|tasks/[^/]+\.ya
 """Paths of files that may define cleanup jobs."""
 _ENVIRONMENT = regex(r"(?:^|/)(?:(?:default|sysconfig)/kafka[^/]*|kafka[-_.]env(?:\.sh)?)$")
 """Environment files that systemd or a shell loads before starting Kafka."""
-_CLIENT = regex(r"(?:^|[/_.-])(?:producer|streams?)[^/]*\.properties(?:\.j2)?$")
 _LOGGING = regex(r"(?:^|/)(?:kafka[-_.])?(?:log4j2?\.properties|log4j2\.ya?ml)(?:\.j2)?$")
 _PLAYBOOK = regex(r"(?:^|/)(?:handlers/[^/]+|[\w.-]*(?:site|play|kafka|broker)[\w.-]*)\.ya?ml$")
-_DESCRIBING = (_HOST, _CLIENT, _ENVIRONMENT, _LOGGING, _PLAYBOOK)
+_DESCRIBING = (_HOST, _ENVIRONMENT, _LOGGING, _PLAYBOOK)
 _BROKERS = regex(r"(?i)kafka|broker")
 _RESTARTED = regex(r"\bstate\s{0,9}[:=]\s{0,9}[\"']?restarted")
 """An Ansible restart, which affects all hosts at once unless the play sets `serial`."""
@@ -75,8 +73,6 @@ _KEYS = regex(
     r"|.+->.+\.enabled|.+\.bootstrap\.servers|.+\.max\.request\.size"
     r"|(?:.+->.+\.)?(?:replication\.policy\.class|topics)"
 )
-_CLIENT_KEYS = regex(r"ssl\..+store\.location|acks|application\.id|replication\.factor")
-_LIMITS = {"max.request.size", "transaction.timeout.ms"}
 _JVM_OPTIONS = regex(r"KAFKA_\w*OPTS=")
 _MAY_SET_HEAP = regex(
     r"(?i)heap|xmx|EnvironmentFile|Environment=\W{0,3}\{|\{%|ExecStart=\S{0,99}/(?:ba)?sh "
@@ -150,7 +146,6 @@ class HostFiles:
                 role=ROLE,
                 host_setup=setup,
                 settings=dict(settings),
-                certificates=self.certificates(settings, dirname(path)),
             )
             for path, settings, setup in files
             if (origins := all_origins(settings.values()) or setup.origins)
@@ -289,8 +284,6 @@ class HostFiles:
         if "log4j2" in text.path:
             appenders = dict(_appenders_of_properties(settings))
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
-        if _CLIENT.search(text.path):
-            return _HostFile(_client_settings(settings))
         if where := settings.get("Where"):
             return _HostFile({}, setup=HostSetup({where.data or "": settings.get("Type", where)}))
         options = [
@@ -329,16 +322,6 @@ def _mounts(fstab: Text) -> Iterator[tuple[str, Value[str]]]:
     for line in _MOUNT.finditer(fstab.content):
         place = Lines(fstab).origin(*line.span("type"))
         yield line["folder"], Value(line["type"], (place,))
-
-
-def _client_settings(settings: Mapping[str, Value[str]]) -> dict[str, Value[str]]:
-    """Return a client's relevant settings, or none if it uses localhost like Kafka's samples."""
-    servers = next((v for key, v in settings.items() if key.endswith("bootstrap.servers")), None)
-    first = (servers.or_else("") or "").partition(",")[0] if servers else ""
-    if not first or is_loopback(first.rpartition("/")[2].rpartition(":")[0]):
-        return {}
-    relevant = {key: value for key, value in settings.items() if _CLIENT_KEYS.fullmatch(key)}
-    return relevant | {f"producer.{key}": settings[key] for key in _LIMITS & settings.keys()}
 
 
 def _ansible_file(text: Text) -> _HostFile:

@@ -8,12 +8,10 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.values import Origin, Value, absent, any_of, known, unknown
 from kafkalint.model import Cluster, RelatedService, Topic
-from kafkalint.model.client_access import ClientAccess
 from kafkalint.model.managed import Connector, Credential, Grant, Managed
 from kafkalint.readers.cloud.embedded_documents import read_json
 from kafkalint.readers.cloud.platforms import _kafka, _policies
 from kafkalint.readers.cloud.platforms.msk import configuration
-from kafkalint.readers.cloud.platforms.msk.clients import clients
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack, walk_values
 from kafkalint.readers.cloud.typed_arguments import (
     belongs_to,
@@ -43,7 +41,6 @@ class Parts(NamedTuple):
     connectors: tuple[Connector, ...] = ()
     users: tuple[RelatedService, ...] = ()
     resources: tuple[Resource, ...] = ()
-    clients: tuple[ClientAccess, ...] = ()
 
     @property
     def access(self) -> dict[str, Any]:
@@ -101,7 +98,6 @@ def collect_parts(stack: Stack, cluster: Resource | None, alone: bool) -> Parts:
             *dict.fromkeys(policy for _, policy in granted if policy not in cluster_policies),
             *(version for _, version in users),
         ),
-        tuple(clients(stack)) if granted and alone else (),
     )
 
 
@@ -305,7 +301,6 @@ def cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Cluster]:
             platform="msk",
             nodes=nodes,
             declared_topics=parts.topics,
-            resources=parts.clients,
             related_services=parts.users,
             managed=Managed("msk", encryption_key=unknown(_kafka.ELSEWHERE), **parts.access),
         )

@@ -90,7 +90,6 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
             for node in nodes
         ),
         declared_topics=parts.topics,
-        resources=parts.clients,
         related_services=parts.users,
         unknown_nodes_reason="" if brokers.is_known else _unknown_reason(brokers),
         files=paths(filter(None, (resource, *parts.resources, chosen.resource))),

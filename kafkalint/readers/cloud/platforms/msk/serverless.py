@@ -31,7 +31,6 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         platform=_SERVICE,
         nodes=(node,),
         declared_topics=parts.topics,
-        resources=parts.clients,
         related_services=parts.users,
         files=paths((resource, *parts.resources)),
         **_alarms.alarm_fields(stack, name, resource, alone),

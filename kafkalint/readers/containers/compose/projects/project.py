@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import cached_property
 from typing import NamedTuple, TypeVar
 
 from kafkalint.core.budget import Budget, BudgetExceeded
@@ -16,7 +17,7 @@ from kafkalint.readers.containers.compose.projects.interpolation import (
     VariableValue,
     interpolate,
 )
-from kafkalint.readers.containers.compose.projects.merge import dependencies
+from kafkalint.readers.containers.compose.projects.merge import scalars
 from kafkalint.readers.containers.files import join
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
@@ -78,7 +79,6 @@ class Project:
         self.used: set[str] = set()
         self.inline: dict[str, Scalar] = {}
         self._awaited: dict[tuple[str, str], Value[str]] | None = None
-        self._dependents: dict[str, list[str]] | None = None
         self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
         self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
 
@@ -186,19 +186,21 @@ class Project:
                         self._awaited.setdefault((entry.key.text, stage), value)
         return self._awaited.get((service, condition), absent())
 
-    def built_dependents(self, service: str) -> tuple[str, ...]:
-        """Return the locally built services that depend on `service`.
+    @cached_property
+    def joined_networks(self) -> frozenset[str]:
+        """The services and containers that a `network_mode` refers to."""
+        modes = (self.plain(entry.value.get("network_mode")) for entry in self.services.values())
+        return frozenset(mode.partition(":")[2] for mode in modes if ":" in mode)
 
-        Services that set `network_mode` are omitted.
-        """
-        if self._dependents is None:
-            self._dependents = {}
-            for other in self.services.values():
-                node = other.value
-                if isinstance(node, Mapping) and "build" in node and "network_mode" not in node:
-                    for name in dependencies(node):
-                        self._dependents.setdefault(name, []).append(other.key.text)
-        return tuple(self._dependents.get(service, ()))
+    @cached_property
+    def changes_permissions(self) -> bool:
+        """Whether the command line of any service runs chown or chmod."""
+        return any(
+            "chown" in word.text or "chmod" in word.text
+            for entry in self.services.values()
+            for key in ("entrypoint", "command")
+            for word in scalars(entry.value.get(key))
+        )
 
     def is_conditional(self, written: Node) -> bool:
         """Return whether a template's condition or loop may omit or repeat the node."""
