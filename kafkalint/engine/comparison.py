@@ -56,7 +56,9 @@ class Comparison:
         for key, cluster in sorted(candidates, key=lambda candidate: candidate[0][0]):
             if cluster in pairs:
                 continue
-            if match := next((base for base in index[key] if base in unmatched), None):
+            # Switching a cluster on adds it.
+            bases = (base for base in index[key] if cluster.enabled_by or not base.enabled_by)
+            if match := next((base for base in bases if base in unmatched), None):
                 unmatched.remove(match)
                 pairs[cluster] = match
         return pairs
@@ -102,7 +104,7 @@ class Comparison:
         head_clusters = {base: head for head, base in self.base_clusters.items()}
         for base in self.base.clusters:
             head = head_clusters.get(base)
-            if {base.id, (head or base).id} & accepted:
+            if {base.id, (head or base).id} & accepted or (base.enabled_by and not head):
                 continue
             if self.base.environment_of(base).is_production and (loss := self._loss(base, head)):
                 message = f"{base.name} is a production cluster in {self.revision}, but {loss}"
@@ -111,7 +113,7 @@ class Comparison:
                 yield Notice("unreadable", (head or base).anchor.path, line, message)
 
     def _loss(self, base: Cluster, head: Cluster | None) -> str:
-        if head is None:
+        if head is None or (head.enabled_by and not base.enabled_by):
             has_effect = any(change.cluster.id == base.id for change in self.head.changes)
             advice = "accept the effect" if has_effect else "use --allow-incomplete"
             return f"is no longer found; if that is intended, {advice}"
@@ -141,7 +143,7 @@ class Comparison:
             if head in new or head.id in with_effects or self.is_edited(head):
                 base = self.base_clusters.get(head)
                 result[head] = self.base.checklist_of(base) if base else None
-        kept = set(self.base_clusters.values())
+        kept = {*self.base_clusters.values(), *(x for x in self.base.clusters if x.enabled_by)}
         return {with_effects.get(x.id, x): {} for x in self.base.clusters if x not in kept} | result
 
     def is_edited(self, head: Cluster) -> bool:
@@ -198,12 +200,16 @@ class Comparison:
         """Yield the transition of every cluster that may differ, with its base environment."""
         kept = set(self.base_clusters.values())
         removed = ((None, base) for base in self.base.clusters if base not in kept)
-        for head, base in (*self._redeployments(), *removed):
+        for match, base in (*self._redeployments(), *removed):
+            if base.enabled_by and match is None:
+                continue
+            # Switching a cluster off removes it.
+            head = None if match and match.enabled_by and not base.enabled_by else match
             if self._unread_input(base) or (head and not self._may_differ(head)):
                 continue
             if any(stack.prior for stack in (head or base).stacks):
                 continue  # a plan has its own base
-            others = (cluster for cluster in self.head.clusters if cluster is not head)
+            others = (cluster for cluster in self.head.clusters if cluster is not match)
             transition = Transition.between(base, head and _still_built(base, head), others)
             transition = replace(
                 transition,

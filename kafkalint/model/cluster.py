@@ -141,7 +141,7 @@ class DeclaredResource(Entity):
 
 
 class Cluster(Entity):
-    """A Kafka cluster or standalone ZooKeeper ensemble, described by one or more sources.
+    """A Kafka cluster, or resources whose cluster is not in the files (see `is_kafka`).
 
     Attributes:
         id: Stable across runs and independent of line numbers: "infra/compose.yml#kafka1,kafka2".
@@ -188,6 +188,17 @@ class Cluster(Entity):
     required_min_isr: int = 2  # the lowest acceptable min.insync.replicas; the user can lower it
     metadata: dict[str, Value[str]] = field(default_factory=dict)
     """Not settings: "cluster.id" (the first one) and "cluster.id@kafka1" (a node's own)."""
+
+    @property
+    def is_kafka(self) -> bool:
+        """Whether it has a broker, a controller or topics. Only then does it get a verdict."""
+        has_nodes = self.is_sample or any(node.software == "kafka" for node in self.nodes)
+        return has_nodes or bool(self.declared_topics) or self.running is not None
+
+    @property
+    def enabled_by(self) -> tuple[str, ...]:
+        """The variables or values that would switch it on; empty if it is on."""
+        return self.unit.enabled_by if self.unit else ()
 
     @property
     def path(self) -> str:

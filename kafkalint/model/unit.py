@@ -19,6 +19,8 @@ class Unit:
             uses. Its users may override the defaults with which it is audited.
         inherited: The files of its bases. Its fixes do not edit them, because that would change
             other units, which may not even be part of the audit.
+        enabled_by: The variables or values whose defaults disable its cluster. It is audited as if
+            they enabled it.
     """
 
     name: str
@@ -27,3 +29,4 @@ class Unit:
     environment: str = ""
     uses_defaults: bool = False
     inherited: tuple[str, ...] = ()
+    enabled_by: tuple[str, ...] = ()

@@ -33,9 +33,15 @@ def names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
     uses = Counter(name for options in candidates.values() for name in set(options))
     return {
         cluster: visible_name(next((name for name in options if uses[name] == 1), cluster.id))
-        + (f" ({say('with its defaults')})" if cluster.unit and cluster.unit.uses_defaults else "")
+        + _qualifier(cluster)
         for cluster, options in candidates.items()
     }
+
+
+def _qualifier(cluster: Cluster) -> str:
+    if cluster.enabled_by:
+        return f" ({say('if enabled')})"
+    return f" ({say('with its defaults')})" if cluster.unit and cluster.unit.uses_defaults else ""
 
 
 def _candidate_names(cluster: Cluster) -> list[str]:

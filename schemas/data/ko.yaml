@@ -103,6 +103,9 @@ phrases:
   its path contains '{}': 경로에 '{}' 포함
   it matches {} in {}: "{1}의 패턴 {0}에 해당"
   its environment is set to '{}': 환경이 '{}'(으)로 설정됨
+  if enabled: 활성화할 경우
+  no verdict: 판정 없음
+  these files have no broker or topic: 이 파일들에는 브로커나 토픽이 없습니다
   with its defaults: 기본값 기준
   no sign of development: 개발 환경이라는 단서 없음
   it has several brokers: 브로커가 여러 대임

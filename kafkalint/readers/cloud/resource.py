@@ -130,6 +130,7 @@ class Stack(Record):
     partial: str = ""
     outputs: tuple[Resource, ...] = ()
     environment: str = ""  # as a parameter or the name of a Pulumi stack declares it
+    enabled_by: tuple[str, ...] = ()  # the parameters whose defaults were inverted
     state: StackState = StackState()
     _by_type: dict[str, list[tuple[int, Resource]]] = field(init=False)
     _named: dict[tuple[str, object], tuple[int, Resource]] = field(init=False)

@@ -96,3 +96,13 @@ def _plain(value: Value[Any]) -> Any:
         return plain(value)
     except ValueError:
         return value
+
+
+def opposite(default: object) -> bool | int | str | None:
+    """Return the other position of a switch, or None if the default is not that of a switch."""
+    if isinstance(default, bool):
+        return not default
+    if isinstance(default, str):
+        word = {"false": "true", "true": "false", "no": "yes", "yes": "no"}.get(default.lower())
+        return word.title() if word and default.istitle() else word
+    return 1 if default == 0 else None

@@ -7,21 +7,24 @@ from collections.abc import Iterable, Sequence
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.cloudformation import parameter_files
 from kafkalint.readers.cloud.cloudformation.evaluation import UNDEFINED
 from kafkalint.readers.cloud.cloudformation.stack_resources import (
     build_stack,
-    disabled_cluster_notices,
+    disabled_clusters,
 )
 from kafkalint.readers.cloud.cloudformation.stacks import StackLoader
-from kafkalint.readers.cloud.cloudformation.template import read
+from kafkalint.readers.cloud.cloudformation.template import Template, read
 from kafkalint.readers.cloud.resource import Stack
+from kafkalint.readers.cloud.supplied_values import Values, opposite
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
 _CLUSTERS = ("aws_msk_cluster", "aws_msk_serverless_cluster")
 _MAX_LISTED = 5
+_MAX_SWITCHES = 4
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
@@ -60,10 +63,7 @@ def read_stacks(
         opener.notices = []
         try:
             beside = parameter_files.parameter_values(posixpath.dirname(path), workspace)
-            scopes = opener.open(template, {**beside, **parameters})
-            stack = build_stack(scopes)
-            has_cluster = any(resource.type in _CLUSTERS for resource in stack.resources)
-            absent = () if has_cluster else disabled_cluster_notices(scopes)
+            stack, absent = _deploy(template, {**beside, **parameters}, opener)
             opened.append((path, stack, [*opener.notices, *absent]))
         except InputError as problem:
             broken.append(Notice("unreadable", path, problem.line, problem.message))
@@ -71,6 +71,20 @@ def read_stacks(
         if path not in opener.inner:
             yield stack, _merge_undefined(notices)
     yield None, broken
+
+
+def _deploy(template: Template, values: Values, opener: StackLoader) -> tuple[Stack, list[Notice]]:
+    """Return the stack, with its cluster enabled if only a default disables it, or else notices."""
+    scopes = opener.open(template, values)
+    stack = build_stack(scopes)
+    disabled = {} if any(stack.of_type(*_CLUSTERS)) else dict(disabled_clusters(scopes))
+    switches = {name for names in disabled.values() for name in names} - values.keys()
+    for name in sorted(switches & template.sections["Parameters"].entries.keys())[:_MAX_SWITCHES]:
+        if (other := opposite(scopes[0].parameter(name).data)) is not None:
+            variant = build_stack(opener.open(template, {**values, name: Value(other)}))
+            if any(variant.of_type(*_CLUSTERS)):
+                return replace(variant, enabled_by=(name,)), []
+    return stack, [*disabled]
 
 
 def _merge_undefined(notices: list[Notice]) -> list[Notice]:

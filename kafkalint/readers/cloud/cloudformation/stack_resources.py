@@ -96,8 +96,8 @@ def _decoded(name: str, value: Value[Any]) -> Value[Any]:
     return value
 
 
-def disabled_cluster_notices(scopes: Iterable[Scope]) -> Iterator[Notice]:
-    """Yield a notice for each cluster that a false condition disables."""
+def disabled_clusters(scopes: Iterable[Scope]) -> Iterator[tuple[Notice, list[str]]]:
+    """Yield a notice for each cluster that a false condition disables, with its parameters."""
     for scope in scopes:
         for entry in scope.template.sections["Resources"]:
             wanted = entry.value.word("Condition")
@@ -106,17 +106,11 @@ def disabled_cluster_notices(scopes: Iterable[Scope]) -> Iterator[Notice]:
             value = condition(wanted, scope)
             if value.data is not False:
                 continue
-            names = [origin.logical for origin in value.origins]
-            parameters = [
-                name.partition(".")[2] for name in names if name.startswith("Parameters.")
-            ]
-            because = (
-                f" with the value of {' and '.join(dict.fromkeys(parameters))}"
-                if parameters
-                else ""
-            )
+            names = dict.fromkeys(origin.logical.partition(".") for origin in value.origins)
+            parameters = [name for section, _, name in names if section == "Parameters"]
+            because = f" with the value of {' and '.join(parameters)}" if parameters else ""
             message = (
                 f"{entry.key.text} {NO_CLUSTER}: condition {wanted} is false{because}; "
                 "pass other values with --var-file"
             )
-            yield Notice("skipped", entry.key.path, entry.key.span.line, message)
+            yield Notice("skipped", entry.key.path, entry.key.span.line, message), parameters

@@ -80,8 +80,13 @@ def clusters(stack: Stack) -> Reading:
     described = reading.clusters or _vacated(stack)
     reading.clusters[:] = [replace(cluster, stacks=(stack.state,)) for cluster in described]
     reading.notices.extend(_unread_services(stack))
-    if stack.environment:
-        unit = Unit(stack.anchor.path, stack.anchor.path, environment=stack.environment)
+    if stack.environment or stack.enabled_by:
+        unit = Unit(
+            stack.anchor.path,
+            stack.anchor.path,
+            environment=stack.environment,
+            enabled_by=stack.enabled_by,
+        )
         reading.clusters[:] = [replace(cluster, unit=unit) for cluster in reading.clusters]
     if "datadog_monitor" in types:
         from kafkalint.readers.cloud.monitors import alerts

@@ -6,6 +6,7 @@ import posixpath
 import sys
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.notices import Notice
@@ -21,6 +22,7 @@ from kafkalint.readers.cloud.terraform import (
     mentions_kafka,
     module_calls,
     module_resources,
+    optional_clusters,
     remote_modules,
     shared_clusters,
     supplied_variables,
@@ -45,7 +47,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     units: list[terragrunt.Unit] = []
     deployed: list[tuple[Cluster, Stack]] = []
     with _raised_recursion_limit():
-        for root, stack in read_stacks(files, workspace):
+        for root, stack in optional_clusters.resolve([*read_stacks(files, workspace)]):
             if stack is None:
                 reading.notices.extend(root.notices)
                 continue
@@ -74,18 +76,20 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
     address, folder = cluster.id.partition("#")[2], root.folder or "."
     declared = [word for prefix, word in root.environments.items() if address.startswith(prefix)]
     environment = declared[-1] if declared else ""
+    switches = tuple(name for origin, name in root.switches.items() if origin in root.inverted)
+    new_unit = partial(Unit, enabled_by=switches)
     if root.unit:
         folder, entry = root.unit.folder or ".", root.unit.files[0]
-        unit = Unit(folder, folder, (entry,), root.unit.environment or environment)
+        unit = new_unit(folder, folder, (entry,), root.unit.environment or environment)
         return replace(cluster, files=(entry, *cluster.files)).in_unit(unit)
     if files := root.supplied.files:
         name = posixpath.relpath(files[-1], folder)
         name = f"{folder} + {name}" if root.folder else name
-        return cluster.in_unit(Unit(name, files[-1], files, environment))
+        return cluster.in_unit(new_unit(name, files[-1], files, environment))
     is_unused = root.configuration.is_reusable and root.takes_defaults
     uses_defaults = is_unused and not (root.supplied.overriding or root.supplied.fallback)
     return replace(
-        cluster, unit=Unit(root.folder or cluster.path, folder, (), environment, uses_defaults)
+        cluster, unit=new_unit(root.folder or cluster.path, folder, (), environment, uses_defaults)
     )
 
 

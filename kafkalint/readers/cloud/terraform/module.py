@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct, is_sensitive
 from kafkalint.readers.cloud.resource import Reference, map_values, used_at, walk_values
-from kafkalint.readers.cloud.supplied_values import declared_environment
+from kafkalint.readers.cloud.supplied_values import declared_environment, opposite
 from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
 from kafkalint.readers.cloud.terraform.evaluation import type_constraints
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
@@ -216,6 +216,9 @@ class Module(EvaluationContext):
     def _default(self, name: str, default: Attribute) -> Value[Any]:
         value = evaluate_or_unknown(default.value, self.scope)
         if not self.published:
+            if (other := opposite(value.data)) is not None:
+                self.root.switches[default.origin] = f"var.{name}"
+                value = Value(other) if default.origin in self.root.inverted else value
             return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
         reason, at = f"{self.published} sets {name}", self.shown_at
         return map_values(

@@ -98,6 +98,8 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
         return
     kind, folder, place = expansion.kind, module.root.folder, block.origin
     decided = {*evaluate_or_unknown(block.body.attributes[kind].value, module.scope).origins}
+    switches = (origin for origin in module.root.switches if origin in decided)
+    module.root.deciding_switches.update(dict.fromkeys(switches))
     causes = " and ".join(
         f"var.{name}"
         for name in module.configuration.variables

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
-from kafkalint.core.values import Provenance, Value
+from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.readers.cloud.resource import Resource
 from kafkalint.readers.cloud.terraform import module_files
 from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, Scope
@@ -85,6 +85,9 @@ class RootModule:
         self.read: dict[str, None] = {}
         self.notices: dict[Notice, None] = {}
         self.left_out: dict[Notice, None] = {}  # clusters disabled by the current values
+        self.switches: dict[Origin, str] = {}  # the defaults in use that mean on or off, with names
+        self.deciding_switches: dict[Origin, None] = {}  # those on which `left_out` depends
+        self.inverted: set[Origin] = set()  # the switches to evaluate with the opposite value
         self.partial = "other units of Terragrunt may have more" if in_units else ""
         self.modules = 0
         self.remote_calls: list[Resource] = []  # of Kafka modules whose source is unavailable

@@ -51,9 +51,7 @@ class KnownCharts:
         enabled = [
             d for d in self._index.dependencies(folder) if is_enabled(d, data, data.get("tags"))
         ]
-        if any(map(_is_kafka, self._index.dependencies(folder))) and not any(
-            map(_is_kafka, enabled)
-        ):
+        if any(map(is_kafka, self._index.dependencies(folder))) and not any(map(is_kafka, enabled)):
             self.switched_off.add(folder)
         for dependency in enabled:
             local = dependency.folder
@@ -122,13 +120,14 @@ class KnownCharts:
             is_named = self._index.mentions(chart, "Chart.yaml", "kafka")
             described = self._index.description(chart) if is_named else None
             if (described and "kafka" in described.word("name")) or any(
-                map(_is_kafka, self._index.dependencies(chart))
+                map(is_kafka, self._index.dependencies(chart))
             ):
                 return True
         return False
 
 
-def _is_kafka(dependency: Dependency) -> bool:
+def is_kafka(dependency: Dependency) -> bool:
+    """Return whether a dependency is a chart of Kafka, or one that bundles it."""
     return installations.is_kafka(releases.ChartReference(*_reference(dependency)))
 
 

@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
-from itertools import islice
+from itertools import chain, islice
 from typing import Any, NamedTuple
 
 from kafkalint.core import crashes
@@ -22,6 +22,7 @@ from kafkalint.readers.kubernetes.helm import (
     installations,
     local_charts,
     releases,
+    switches,
     values_files,
 )
 from kafkalint.readers.kubernetes.helm.application_sets import UNRESOLVED
@@ -41,6 +42,7 @@ from kafkalint.workspace.workspace import Files
 _CLUSTER_PART = regex(
     r"(?m)^kind: *[\"']?Kafka|image:.{0,300}(?:kafka|zookeeper|cp-server)|(?i:listeners)"
 )
+_MAX_SWITCHES = 3
 _TOO_MANY = f"only the first {MAX_RELEASES} installations of this chart are checked; use --values"
 
 
@@ -49,6 +51,11 @@ class _Result(NamedTuple):
     rendered: RenderedChart
     known: list[ChartValues]
     problems: list[tuple[str, str]]
+
+    @property
+    def has_brokers(self) -> bool:
+        contents = (text.content for text in self.rendered.texts.values())
+        return bool(self.known) or any(map(switches.BROKER.search, contents))
 
     def fingerprint(self) -> list[Any]:
         """Return what the release installs of Kafka, for comparison; empty if nothing."""
@@ -215,7 +222,7 @@ class Units:
     def _add_chart(self, folder: str, declared: Sequence[Release]) -> None:
         room = MAX_RELEASES
         try:
-            for result in self._results(folder, declared):
+            for result in self._if_enabled(folder, self._results(folder, declared)):
                 if room:
                     self._add(result._replace(known=result.known[:room]))
                 room -= len(result.known) or 1
@@ -224,6 +231,20 @@ class Units:
                     break
         except BudgetExceeded as problem:
             self._report(folder, f"this chart {problem}; check the output of `helm template`")
+
+    def _if_enabled(self, folder: str, results: Iterator[_Result]) -> Iterator[_Result]:
+        """Yield the results; if none has brokers, with Kafka enabled where only defaults forbid."""
+        without_brokers: list[_Result] = []
+        for result in islice(results, MAX_RELEASES + 1):
+            if result.has_brokers:
+                yield from chain(without_brokers, [result], results)
+                return
+            without_brokers.append(result)
+        defaults = self._known.defaults(folder)
+        for result in without_brokers:
+            variants = switches.switched_on(result.release, defaults, self._index)
+            enabled = map(self._evaluate, islice(variants, _MAX_SWITCHES))
+            yield next((variant for variant in enabled if variant.has_brokers), result)
 
     def _results(self, folder: str, declared: Sequence[Release]) -> Iterator[_Result]:
         defaults, own = self._known.defaults(folder), self._known.files(folder)

@@ -386,7 +386,7 @@ def test_a_template_whose_aliases_explode_is_refused(read: Read) -> None:
 
 def test_cluster_that_a_condition_leaves_out_is_named_with_its_parameter(read: Read) -> None:
     template = (
-        "Parameters:\n  WithKafka: {Type: String, Default: 'no'}\n"
+        "Parameters:\n  WithKafka: {Type: String, Default: later}\n"
         "Conditions:\n  HasKafka: !Equals [!Ref WithKafka, 'yes']\n"
         "Resources:\n  Orders:\n    Type: AWS::MSK::Cluster\n    Condition: HasKafka\n"
     )

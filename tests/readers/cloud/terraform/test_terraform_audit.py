@@ -383,7 +383,7 @@ module "kafka" {
 def test_disabled_cluster_is_reported(
     audit: Audit, files: dict[str, str], place: int, who: str
 ) -> None:
-    report = audit(files, "main.tf")
+    report = audit({**files, "terraform.tfvars": "wanted = false"}, "main.tf")
 
     assert not report.clusters
     (said,) = report.notices
@@ -406,7 +406,7 @@ def test_other_disabled_resources_are_not_reported(audit: Audit, content: str) -
 
 
 def test_notice_identifies_the_input_that_disables_a_cluster(audit: Audit) -> None:
-    call = 'module "kafka" {\n  source = "../msk"\n}\n'
+    call = 'module "kafka" {\n  source = "../msk"\n  wanted = false\n}\n'
     report = audit({"dev/main.tf": call, "msk/main.tf": WISH + SWITCHED})
 
     (said,) = report.notices

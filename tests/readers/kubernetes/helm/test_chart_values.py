@@ -193,7 +193,7 @@ def test_values_within_a_flux_release(check: Check) -> None:
 
 
 def test_keys_of_two_generations_are_for_the_newer_chart(check: Check) -> None:
-    values = "offsetsTopicReplicationFactor: 1\noverrideConfiguration: {}\n# kafka\n"
+    values = "offsetsTopicReplicationFactor: 1\noverrideConfiguration: {}\n# bitnami/kafka\n"
     (ignored,) = (
         finding
         for finding in check({"values.yaml": values}).findings
@@ -210,7 +210,8 @@ def test_keys_of_two_generations_are_for_the_newer_chart(check: Check) -> None:
         {"values.yaml": "kafka: true\nreplicaCount: 1\nimage: {tag: latest}\n"},
         {
             "Chart.yaml": chart("26.1.0").replace("[{", "[{condition: kafka.enabled, "),
-            "values.yaml": "kafka:\n  enabled: false\n",
+            "values.yaml": "kafka: {}\n",
+            "values-prod.yaml": "kafka:\n  enabled: false\n",
         },
     ],
     ids=["a chart of one's own", "no key of Kafka's", "switched off"],

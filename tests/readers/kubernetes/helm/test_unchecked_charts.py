@@ -49,7 +49,9 @@ def test_values_of_a_client_chart_are_not_reported(tmp_path: Path) -> None:
 
 
 def test_disabled_packed_chart_says_how_to_enable_it(tmp_path: Path) -> None:
-    write(tmp_path / "app", {"Chart.yaml": OPTIONAL, "values.yaml": "kafka: {enabled: false}\n"})
+    write(
+        tmp_path / "app", {"Chart.yaml": OPTIONAL, "values-prod.yaml": "kafka: {enabled: false}\n"}
+    )
     write(tmp_path / "app/charts", {"kafka-20.0.0.tgz": ""})
     (notice,) = audit_paths(["."], Options()).notices
     assert "--values" in notice.message
