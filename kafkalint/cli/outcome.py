@@ -156,7 +156,9 @@ def status(
         least = Severity[fail_on.upper()]
         if any(f.severity >= least and not f.rule.is_preview for f in report.active):
             return 1
-    verdicts = {report.verdict_of(cluster) for cluster in report.clusters if require_ready}
+    verdicts = {report.verdict_of(cluster) for cluster in report.kafka_clusters if require_ready}
+    if require_ready and not verdicts and not report.base_has_clusters:
+        verdicts = {Verdict.UNCONFIRMED}
     if Verdict.NOT_READY in verdicts:
         return 1
     if report.crashes:

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 NO_CLUSTER = "creates no cluster"
-"""Marks the notice for a cluster that was read, but that its count or condition disables."""
+"""Marks the notice for a cluster that a count, a condition or a kustomization leaves out."""
 
 
 class Notice(NamedTuple):

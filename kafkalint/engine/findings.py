@@ -331,6 +331,11 @@ class Report(Record):
         others = (finding.cluster for finding in (*self.changes, *self.findings))
         return tuple(dict.fromkeys((*self.clusters, *others, *(self.affected or ()))))
 
+    @property
+    def kafka_clusters(self) -> list[Cluster]:
+        """The clusters that get a verdict, as opposed to resources without their cluster."""
+        return [cluster for cluster in self.clusters if cluster.is_kafka]
+
     def environment_of(self, cluster: Cluster) -> Environment:
         """Return the environment of a cluster of the report."""
         return self.environments.get(id(cluster)) or Environment(self.environment, self.chosen_by)

@@ -46,7 +46,7 @@ _STORAGE_EVIDENCE = {
 
 
 def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notice]) -> Checklist:
-    """Return the status of every requirement for a cluster.
+    """Return the status of every requirement; none for resources without their cluster.
 
     Args:
         cluster: The cluster to evaluate.
@@ -55,7 +55,7 @@ def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notic
         notices: Receives a notice for each evaluation that crashes.
     """
     assessments = {}
-    for name in _EVALUATORS:
+    for name in _EVALUATORS if cluster.is_kafka else ():
         assessment = _unknown("crashed", "bug")
         with crashes.contained(notices, f"evaluating the requirement {name}", cluster.anchor.path):
             assessment = _assess(name, cluster)

@@ -118,6 +118,8 @@ def _text(section: str, key: str) -> str:
 
 def verdict_words(report: Report, cluster: Cluster) -> str:
     """Return the verdict in lower case. Outside production it names the environment."""
+    if not cluster.is_kafka:
+        return say("no verdict")
     verdict, environment = report.verdict_of(cluster), report.environment_of(cluster)
     if environment.is_production:
         return say(_VERDICT_WORDS[verdict])
@@ -127,6 +129,8 @@ def verdict_words(report: Report, cluster: Cluster) -> str:
 
 def tally(report: Report, cluster: Cluster) -> str:
     """Return "3 of 9 requirements met, 5 not met, 1 unknown", or its counterpart for later."""
+    if not cluster.is_kafka:
+        return say("these files have no broker or topic")
     counts = Counter(item.status for item in report.checklist_of(cluster).values())
     met = f"{counts[Status.MET]} of {counts.total()} requirements"
     if not report.environment_of(cluster).is_production:
@@ -140,7 +144,7 @@ def tally(report: Report, cluster: Cluster) -> str:
 
 def overall(report: Report) -> str:
     """Return the verdict of a whole report in one line, which starts with a capital letter."""
-    clusters = report.clusters
+    clusters = report.kafka_clusters or report.clusters[:1]
     if not clusters:
         return say(f"No Kafka cluster {'could be checked' if report.notices else 'was found'}.")
     if len(clusters) == 1 and not report.is_fleet:
@@ -163,7 +167,7 @@ def matrix_clusters(report: Report) -> Sequence[Cluster]:
 
 def production_clusters(report: Report) -> list[Cluster]:
     """Return the clusters for which the requirements are required, the worst first."""
-    return [x for x in worst_first(report) if report.environment_of(x).is_production]
+    return [x for x in worst_first(report) if x.is_kafka and report.environment_of(x).is_production]
 
 
 def worst_first(report: Report) -> Sequence[Cluster]:
@@ -184,7 +188,7 @@ def worst_first(report: Report) -> Sequence[Cluster]:
 def other_environments(report: Report) -> list[str]:
     """Return one line for the clusters of each environment other than production."""
     groups: dict[str, list[Cluster]] = {}
-    for cluster in () if report.is_fleet else report.clusters:
+    for cluster in () if report.is_fleet else report.kafka_clusters:
         if not (environment := report.environment_of(cluster)).is_production:
             groups.setdefault(environment.name, []).append(cluster)
     lines = []

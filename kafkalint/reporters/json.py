@@ -43,7 +43,8 @@ def as_dict(report: Report) -> dict[str, Any]:
 
 def _unit(cluster: Cluster) -> dict[str, Any]:
     unit = cluster.unit
-    return {"unit": unit.name, "uses_defaults": unit.uses_defaults} if unit else {}
+    switches = {"enabled_by": [*cluster.enabled_by]} if cluster.enabled_by else {}
+    return {"unit": unit.name, "uses_defaults": unit.uses_defaults, **switches} if unit else {}
 
 
 def _clusters(report: Report) -> list[dict[str, Any]]:
@@ -59,7 +60,7 @@ def _clusters(report: Report) -> list[dict[str, Any]]:
             **_environment(report.environment_of(cluster)),
             "kafka_version": None,
             "files": list(cluster.files),
-            "verdict": report.verdict_of(cluster).value,
+            "verdict": report.verdict_of(cluster).value if cluster.is_kafka else None,
             "requirements": requirements(report, cluster),
             "counts": {
                 "pass": passed[id(cluster)],

@@ -158,6 +158,7 @@ examples:
           environment: {ZOOKEEPER_CLIENT_PORT: 32181}
   - bad: compose
     name: ensemble and controller ports
+    check: compose.yml
     by-hand: servers on other machines connect to them
     text: |
       services:

@@ -32,7 +32,7 @@ def test_broken_configuration_is_shown_for_an_unrelated_or_unknown_error(
     monkeypatch.chdir(tmp_path)
     Path("zoo.cfg").write_text("dataDir=/var/lib/zookeeper\nserver.1=zk1:2888:3888\n")
 
-    assert run(["why", error, "."]) == 0
+    assert run(["why", error, "zoo.cfg"]) == 0
 
     output = capsys.readouterr().out
     assert "Broken in this deployment\n  zoo.cfg:2  zoo.cfg does not set clientPort." in output

@@ -37,7 +37,7 @@ def check(
 
     def findings(*options: str) -> dict[str, dict[str, Any]]:
         capsys.readouterr()
-        run(["check", "--format", "json", *options])
+        run(["check", str(CONFIG), "--format", "json", *options])
         return {
             finding["problem"]: finding
             for finding in json.loads(capsys.readouterr().out)["findings"]
@@ -56,7 +56,7 @@ def test_every_problem_is_reported_with_its_own_fingerprint(check: Check) -> Non
 def test_select_and_ignore_accept_a_code(check: Check) -> None:
     assert [*check("--select", f"{RULE}/address-duplicate")] == ["address-duplicate"]
     assert [*check("--ignore", f"{RULE}/address-duplicate")] == ["client-port-missing"]
-    assert run(["check", "--select", f"{RULE}/no-such-code"]) == 2
+    assert run(["check", str(CONFIG), "--select", f"{RULE}/no-such-code"]) == 2
 
 
 def test_comment_suppresses_one_code(check: Check) -> None:
@@ -74,14 +74,23 @@ def test_configuration_sets_the_severity_of_one_code(check: Check) -> None:
 @pytest.mark.parametrize("base", [("--since", "HEAD"), ("--baseline", "baseline.json")])
 def test_old_problem_does_not_hide_a_new_one(check: Check, base: tuple[str, str]) -> None:
     CONFIG.write_text(PORT + DUPLICATE_SERVER)
-    run(["check", "--write-baseline", "baseline.json"])
+    run(["check", str(CONFIG), "--write-baseline", "baseline.json"])
     commit()
     CONFIG.write_text(DUPLICATE_SERVER)
     assert [*check(*base)] == ["client-port-missing"]
 
 
 def test_baseline_entry_without_a_code_accepts_the_whole_rule(check: Check) -> None:
-    run(["check", "--select", f"{RULE}/address-duplicate", "--write-baseline", "baseline.json"])
+    run(
+        [
+            "check",
+            str(CONFIG),
+            "--select",
+            f"{RULE}/address-duplicate",
+            "--write-baseline",
+            "baseline.json",
+        ]
+    )
     baseline = json.loads(Path("baseline.json").read_text())
     del baseline["findings"][0]["problem"]
     Path("baseline.json").write_text(json.dumps(baseline))
@@ -89,5 +98,5 @@ def test_baseline_entry_without_a_code_accepts_the_whole_rule(check: Check) -> N
 
 
 def test_korean_message_keeps_the_values(check: Check, capsys: pytest.CaptureFixture[str]) -> None:
-    run(["check", "--lang", "ko", "--select", f"{RULE}/address-duplicate"])
+    run(["check", str(CONFIG), "--lang", "ko", "--select", f"{RULE}/address-duplicate"])
     assert "서버 2대가 같은 주소(zk1:2888)" in capsys.readouterr().out

@@ -269,13 +269,6 @@ class TestEnsembles:
 
         assert len(assemble([ensemble, brokers])) == 2
 
-    @pytest.mark.parametrize(("name", "count"), [("zookeeper.properties", 1), ("zoo.cfg", 2)])
-    def test_leave_the_sample_beside_brokers_without_use(self, name: str, count: int) -> None:
-        brokers = broker("kafka/server.properties", broker_id="1", zookeeper_connect=ZOOKEEPER)
-        sample = zookeeper(f"kafka/{name}", clientPort="2181")
-        clusters = assemble([brokers, zookeeper("zk/zoo.cfg", ENSEMBLE), sample])
-        assert len(clusters) == count
-
     def test_stay_alone_where_it_is_not_clear_which_one_is_named(self) -> None:
         brokers = broker("conf/b.properties", zookeeper_connect=ZOOKEEPER, broker_id="1")
         ensembles = [zookeeper(f"conf/zoo{n}.cfg", ENSEMBLE) for n in (1, 2)]

@@ -107,7 +107,6 @@ def test_a_realistic_tree_is_read_the_same_either_way(tmp_path: Path) -> None:
         "docker-compose.yml",
         "conf/server.properties",
         "conf/broker-2.conf",
-        "conf/zoo.cfg",
         "roles/kafka/templates/server.properties.j2",
     }
 

@@ -46,3 +46,8 @@ def claimed(
             assert text is not None
             found.append(SourceFile(path, text, path not in beside))
     return found
+
+
+def all_files() -> list[str]:
+    """Return the files below the working directory, for an audit that needs them by name."""
+    return sorted(path.as_posix() for path in Path().rglob("*") if path.is_file())

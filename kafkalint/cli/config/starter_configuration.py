@@ -10,6 +10,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import ENVIRONMENTS, Report
+from kafkalint.readers.assembly.brokerless import UNATTACHED
 from kafkalint.workspace.exclusion import TEST_DATA
 
 BASELINE = "kafkalint-baseline.json"
@@ -34,7 +35,7 @@ def text(report: Report) -> str:
     folders = sorted({match[1] for path in _paths(report) if (match := TEST_DATA.match(path))})
     lines += _section("exclude", [f"  - {_pattern(path)}/  # guess: test data" for path in folders])
     if any(cluster.nodes for cluster in report.clusters):
-        alerts = [cluster.path for cluster in report.clusters if cluster.id.endswith("#alerts")]
+        alerts = [x.path for x in report.notices if x.message == UNATTACHED.format("alerts")]
         lines += _section("alerts", [f"  - {json.dumps(path)}  # guess" for path in alerts])
     lines += ["fail-on: high  # lowest severity that fails a check", ""]
     if report.active:

@@ -92,7 +92,11 @@ def _audit_files(example: Example, rules: Sequence[Rule]) -> Report:
         Path(path).write_bytes(without_markers(text)[0].encode())
     options = audit.Options(example.environment, kafka_version=example.kafka_version or None)
     if SNAPSHOT not in example.files:
-        return audit.audit_paths([example.check or "."], options, rules)
+        report = audit.audit_paths([example.check or "."], options, rules)
+        if report.clusters or example.check or not files:
+            return report
+        # ZooKeeper, alerts and consoles without a cluster are audited only by name.
+        return audit.audit_paths([*files], options, rules)
 
     from kafkalint.readers.live import model, snapshot, snapshot_files
 

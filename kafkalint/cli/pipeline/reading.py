@@ -17,7 +17,7 @@ from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Cluster, Unit
 from kafkalint.readers import Source, unread_forms
 from kafkalint.readers import alerts as alert_files
-from kafkalint.readers.assembly import join, named_files
+from kafkalint.readers.assembly import brokerless, join, named_files
 from kafkalint.readers.cloud.terraform import plans
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes import helm, kustomize, strimzi
@@ -114,7 +114,10 @@ def read_clusters(
         ),
     )
     assembled = _with_observers(assembled, readings, options)
-    audited = readings.selected(configuration.applied_to(assembled))
+    audited, unattached = brokerless.select(
+        readings.selected(configuration.applied_to(assembled)), discovered.named_files | {*stdin}
+    )
+    notices += unattached
     clusters = tuple(
         named_files.collapse_sample_cluster(cluster, discovered.named_files)
         for cluster in named_files.mark_fixtures(audited, discovered.named_files)

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from itertools import combinations
-from posixpath import commonprefix
+from posixpath import commonprefix, dirname
 from typing import Protocol
 
 from kafkalint.core.hosts import DOCKER_HOST
@@ -224,18 +224,7 @@ def _join_ensembles(clusters: Sequence[Cluster]) -> list[Cluster]:
             result.append(_with_ensemble(cluster, candidates[0]))
         else:
             result.append(cluster)
-    served = {_folder(cluster) for cluster in result if any(map(_is_zookeeper, cluster.nodes))}
-    # Drop Kafka's sample zookeeper.properties if adjacent brokers use another ensemble.
-    return result + [
-        ensemble
-        for ensemble in hosts
-        if _folder(ensemble) not in served or not _is_sample(ensemble)
-    ]
-
-
-def _is_sample(ensemble: Cluster) -> bool:
-    names = {path.rpartition("/")[2].removesuffix(".j2") for path in ensemble.files[:1]}
-    return len(ensemble.nodes) == 1 and names == {"zookeeper.properties"}
+    return [*result, *hosts]
 
 
 def _is_zookeeper(node: Node) -> bool:
@@ -248,11 +237,12 @@ def _candidate_ensembles(cluster: Cluster, offered: Mapping[Cluster, Set[str]]) 
     Kubernetes Service names only match within Kubernetes.
     """
     identity = cluster_identity.identify(cluster)
-    if (
-        identity is None
-        or _is_self_contained(cluster, identity)
-        or any(map(_is_zookeeper, cluster.nodes))
-    ):
+    if any(map(_is_zookeeper, cluster.nodes)):
+        return []
+    if identity is None:
+        uses_zookeeper = any("zookeeper.connect" in node.settings for node in cluster.nodes)
+        return [other for other in offered if uses_zookeeper and _are_sibling_roles(cluster, other)]
+    if _is_self_contained(cluster, identity):
         return []
 
     return [
@@ -262,6 +252,12 @@ def _candidate_ensembles(cluster: Cluster, offered: Mapping[Cluster, Set[str]]) 
         and (cluster.platform == "kubernetes") == (ensemble.platform == "kubernetes")
         and _is_near(cluster, ensemble)
     ]
+
+
+def _are_sibling_roles(*parts: Cluster) -> bool:
+    """Return whether the parts are Ansible roles in one directory, without their inventory."""
+    roles = [x.unit.path for x in parts if x.platform == "vm" and x.unit and x.unit.uses_defaults]
+    return len(roles) == len(parts) and len({*map(dirname, roles)}) == 1
 
 
 def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:

@@ -51,7 +51,7 @@ def sections(report: Report) -> Iterator[Printed]:
             "details": [*_clusters.details(cluster), say(environment.name)],
             "environment": environment,
             "reason": _clusters.environment_reason(environment),
-            "verdict": report.verdict_of(cluster),
+            "verdict": report.verdict_of(cluster) if cluster.is_kafka else "",
             "verdict_words": _readiness.verdict_words(report, cluster),
             "tally": _readiness.tally(report, cluster),
             "state": [*_state.rows(cluster)],

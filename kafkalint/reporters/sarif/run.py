@@ -54,7 +54,7 @@ def run_of(report: Report) -> om.Run:
     clusters = [
         {
             "id": cluster.id,
-            "verdict": report.verdict_of(cluster).value,
+            "verdict": report.verdict_of(cluster).value if cluster.is_kafka else None,
             "requirements": requirements(report, cluster),
         }
         for cluster in report.clusters

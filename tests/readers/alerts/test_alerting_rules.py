@@ -8,6 +8,7 @@ from pathlib import Path
 from textwrap import indent
 
 import pytest
+from folders import all_files
 
 from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
@@ -44,7 +45,7 @@ services:
 
 
 def check(contents: Mapping[str, bytes] = NOTHING, rule: str = "monitoring") -> Report:
-    return audit_paths(["."], Options(select=(rule,), contents=contents))
+    return audit_paths(all_files(), Options(select=(rule,), contents=contents))
 
 
 def found(report: Report) -> dict[str, str]:

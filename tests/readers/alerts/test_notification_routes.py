@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from folders import all_files
 
 from kafkalint.cli.pipeline.audit import Options, audit_paths
 
@@ -46,7 +47,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def is_reported() -> bool:
-    return bool(audit_paths(["."], Options(select=("alert-without-action",))).active)
+    return bool(audit_paths(all_files(), Options(select=("alert-without-action",))).active)
 
 
 @pytest.mark.parametrize(

@@ -70,7 +70,9 @@ def test_expressions_and_conditions_of_a_template_are_unknown(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     write(tmp_path, {"compose.yml.j2": TEMPLATE})
-    report = audit_paths(["."], Options(select=("data-not-persistent", "quorum-too-small")))
+    report = audit_paths(
+        ["compose.yml.j2"], Options(select=("data-not-persistent", "quorum-too-small"))
+    )
 
     assert not report.notices
     assert not report.findings

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import fnmatch
+import os
 import posixpath
 import re
 from collections.abc import Iterator, Sequence
 from functools import cache, cached_property, lru_cache, reduce
 from itertools import islice, product
+from pathlib import Path
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
@@ -28,6 +30,7 @@ from kafkalint.readers.kubernetes.helm import (
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, Command, merged
 from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.syntax import yaml
+from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
 
@@ -40,6 +43,9 @@ MAX_SCRIPTS = 1_000_000
 """Maximum characters of scripts searched for Helm commands, per directory."""
 _RESOURCE = regex(r"(?m)^apiVersion:.{0,40}(?:argoproj|fluxcd)\.io/")
 _VARIABLE = regex(r"(?<=[-_.])\$(?:\{\w+\}|\(\w+\)|\w+)")
+_KAFKA_NAME = regex(r"(?i)kafka(?![a-z]|[-_](?:ui|connect|exporter|rest)\b)")
+_CHART_NAME = regex(r"bitnami(?:charts|legacy)?/kafka(?![\w-])|cp-kafka(?![\w-])")
+_UNNAMED = "nothing names the chart of these values; for Kafka, check the output of `helm template`"
 _PRIVATE = charts.chart(charts.PRIVATE)
 _CP_KAFKA = "cp-kafka"
 _BROKER_CHARTS = ("kafka", _CP_KAFKA)
@@ -186,14 +192,34 @@ class _Folder:
                 layers = [releases.load_layer(path, self._workspace) for path in paths]
                 yield from _stacked(command.chart, layers, command.values)
                 pending = {path: text for path, text in pending.items() if path not in paths}
-        for path, text in pending.items():
+        for text in pending.values():
             written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
             if written is not None:
-                yield from self._standalone(path, written)
+                yield from self._standalone(text, written)
 
-    def _standalone(self, path: str, written: Mapping) -> list[ChartValues]:
+    def _kustomized_chart(self, values_path: str) -> ChartReference | None:
+        for path in filter(is_kustomization, self._workspace.list(self._path)):
+            root = yaml.mapping(read_or_none(self._workspace, path))
+            for chart in (root.sequence("helmCharts") if root else None) or ():
+                if releases.resolve(self._path, chart.word("valuesFile")) == values_path:
+                    return ChartReference(chart.word("repo"), chart.word("name"))
+        return None
+
+    def _says_kafka(self, text: Text, written: Mapping) -> bool:
+        location = os.path.relpath(text.path, Path(self._workspace.repository(text.path)).parent)
+        names = (location, written.word("image", "repository"))
+        return any(map(_KAFKA_NAME.search, names)) or bool(_CHART_NAME.search(text.plain))
+
+    def _standalone(self, text: Text, written: Mapping) -> list[ChartValues]:
+        path, named = text.path, self._kustomized_chart(text.path)
+        if named and not is_kafka(named):
+            return []
         is_local = self._has_local_chart_for(written)
         chart = _PRIVATE if is_local else _infer_chart(written)
+        # A public chart is inferred from generic keys, a private one from broker properties.
+        if chart is not _PRIVATE and not named and not self._says_kafka(text, written):
+            self._notices.append(Notice("skipped", path, 0, _UNNAMED))
+            return []
         bound = list(_stacked(chart, [Layer(path, written)], releases.empty_values(path)))
         overrides = written.mapping(_OVERRIDES) if not bound and not is_local else None
         if overrides and any(map(private_charts.is_broker_only, overrides.entries)):

@@ -55,8 +55,12 @@ def build_overlays(
     paths = [file.path for file in discovered.files]
     paths += [path for folder in around for path in workspace.list(folder)]
     has_flux = any(FLUX_API.encode() in file.content for file in discovered.files)
+    kustomizations = {*filter(is_kustomization, paths)}
+    folders = {*map(posixpath.dirname, kustomizations)}
+    beside = (file for file in discovered.files if posixpath.dirname(file.path) in folders)
+    has_kafka_beside = any(b"kafka" in file.content for file in beside)
     with crashes.contained(notices, "finding the Kustomize overlays"):
-        if has_flux or _may_reach_kafka({*filter(is_kustomization, paths)}, workspace):
+        if has_flux or has_kafka_beside or _may_reach_kafka(kustomizations, workspace):
             from kafkalint.readers.kubernetes.kustomize import units
 
             return units.build_all(discovered, excluded, workspace, notices)

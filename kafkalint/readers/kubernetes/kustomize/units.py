@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from kafkalint.core import crashes
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.errors import InputError
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
 from kafkalint.readers.cloud import aws_controllers
@@ -27,7 +27,7 @@ from kafkalint.readers.kubernetes.kustomize.resources import Build, Resource
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
-from kafkalint.workspace.discovery import Discovery
+from kafkalint.workspace.discovery import ClaimedFile, Discovery
 from kafkalint.workspace.exclusion import Excluded
 
 _READERS = (aws_controllers, cfk, helm, koperator, strimzi, workloads)
@@ -43,6 +43,7 @@ _BROKER_NAME = regex(r"(?i)\bkafka(?:-(?:cluster|brokers?|base|kraft))?(?![\w-])
 _BASES = {"base", "bases"}
 _MAX_STEPS = 8_000_000
 """The limit for all builds together, since any number of overlays can share a large base."""
+_OMITTED = f"{NO_CLUSTER}: its kustomization omits it; pass the file by name to check it"
 _ADVICE = "check the output of `kustomize build`"
 
 
@@ -76,7 +77,27 @@ def build_all(
             if any(text.path in named for text in texts):
                 notices += _notices(top, build, texts)
         steps -= allowed - build.budget.steps
+    for file in _omitted(discovered, tops, loader):
+        content = file.content.decode(errors="replace")
+        readers = (x for x in _READERS if x is not helm or _FLUX_RELEASE.search(content))
+        if claims := {(x.NAME, file.path) for x in readers if x.NAME in file.sources}:
+            replaced.update(claims)
+            if file.named and _DEPLOYMENT.search(content):
+                notices.append(Notice("skipped", file.path, 0, _OMITTED))
     return result
+
+
+def _omitted(
+    discovered: Discovery, tops: Sequence[Kustomization], loader: Loader
+) -> Iterator[ClaimedFile]:
+    """Yield the files beside a kustomization that no kustomization uses."""
+    layers = {layer for top in tops for layer in loader.closure(top)}
+    used = {path for layer in layers for path in (*layer.files, *layer.includes)}
+    folders = {x.folder for x in layers if x.includes and not x.error}
+    for file in discovered.files:
+        is_unused = file.path not in used and file.path not in discovered.named_files
+        if is_unused and (posixpath.dirname(file.path) or ".") in folders:
+            yield file
 
 
 def _inputs(top: Kustomization, loader: Loader) -> list[Text]:

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from posixpath import basename
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Node, RelatedService
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.properties import file_grouping
@@ -20,6 +22,7 @@ from kafkalint.readers.properties.settings import read_settings
 from kafkalint.readers.properties.zookeeper import is_zookeeper
 from kafkalint.readers.properties.zookeeper.server import Server, read_server
 
+_IN_ROLE = regex(r"(?<![^/])(?:files|templates)/")
 MAX_NODES = 500
 """Maximum nodes per cluster, since the rules take milliseconds per node."""
 
@@ -30,7 +33,12 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     members: list[BrokerFile] = []
     for file in files:
         content = file.text.content.encode(errors="replace")
-        if server_properties_files.may_be_broker(file.path, content):
+        if not server_properties_files.may_be_broker(file.path, content):
+            continue
+        if template := _replacing_template(file.path, workspace):
+            message = f"its role deploys {template} instead"
+            reading.notices.append(Notice("skipped", file.path, 0, message))
+        else:
             members += broker_files(file, workspace, reading.notices)
     surroundings = NearbyZooKeeper(members, workspace)
     host = HostFiles(workspace)
@@ -46,6 +54,15 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         reading.consumed.update(program.anchor.path for program in programs)
     reading.consumed.update(host.units())
     return reading
+
+
+def _replacing_template(path: str, workspace: Workspace) -> str:
+    """Return the template of the same name in the Ansible role of a static file, or ""."""
+    match = _IN_ROLE.search(path)
+    if match is None or not workspace.list(f"{path[: match.start()]}tasks"):
+        return ""
+    templates = workspace.list(f"{path[: match.start()]}templates")
+    return next((other for other in templates if basename(other) == f"{basename(path)}.j2"), "")
 
 
 def broker_files(

@@ -56,8 +56,9 @@ class Server(Member):
         members = tuple(self.peers.items())
         if len(members) < 2 or not all(text for _, text in members):
             return
-        if self.id and not all(is_loopback(_host_of(text)) for _, text in members):
-            yield members
+        if not all(is_loopback(_host_of(text)) for _, text in members):
+            # Without IDs, only the same file in sibling directories stands for several servers.
+            yield members if self.id else (members, self.name, self.folder.rpartition("/")[0])
         if any(_host_of(text) in _EVERYWHERE for _, text in members):  # the server's own entry
             yield from (
                 (member, "numbered", mask_numbers(self.path))

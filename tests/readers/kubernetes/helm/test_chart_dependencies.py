@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
-from folders import write
+from folders import all_files, write
 from tools import require
 
 from kafkalint.cli.pipeline.audit import Options, audit_paths
@@ -254,9 +254,10 @@ def test_failure_is_reported_only_for_kafka(action: str) -> None:
 def test_loopback_address_counts_only_in_a_release() -> None:
     exporter = EXPORTER % "{{ .Values.host }}"
     write(Path(), {"values.yaml": "host: localhost\n"})
-    assert "client-cannot-connect" not in rules(audit(exporter))
+    audit(exporter)
+    assert "client-cannot-connect" not in rules(audit_paths(all_files(), Options()))
     write(Path(), {"values-prod.yaml": "host: 127.0.0.1\n"})
-    assert "client-cannot-connect" in rules(audit(exporter))
+    assert "client-cannot-connect" in rules(audit_paths(all_files(), Options()))
 
 
 def test_label_from_the_unknown_namespace_selects_the_only_kafka() -> None:

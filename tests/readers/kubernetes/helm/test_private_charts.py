@@ -95,7 +95,7 @@ def test_values_for_a_chart_of_the_project_are_none_of_a_public_chart(
             "chart/Chart.yaml": f"apiVersion: v2\nname: kafka\nversion: 30.1.0\nhome: {home}\n",
             "chart/values.yaml": values,
             "chart/templates/note.yaml": "kind: ConfigMap\ndata: {kafka: '{{ .Values.broker }}'}\n",
-            "live/values.yaml": values,
+            "live/kafka.yaml": values,
         },
     )
     assert len(audit_paths(["."], Options()).clusters) == count
