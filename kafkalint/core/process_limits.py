@@ -1,27 +1,14 @@
-"""Limits on the memory, processor time and cores of the whole process."""
+"""Limits on the memory and processor time of the whole process."""
 
 from __future__ import annotations
 
 import os
 import signal
-import sys
-import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
 MAX_BYTES = 2 << 30
 MAX_SECONDS = 600
-MAX_CORES = 4
-
-
-def forkable_cores() -> int:
-    """Return the number of cores that forked workers may use, or 1 where forking is unsafe.
-
-    It is unsafe with other threads, and with the system libraries of macOS.
-    """
-    if sys.platform != "linux" or threading.active_count() > 1:
-        return 1
-    return min(len(os.sched_getaffinity(0)), MAX_CORES)
 
 
 @contextmanager

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
 from itertools import chain
 from typing import NamedTuple
@@ -13,8 +12,6 @@ from kafkalint.core import crashes
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Problem
-from kafkalint.core.process_limits import forkable_cores
-from kafkalint.core.record import Record
 from kafkalint.core.sentences import joined_reasons
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.engine import causes, environments, subject_names
@@ -24,12 +21,9 @@ from kafkalint.engine.expression.expression import Expression, environment, rese
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Severity, Undecided
 from kafkalint.engine.rule import Rule
-from kafkalint.engine.suppression import Suppressions, Usage
+from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Entity, Node, Topic, Transition, facts
 from kafkalint.model.unread import UnreadInput
-
-CLUSTERS_PER_WORKER = 40
-"""The minimum number of clusters per worker. With fewer, its start-up outweighs the gain."""
 
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
 _SETTINGS_GROUPS = ("settings", "listeners", "encryption", "quorum", "monitoring", "zookeeper")
@@ -53,18 +47,6 @@ class Evaluation(NamedTuple):
     passed: list[Passed]
     notices: list[Notice]
     environments: dict[int, Environment]
-
-    def add(self, other: Evaluation) -> None:
-        """Append the results of other clusters."""
-        self.findings.extend(other.findings)
-        self.implied.extend(other.implied)
-        self.undecided.extend(other.undecided)
-        self.passed.extend(other.passed)
-        self.notices.extend([notice for notice in other.notices if notice not in self.notices])
-        self.environments.update(other.environments)
-
-
-_ClusterResult = tuple[Evaluation, Usage]
 
 
 class _Subject:
@@ -127,15 +109,14 @@ def evaluate(
     progress: Callable[[str], None] = lambda step: None,
     render_messages: bool = True,
 ) -> Evaluation:
-    """Evaluate every rule on every cluster, in several processes if there are many clusters.
+    """Evaluate every rule on every cluster.
 
     If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
     Implied findings have an empty message and fix, as do all if `render_messages` is false.
     """
     suppressions = suppressions or Suppressions()
-
-    def evaluate_cluster(cluster: Cluster) -> _ClusterResult:
-        results = Evaluation([], [], [], [], [], {})
+    results = Evaluation([], [], [], [], [], {})
+    for number, cluster in enumerate(clusters, 1):
         is_auto = environment_name == AUTO
         decided = configured(cluster) if is_auto else Environment(environment_name, "")
         chosen = environments.of_workflow(cluster) or decided or environments.choose(cluster)
@@ -154,34 +135,11 @@ def evaluate(
             results.undecided.extend(own.undecided())
             if is_auto:
                 results.environments[id(cluster)] = other
-        return results, suppressions.usage
-
-    total = Evaluation([], [], [], [], [], {})
-    for number, (part, usage) in enumerate(_map_clusters(evaluate_cluster, clusters, rules), 1):
         progress(f"checked {number} of {len(clusters)} clusters")
-        total.add(part)
-        suppressions.usage.add(usage)
-    total.findings[:] = causes.report_order(_merged(sorted(total.findings, key=causes.sort_key)))
-    return total
-
-
-def _map_clusters(
-    function: Callable[[Cluster], _ClusterResult],
-    clusters: Sequence[Cluster],
-    rules: Sequence[Rule],
-) -> Iterator[_ClusterResult]:
-    workers = min(len(clusters) // CLUSTERS_PER_WORKER, forkable_cores())
-    if workers < 2:
-        return map(function, clusters)
-    from kafkalint.core.process_pool import map_forked
-
-    # Derived subjects, such as listeners, keep their identity only if they exist before the fork.
-    kinds = dict.fromkeys(rule.kind for rule in rules)
-    for cluster in clusters:
-        for kind in kinds:
-            with suppress(Exception):  # the evaluation reports it
-                facts.subjects(kind, cluster)
-    return map_forked(function, clusters, workers, shared=(Record, Rule))
+    results.findings[:] = causes.report_order(
+        _merged(sorted(results.findings, key=causes.sort_key))
+    )
+    return results
 
 
 def evaluate_transition(

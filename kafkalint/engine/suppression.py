@@ -43,12 +43,6 @@ class Usage(NamedTuple):
     entries: set[int]  # by index
     notices: set[Notice]
 
-    def add(self, other: Usage) -> None:
-        """Include the matches of another process."""
-        self.comments.update(other.comments)
-        self.entries.update(other.entries)
-        self.notices.update(other.notices)
-
 
 class Suppressions:
     """The suppressions of one audit, and their `usage` so far.
