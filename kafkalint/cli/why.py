@@ -41,7 +41,6 @@ def command(**params: Any) -> None:
     from kafkalint.cli.pages import error_page
 
     errors = known_errors.find(text)
-    guesses = [] if errors else known_errors.closest(text)
     chosen = Options(environment=AUTO, suppressions=False)
     reports: list[Report] = []
     if args.bootstrap:
@@ -53,7 +52,7 @@ def command(**params: Any) -> None:
     if args.paths or not args.bootstrap:
         reports.append(audit_paths(args.paths or (".",), chosen))
     reports = [_language.localized(report) for report in reports]
-    if not (errors or guesses or error_page.broken(reports)):
+    if not (errors or error_page.broken(reports)):
         raise UsageError(
             "no known error is in this text",
             remedy="try the line that names the exception, or run `kafkalint check` and "
@@ -63,5 +62,5 @@ def command(**params: Any) -> None:
     show(
         error_page.lines(errors, reports, paint)
         if errors
-        else error_page.guesses(guesses, reports, paint)
+        else error_page.unknown_error(reports, paint)
     )

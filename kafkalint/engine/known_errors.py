@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import json
 from bisect import bisect_right
-from collections import Counter
 from collections.abc import Iterable
 from functools import cache
-from math import log, sqrt
 from typing import NamedTuple
 
 from kafkalint.core.package_data import read_data
@@ -22,10 +20,7 @@ _LINE_BREAK = regex(r"\\r\\n|\\n|\r?\n")  # JSON has stack traces in one line
 _CONTAINER = regex(
     r"(?<![\w-])(?=\w*[a-f])(?=\w*\d)[0-9a-f]{12}(?![\w-])"
 )  # its ID, Docker's host name
-_PACKAGE = regex(r"(?<![\w$.])(?:[a-z][\w$]*\.)+(?=[A-Z])")  # of a Java class
-_WORD = regex(r"[A-Z][a-z]{2,5}|(?<![A-Za-z])[a-z]{3,6}")  # its start; NotEnoughReplicas has three
 _NUMBERS = regex(r"\d+")
-_MOST_GUESSES = 3
 _COMPARED = regex(r"[^\s_\\\"'`]+")
 
 
@@ -159,41 +154,6 @@ def _find(lines: Iterable[str]) -> dict[KnownError, str]:
             if line not in matches.values():  # the special error explains it, not the general one
                 matches[error._replace(causes=_causes(error, text))] = line
     return matches
-
-
-def closest(text: str) -> list[KnownError]:
-    """Return the errors that share the rarest words with a text."""
-    vocabulary = _vocabulary()
-    frequency = Counter(word for words in vocabulary.values() for word in words)
-    query = _words(text)
-
-    def similarity(error: KnownError) -> float:
-        words = vocabulary[error]
-        shared = sum(log(len(vocabulary) / frequency[word]) for word in query & words)
-        return shared / sqrt(100 + len(words))  # long entries share words by chance
-
-    likely = [error for error in vocabulary if len(query & vocabulary[error]) > 1]
-    return sorted(likely, key=similarity, reverse=True)[:_MOST_GUESSES]
-
-
-@cache
-def _vocabulary() -> dict[KnownError, frozenset[str]]:
-    return {
-        error: _words(
-            " ".join(
-                (
-                    error.title,
-                    *error.phrases,
-                    *(text for cause in error.causes for text in (cause.text, *cause.signs)),
-                )
-            )
-        )
-        for error in load()
-    }
-
-
-def _words(text: str) -> frozenset[str]:
-    return frozenset(word.lower() for word in _WORD.findall(_PACKAGE.sub("", text)))
 
 
 def _causes(error: KnownError, text: Text) -> tuple[PossibleCause, ...]:

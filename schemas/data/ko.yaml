@@ -254,8 +254,6 @@ phrases:
   # Pages on rules, errors and the list of rules
   Why: 이유
   Fix: 조치
-  Bad: 나쁜 예
-  Good: 좋은 예
   References: 참고 자료
   Found: 발견한 원인
   Also possible: 그 밖에 가능한 원인
@@ -263,7 +261,6 @@ phrases:
   Not the cause here: 원인이 아닌 항목
   Also in this text: 함께 발견된 오류
   No known error is in this text.: 알려진 오류가 없는 텍스트입니다.
-  "These errors are the closest, and only a guess:": 가장 비슷한 오류를 추측하면 다음과 같습니다.
   Broken in this deployment: 이 배포에서 동작하지 않는 부분
   Not checked: 검사하지 못함
   Finding: 보고 내용
@@ -275,7 +272,6 @@ phrases:
   readiness requirement, guide {}: 운영 준비 요구 사항, 가이드 {}
   Met: 충족
   Not met: 미충족
-  Unknown: 알 수 없음
   Rules: 규칙
   "Anything else. The report says how to decide it, and .kafkalint.yaml can declare it:": "그 밖의 경우입니다. 확인 방법은 보고서에 표시되며 .kafkalint.yaml에 선언할 수도 있습니다."
 

@@ -179,13 +179,6 @@ def test_details_of_the_text_decide_which_cause_is_first(text: str, cause: str) 
     assert cause in error.causes[0].text
 
 
-def test_text_without_a_known_phrase_has_guesses() -> None:
-    text = "the certificate of our broker expired yesterday"
-    assert not known_errors.find(text)
-    assert "A certificate has expired" in {error.title for error in known_errors.closest(text)}
-    assert not known_errors.closest("all is well")
-
-
 def first_title(text: str) -> str:
     return next(iter(known_errors.find(text))).title
 

@@ -96,19 +96,10 @@ def _coverage(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
         )
 
 
-def guesses(errors: Sequence[KnownError], reports: Sequence[Report], paint: Paint) -> Iterator[str]:
-    """Yield the page for an unknown error: what is broken, then the most similar known errors."""
+def unknown_error(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
+    """Yield the page for an unknown error: what is broken in the deployment."""
     yield say("No known error is in this text.")
     yield from paint.titled("Broken in this deployment", [*_finding_lines(broken(reports), paint)])
-    if errors:
-        yield ""
-        yield from paint.wrap(say("These errors are the closest, and only a guess:"), 0)
-    for error in errors:
-        yield ""
-        yield from paint.wrap(paint.text(error.title, "bold"), 0)
-        yield from paint.wrap(error.causes[0].text, 2)
-        if advice := error.causes[0].advice:
-            yield from paint.wrap(f"→ {advice}", 4, 6)
 
 
 def _finding_lines(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:

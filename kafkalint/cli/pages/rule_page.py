@@ -1,4 +1,4 @@
-"""What `kafkalint explain RULE` shows: what it checks, why, the fix, and examples."""
+"""What `kafkalint explain RULE` shows: what it checks, why, and the fix."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from collections.abc import Iterator
 
 from kafkalint.cli.pipeline import examples
 from kafkalint.core.visible import visible
-from kafkalint.engine import requirements, rule_file
+from kafkalint.engine import requirements
 from kafkalint.engine.findings import ENVIRONMENTS
 from kafkalint.engine.problem_type import ProblemType
-from kafkalint.engine.rule import Example, Rule
+from kafkalint.engine.rule import Rule
 from kafkalint.fixes.changes import changes
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import say
@@ -28,14 +28,10 @@ def lines(rule: Rule, paint: Paint, code: str = "") -> Iterator[str]:
     yield from paint.titled("Why", paint.prose(problem.why, 2))
     if code:
         message, fix = example_texts(rule, code)
-        yield from _example("Bad", examples.failing_example(rule, code), paint)
         yield from paint.titled("Finding", paint.prose(message, 2))
         yield from paint.titled("Fix", paint.prose(fix, 2))
     else:
         yield from paint.titled("Problems", [*_problem_list(rule, paint)])
-    for verdict, title in (("undecided", "Unknown"), ("good", "Good")):
-        matching = (example for example in rule.examples if example.verdict == verdict)
-        yield from _example(title, next(matching, None), paint)
     if rule.references:
         yield from paint.titled("References", [f"  {visible(link)}" for link in rule.references])
 
@@ -75,28 +71,9 @@ def _facts(rule: Rule, problem: ProblemType, paint: Paint) -> Iterator[str]:
         yield f"  effect    {problem.effect}"
     if rule.is_preview:
         yield "  preview   new in this version: its findings fail no check yet"
-    for name in ("when", "require"):
-        if sentence := rule_file.text(rule.prose, name):
-            yield from paint.wrap(f"{name:<8}  {' '.join(sentence.split())}", 2, 12)
     if requirement := requirements.of_rule(rule.id):
         yield f"  checks    the requirement {requirement.id}"
     if rule.guide:
         yield f"  guide     section {rule.guide}"
     if rule.peers:
         yield from paint.wrap(f"peers     {', '.join(rule.peers)}", 2, 12)
-
-
-def _example(title: str, example: Example | None, paint: Paint) -> Iterator[str]:
-    if example is None:
-        return
-    several = len(example.files) > 1
-    is_change = any(name.startswith(examples.BEFORE) for name in example.files)
-    body: list[str] = []
-    for name, text in example.files.items():
-        if several:
-            body.append(
-                paint(f"  {name}" if text or not is_change else f"  {name} (deleted)", "dim")
-            )
-        body += [f"    {line}".rstrip() for line in text.rstrip().split("\n")]
-    heading = title if several else f"{say(title)}  {next(iter(example.files))}"
-    yield from paint.titled(heading, body)
