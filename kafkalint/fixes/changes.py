@@ -22,8 +22,7 @@ Process = Node | RelatedService
 """An entity with settings and an optional container."""
 
 REPLICAS = "replication.factor"
-PARTITIONS = "partitions"
-"""The keys by which rules refer to a topic's replica and partition counts."""
+"""The key by which rules refer to a topic's replica count."""
 
 
 LISTS = ("volumes", "ports")
@@ -116,6 +115,8 @@ def _entry_changes(
                 yield Change(target, owner.anchor, owner.name, entry.key, entry.new, entry.old)
         return
     if isinstance(subject, Topic):
+        if entry.key == "partitions":
+            return  # More partitions move keys, and cannot be undone.
         present = _explicit_topic_value(subject, entry.key)
         if present is not None or target == "override" or on_topics:
             can_add = entry.new is not None and not entry.key.startswith("log.")
@@ -152,7 +153,7 @@ def _explicit_topic_value(topic: Topic, key: str) -> Value[str] | None:
         return None
     if key in topic.settings:
         return topic.settings[key]
-    number = {REPLICAS: topic.replicas, PARTITIONS: topic.partitions}.get(key)
+    number = topic.replicas if key == REPLICAS else None
     return number.map(str) if number is not None and number.or_else(-1) != -1 else None
 
 
@@ -160,8 +161,6 @@ def _inherited(topic: Topic, entry: Entry) -> Entry:
     """Convert a topic entry to the broker setting that the topic inherits, in its unit."""
     if entry.key == REPLICAS:
         return entry._replace(key=resolution.replication_key(topic))
-    if entry.key == PARTITIONS:
-        return entry._replace(key="num.partitions")
     if entry.key == "min.insync.replicas":
         return entry._replace(key=resolution.min_isr_key(topic))
     synonyms = kafka_settings.synonyms(entry.key)

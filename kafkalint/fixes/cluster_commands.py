@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
 from kafkalint.engine.findings import Finding, Solution
-from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, changes
+from kafkalint.fixes.changes import REPLICAS, Change, changes
 from kafkalint.knowledge.config_commands import alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Running, Topic
@@ -15,7 +15,6 @@ from kafkalint.model.facts import once_per_key
 from kafkalint.model.facts.health.partition_state import is_refusing
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
 from kafkalint.model.facts.settings.resolution import is_set
-from kafkalint.model.facts.storage.retention import LEGAL_NAME
 from kafkalint.model.facts.topics.resolution import min_isr
 from kafkalint.syntax.numbers import whole_number
 
@@ -117,11 +116,7 @@ def _command(change: Change, cluster: Cluster, wanted: Sequence[Change]) -> Iter
     if not alter:
         return
     if change.target == "topic":
-        if change.key == PARTITIONS and LEGAL_NAME.fullmatch(change.name):
-            # Alone among Kafka's tools, this one takes a pattern.
-            pattern = shell_words.quote(change.name.replace(".", r"\."))
-            yield f"kafka-topics.sh --alter --topic {pattern} --partitions {change.new}"
-        elif change.key not in (PARTITIONS, REPLICAS):
+        if change.key != REPLICAS:
             name = shell_words.quote(change.name)
             yield f"kafka-configs.sh --entity-type topics --entity-name {name} {alter}"
     elif change.target == "set" and cluster.managed is None:

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value
 from kafkalint.fixes import alert_edits, argument_edits, service_edits, stale_comments
-from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, Process
+from kafkalint.fixes.changes import REPLICAS, Change, Process
 from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText, indent_of
 from kafkalint.fixes.written_entry import Source, TextRange, text_ranges
 from kafkalint.knowledge.definitions import history
@@ -53,8 +53,7 @@ def _candidates(change: Change, entity: Entity, source: Source) -> Iterator[Cand
     elif isinstance(entity, Process | Topic):
         settings = dict(entity.settings)
         if isinstance(entity, Topic):
-            counts = {REPLICAS: entity.replicas, PARTITIONS: entity.partitions}
-            settings |= {key: value.map(str) for key, value in counts.items()}
+            settings[REPLICAS] = entity.replicas.map(str)
         written = settings.get(change.key)
         if written is not None and _is_written(written):
             for place in text_ranges(written.origins, source):

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.record import Record
 from kafkalint.core.values import Origin, Provenance, Value
-from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, Process
+from kafkalint.fixes.changes import REPLICAS, Change, Process
 from kafkalint.fixes.service_edits import field_of
 from kafkalint.model import Cluster, DeclaredResource, Entity, Node
 from kafkalint.model.facts.nodes import is_broker
@@ -217,8 +217,7 @@ def _effects(change: Change, path: Path, entity: Entity) -> tuple[Path | None, l
 
     key, metadata_paths = change.key, [(*path[:2], "metadata")]
     if change.target == "topic":
-        fields = {REPLICAS: "replicas", PARTITIONS: "partitions"}
-        return at(fields.get(key, f"settings/{key}"))[0], []
+        return at("replicas" if key == REPLICAS else f"settings/{key}")[0], []
     if change.target == "set":
         supplied = at(f"image defaults/{key}")
         if key == "advertised.listeners":  # from which images work out the others

@@ -124,11 +124,9 @@ def hazardous_values(topic: Topic) -> Problems:
 
 @check
 def unreasonable_partitions(topic: Topic) -> Problems:
-    """Yield a problem if the topic has a single partition, or too many."""
+    """Yield a problem if the topic has too many partitions."""
     count = partition_count(topic)
-    if count.need() < 2:
-        yield Problem("too-few", count.origins, count=count)
-    elif count.data > most_partitions(topic):
+    if count.need() > most_partitions(topic):
         yield Problem("too-many", count.origins, count=count)
 
 
