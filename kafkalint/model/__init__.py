@@ -4,7 +4,6 @@ These classes hold the readers' results. Derived properties are in `kafkalint.mo
 """
 
 from kafkalint.model.cluster import (
-    UNSEEN_BROKERS,
     Acl,
     Cluster,
     DeclaredResource,
@@ -16,7 +15,6 @@ from kafkalint.model.cluster import (
 )
 from kafkalint.model.container import Container, Image, Mount, Pod, Port, Variable
 from kafkalint.model.entity import Entity, Part
-from kafkalint.model.machine import Machine
 from kafkalint.model.managed import Managed
 from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import (

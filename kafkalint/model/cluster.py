@@ -49,8 +49,6 @@ class Topic(Part):
 
 TOPIC_ATTRIBUTES = ("partitions", "replicas", "settings")
 HOST_BROKER_REASON = "Kafka runs on the machine itself, beside these containers"
-UNSEEN_BROKERS = "the brokers on these machines are configured elsewhere"
-"""Why nodes are unknown where only their machines are described."""
 
 
 class RelatedService(Part):
@@ -174,7 +172,7 @@ class Cluster(Entity):
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     consumer_groups: tuple[ConsumerGroup, ...] = ()
     managed: Managed | None = None  # set for a managed cloud service
-    ingress: tuple[Ingress, ...] = ()  # the firewall rules of its hosts
+    ingress: tuple[Ingress, ...] = ()  # the rules of its security groups
     mirrors: tuple[Mirror, ...] = ()  # flows from other clusters in these files
     is_job_service: bool = False  # a service container of a GitHub workflow job
     resources: tuple[DeclaredResource, ...] = ()

@@ -76,35 +76,6 @@ examples:
           cidr_blocks = ["0.0.0.0/0"]
         }
       }
-  - bad: main.tf
-    name: a firewall of Google Cloud
-    text: |
-      resource "google_compute_firewall" "kafka" {
-        name    = "kafka"
-        network = "default"
-        allow {
-          protocol = "tcp"
-          ports    = ["22", "9092-9094"]
-        }
-        # finding:
-        source_ranges = ["0.0.0.0/0"]
-      }
-  - bad: main.tf
-    name: a firewall of Azure
-    text: |
-      resource "azurerm_network_security_group" "kafka" {
-        name = "kafka"
-        security_rule {
-          name                       = "clients"
-          direction                  = "Inbound"
-          access                     = "Allow"
-          protocol                   = "Tcp"
-          destination_port_range     = "9092"
-          destination_address_prefix = "*"
-          # finding:
-          source_address_prefix      = "*"
-        }
-      }
   - bad: template.yaml
     name: machines of your own
     text: |

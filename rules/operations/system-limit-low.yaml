@@ -27,11 +27,6 @@ problems:
     message: >-
       {system_limit.owner.name} has a limit of {value} open files, below the recommended
       {system_limit.needed}.
-  memory-maps:
-    title: Limit on memory maps is too low
-    message: >-
-      {system_limit.owner.name} leaves vm.max_map_count at {value}, below the recommended
-      {system_limit.needed} memory maps.
   stop-timeout:
     title: systemd gives the broker too little time to stop
     message: TimeoutStopSec in {system_limit.owner.name} allows only {value} seconds for shutdown.
@@ -54,38 +49,12 @@ ko:
       message: >-
         {system_limit.owner.name}의 열린 파일 수 제한({value})이 권장값
         {system_limit.needed}보다 낮습니다.
-    memory-maps:
-      title: 메모리 맵 수 제한이 너무 낮습니다
-      message: >-
-        {system_limit.owner.name}의 vm.max_map_count 값({value})이 권장값
-        {system_limit.needed}보다 낮습니다.
     stop-timeout:
       title: systemd의 브로커 종료 대기 시간이 너무 짧습니다
       message: "{system_limit.owner.name}의 TimeoutStopSec이 {value}초에 불과합니다."
       why: 파티션의 새 리더가 정해지기 전에 브로커가 강제 종료되고, 다음 시작 때 로그를 복구해야 합니다.
       fix: TimeoutStopSec을 120으로 올리고 `systemctl daemon-reload`를 실행합니다
 examples:
-  - bad: server.properties
-    name: limits.conf of the same machine
-    files:
-      srv/kafka/server.properties: |
-        broker.id=0
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      etc/security/limits.d/kafka.conf: |
-        kafka soft nofile 1024
-        # finding: open-files
-        kafka hard nofile 4096
-  - bad: server.properties
-    name: sysctl that leaves the memory maps at the default
-    files:
-      srv/kafka/server.properties: |
-        broker.id=0
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      etc/sysctl.d/90-kafka.conf: |
-        # finding: memory-maps
-        vm.swappiness=1
   - bad: server.properties
     name: in the systemd unit
     files:
@@ -111,32 +80,6 @@ examples:
         LimitNOFILE=100000
         # finding: stop-timeout
         TimeoutStopSec=10
-  - bad: server.properties
-    name: in the kernel's settings
-    files:
-      server.properties: |
-        broker.id=0
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      sysctl.conf: |
-        vm.swappiness=1
-        # finding: memory-maps
-        vm.max_map_count=65530
-  - bad: server.properties
-    name: in tasks of Ansible
-    files:
-      roles/kafka/templates/server.properties.j2: |
-        broker.id={{ broker_id }}
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      roles/kafka/tasks/main.yml: |
-        - name: Limit open files
-          community.general.pam_limits:
-            domain: kafka
-            limit_type: hard
-            limit_item: nofile
-            # finding: open-files
-            value: 4096
   - bad: compose
     text: |
       services:
@@ -185,27 +128,3 @@ examples:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           ulimits: {nofile: "${OPEN_FILES}"}
-  - bad: server.properties
-    name: tasks that tune the kernel, but not its memory maps
-    by-hand: the setting needs an element of its own in the task's loop
-    files:
-      roles/kafka/templates/server.properties.j2: |
-        broker.id={{ broker_id }}
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      roles/kafka/tasks/main.yml: |
-        - name: Tune the kernel
-          ansible.posix.sysctl: {name: "{{ item.name }}", value: "{{ item.value }}"}
-          loop:
-            # finding: memory-maps
-            - {name: vm.swappiness, value: 1}
-  - bad: server.properties
-    name: open files of the whole machine
-    files:
-      server.properties: |
-        broker.id=0
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      sysctl.conf: |
-        # finding: open-files
-        fs.file-max=8192

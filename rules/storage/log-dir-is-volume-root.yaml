@@ -73,26 +73,6 @@ examples:
       volumes:
         data:
           driver_opts: {type: ext4, device: /dev/nvme1n1}
-  - bad: server.properties
-    name: the folder at which the machine mounts the disk
-    files:
-      server.properties: |
-        broker.id=0
-        log.dirs=/data/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      fstab: |
-        /dev/sda1      /            ext4  defaults          0 1
-        # finding:
-        /dev/nvme1n1   /data/kafka  ext4  defaults,noatime  0 2
-  - good: server.properties
-    files:
-      server.properties: |
-        broker.id=0
-        log.dirs=/data/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      fstab: |
-        /dev/nvme1n1   /data        ext4  defaults,noatime  0 2
-        /dev/nvme2n1   /data/kafka  xfs   defaults,noatime  0 2
   - good: kubernetes
     text: |
       apiVersion: apps/v1

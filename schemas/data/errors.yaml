@@ -993,7 +993,6 @@ The system allows too few memory maps:
   meaning: Each log segment needs two memory maps, and vm.max_map_count is usually 65,530.
   causes:
     - cause: vm.max_map_count is too low for the number of segments
-      rules: [system-limit-low/memory-maps]
       do: sysctl -w vm.max_map_count=262144, and the same in /etc/sysctl.d
 
 The node does not finish starting:
@@ -1051,7 +1050,7 @@ A data directory has failed:
       rules: [log-directory-offline, disk-nearly-full, retention-exceeds-capacity, retention-unbounded]
       do: The first IOException above this line names the reason; compare df -h and ls -l with the user that runs Kafka
     - cause: Something else deletes files in the directory
-      rules: [log-dirs-in-tmp, segments-deleted-by-job]
+      rules: [log-dirs-in-tmp]
       only: [NoSuchFileException, /tmp/]
 
 # TLS

@@ -35,9 +35,8 @@ def unbounded_logs(service: RelatedService) -> Problems:
 
 
 def _redirected_output(unit: RelatedService) -> Problems:
-    services = unit.cluster.related_services
-    console = _console_logger(services)
-    if console is None or any(service.host_setup.logrotate for service in services):
+    console = _console_logger(unit.cluster.related_services)
+    if console is None or unit.host_setup.may_be_rotated:
         return
     output, start = (unit.settings.get(key, absent()) for key in ("StandardOutput", "ExecStart"))
     if match := _APPENDED.search(output.or_else("") or ""):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.model.facts.operations.system_limits import SystemLimit
 
-_CODES = {"TimeoutStopSec": "stop-timeout", "vm.max_map_count": "memory-maps"}
+_CODES = {"TimeoutStopSec": "stop-timeout"}
 
 
 @check

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from fnmatch import fnmatchcase
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.model import Directory
 from kafkalint.model.facts.nodes import copies
-from kafkalint.model.facts.storage.container_paths import is_within
 from kafkalint.model.facts.storage.data_directories import misplaced_mount, shown_path, storage_kind
 from kafkalint.model.facts.storage.shared_directories import shared_with
 
-_SEGMENT = "00000000000000000000.log"
 _CODES_BY_STORAGE_KIND = {
     "anonymous": "no-volume",
     "container": "no-volume",
@@ -50,15 +46,3 @@ def exclusive_use(directory: Directory) -> Problems:
         yield Problem("shared-claim", directory.claim.origins, claim=directory.claim)
     elif other.need():
         yield Problem("shared-directory", other.origins, other=other)
-
-
-@check
-def cleanup_jobs(directory: Directory) -> Problems:
-    """Yield the jobs that delete segment files in the directory."""
-    for service in directory.node.cluster.related_services:
-        for job in service.host_setup.cleanup_jobs:
-            if not fnmatchcase(_SEGMENT, job.pattern):
-                continue
-            path = directory.folder or directory.path.need()
-            if is_within(path, job.directory) or is_within(job.directory, path):
-                yield Problem("segments-deleted", [job.origin], job.origin.path)

@@ -17,7 +17,7 @@ from typing import Protocol
 from kafkalint.core.hosts import DOCKER_HOST
 from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, known, unknown
-from kafkalint.model import UNSEEN_BROKERS, Cluster, Node
+from kafkalint.model import Cluster, Node
 from kafkalint.model.cluster import HOST_BROKER_REASON
 from kafkalint.readers.assembly import identity as cluster_identity
 from kafkalint.readers.assembly import mirrors
@@ -114,9 +114,10 @@ def _attach_services(clusters: Sequence[Cluster]) -> list[Cluster]:
 
     Without such a cluster, containers that connect to the Docker host cannot be checked.
     """
-    beside = (HOST_BROKER_REASON, UNSEEN_BROKERS)
-    result = [cluster for cluster in clusters if cluster.unknown_nodes_reason not in beside]
-    for clients in (cluster for cluster in clusters if cluster.unknown_nodes_reason in beside):
+    result = [cluster for cluster in clusters if cluster.unknown_nodes_reason != HOST_BROKER_REASON]
+    for clients in (
+        cluster for cluster in clusters if cluster.unknown_nodes_reason == HOST_BROKER_REASON
+    ):
         near = [
             index
             for index, cluster in enumerate(result)
@@ -127,15 +128,13 @@ def _attach_services(clusters: Sequence[Cluster]) -> list[Cluster]:
             owner = result[near[0]]
             services = (*owner.related_services, *clients.related_services)
             files = tuple(dict.fromkeys((*owner.files, *clients.files)))
-            ingress = (*owner.ingress, *clients.ingress)
             result[near[0]] = replace(
                 owner,
                 related_services=services,
                 files=files,
-                ingress=ingress,
                 resources=(*owner.resources, *clients.resources),
             )
-        elif clients.unknown_nodes_reason == UNSEEN_BROKERS or any(
+        elif any(
             service.container and DOCKER_HOST.isdisjoint(service.container.other_hosts)
             for service in clients.related_services
         ):

@@ -1,4 +1,4 @@
-"""Limits of the operating system that a broker outgrows: open files, memory maps, time to stop.
+"""Limits of a broker's container or service unit: open files and the time to stop.
 
 Kafka's documentation on its operating system has the numbers. Java raises the soft limit of open
 files to the hard one when it starts, so only the hard one counts.
@@ -9,24 +9,20 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from kafkalint.core.record import field
-from kafkalint.core.values import Provenance, Value, absent
+from kafkalint.core.values import Value, absent
 from kafkalint.model import Cluster, Entity
 from kafkalint.model.facts import subject
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.syntax.numbers import whole_number
 
-_NEEDED = {"LimitNOFILE": 100_000, "vm.max_map_count": 262_144, "TimeoutStopSec": 30}
-_NEEDED["fs.file-max"] = _NEEDED["LimitNOFILE"]  # of all processes together
+_NEEDED = {"LimitNOFILE": 100_000, "TimeoutStopSec": 30}
 _UNLIMITED = 1 << 62
-_MAPS = "vm.max_map_count"
-_USUAL_MAPS = 65_530
-"""DEFAULT_MAX_MAP_COUNT of Linux, which some distributions raise."""
 
 
 class SystemLimit(Entity):
-    """A limit as it is written for the processes of `owner`, a node or a file of its machine.
+    """A limit as it is written for the processes of `owner`, a node or its service unit.
 
-    `name` is the setting of systemd or the kernel, "ulimits" of a container.
+    `name` is the setting of systemd, or "ulimits" of a container.
     """
 
     owner: Entity = field(kw_only=True)
@@ -46,18 +42,6 @@ def system_limits(cluster: Cluster) -> Iterable[SystemLimit]:
             value = service.settings[key].map(_limit)
             needed = _NEEDED[key]
             yield SystemLimit(key, value.origins[0], owner=service, value=value, needed=needed)
-    tuned = {
-        key: service
-        for service in cluster.related_services
-        for key in service.settings
-        if key.startswith("vm.")
-    }
-    if tuned and _MAPS not in tuned:
-        key, service = next(iter(tuned.items()))
-        reason = f"Linux defaults to {_MAPS}={_USUAL_MAPS}"
-        place = service.settings[key].origins
-        usual = Value(_USUAL_MAPS, place, Provenance.PLATFORM, reason)
-        yield SystemLimit(_MAPS, place[0], owner=service, value=usual, needed=_NEEDED[_MAPS])
 
 
 def _limit(text: str) -> int:

@@ -1,19 +1,18 @@
-"""Network file systems and lost+found in data directories."""
+"""Network file systems, local disks and lost+found in data directories."""
 
 from __future__ import annotations
 
 import posixpath
 
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, derive, known
+from kafkalint.core.values import Value, absent, derive, known
 from kafkalint.model import Directory
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.storage.container_paths import is_within, normalize_path
+from kafkalint.model.facts.storage.container_paths import normalize_path
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
 
 _SHARE = regex(r"/(nfs|efs|cifs|smb|glusterfs|cephfs)(?![a-z])")
-_REMOTE = regex(r"nfs4?|efs|cifs|smb3?|smbfs|glusterfs|ceph|lustre|fuse\.\w+")
-"""Network file system types in fstab and mount(8)."""
+_MACHINE_DISK = regex(r"(?i)(?<![a-z])local(?![a-z])|host-?path|(?<![a-z])nvme(?![a-z])")
 _WITH_LOST_FILES = regex(r"ext[234]")
 """File system types that are created with a lost+found directory."""
 
@@ -22,28 +21,21 @@ _WITH_LOST_FILES = regex(r"ext[234]")
 def network_share(directory: Directory) -> Value[str]:
     """Return the directory's network file system type, such as "nfs"; absent if it is local.
 
-    On a VM, the type comes from files such as fstab, or from a path such as /mnt/nfs/kafka.
+    On a VM, the type comes from a path such as /mnt/nfs/kafka.
     """
     mount = mount_of(directory)
     is_on_machine = mount is None and directory.node.container is None
     path = directory.path.or_else("") if is_on_machine else ""
     if named := _SHARE.search(path):
         return known(named[1], *directory.path.origins)
-    for kind in _mounts(directory).values() if path else ():
-        if _REMOTE.fullmatch(kind.or_else("") or ""):
-            return kind
     return directory.file_server if mount is None else mount.file_server
 
 
-def _mounts(directory: Directory) -> dict[str, Value[str]]:
-    """Return the types of the host file systems that contain the directory, by mount point."""
-    path = str(directory.path.or_else("") or "")
-    return {
-        normalize_path(mount_point): value.at((*value.origins, *directory.path.origins))
-        for service in directory.node.cluster.related_services
-        for mount_point, value in service.host_setup.file_systems.items()
-        if path and is_within(path, mount_point)
-    }
+@fact
+def machine_disk(directory: Directory) -> Value[str]:
+    """Return the storage class if its name suggests node-local disks; absent otherwise."""
+    kind = (mount_of(directory) or directory).disk_type
+    return kind if _MACHINE_DISK.search(kind.or_else("") or "") else absent()
 
 
 @fact
@@ -55,9 +47,6 @@ def is_volume_root(directory: Directory) -> Value[bool]:
     mount, path = mount_of(directory), str(directory.path.or_else("") or "")
     if directory.node.software != "kafka" or directory.purpose != "log" or not path:
         return known(False, directory.anchor)
-    if directory.node.container is None:
-        kind = _mounts(directory).get(normalize_path(path), known("", directory.anchor))
-        return kind.map(lambda name: _WITH_LOST_FILES.fullmatch(name) is not None)
     if mount is None or mount.kind != "volume" or mount.file_server.is_known:
         return known(False, mount.origin if mount else directory.anchor)
     is_top = normalize_path(path) == normalize_path(mount.target.or_else("") or "")

@@ -9,8 +9,6 @@ from kafkalint.syntax.tree_node import Node
 NAME = "cloudformation"
 _TEMPLATE_NAME = regex(r"\.(?:ya?ml|json|template|cfn|cform)(?:[.\-_][\w.-]+)?$")
 _KAFKA_MARKERS = (b"AWS::MSK::", b"AWS::KafkaConnect::", b"AWS/Kafka", b"kafka-cluster:")
-_NAMES_KAFKA = regex(rb"(?m)^[ \t]+\"?[Kk]afka\w*\"?:")
-"""A resource named after Kafka, such as a VM or its firewall."""
 _NESTED = (b"AWS::CloudFormation::Stack", b"AWS::Serverless::Application")
 
 
@@ -20,8 +18,6 @@ def claims(path: str, content: bytes) -> bool:
         return False
     if _TEMPLATE_NAME.search(path.lower()) is None:
         return False
-    if b"AWS::EC2::" in content and _NAMES_KAFKA.search(content):
-        return True
     return any(mark in content for mark in (*_KAFKA_MARKERS, *_NESTED))
 
 

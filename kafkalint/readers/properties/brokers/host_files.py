@@ -1,4 +1,4 @@
-"""The systemd, sysctl, fstab, Log4j, Ansible and client files near a broker's file.
+"""The systemd, Log4j, Ansible and MirrorMaker files near a broker's file.
 
 Each becomes a related service with the relevant lines as settings, so that rules and fixes
 treat it like any other service.
@@ -6,7 +6,6 @@ treat it like any other service.
 
 from __future__ import annotations
 
-import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
@@ -17,17 +16,16 @@ from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Provenance, Value, absent, all_origins, unknown
+from kafkalint.core.values import Provenance, Value, absent, all_origins
 from kafkalint.knowledge import certificates, images, login_files
 from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.model import RelatedService, Topic
-from kafkalint.model.host_setup import CleanupJob, HostSetup
+from kafkalint.model.host_setup import HostSetup
 from kafkalint.readers.containers import topic_jobs
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.properties.file import explicit
 from kafkalint.readers.properties.settings import read_settings
 from kafkalint.syntax import properties, yaml
-from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
@@ -35,12 +33,12 @@ from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 ROLE = "host"
 
 _NEAR = (
-    *(".", "..", "sysctl.d", "systemd", "limits.d", "kafka.service.d", "default", "sysconfig"),
-    *("../sysctl.d", "../systemd", "../limits.d", "logrotate.d", "../logrotate.d"),
+    *(".", "..", "systemd", "kafka.service.d", "default", "sysconfig"),
+    *("../systemd", "logrotate.d", "../logrotate.d"),
     *("cron.d", "../cron.d", "cron.daily", "../cron.daily", "tmpfiles.d", "../tmpfiles.d"),
 )
 _SYSTEM_DIRS = (
-    *("etc", "etc/sysctl.d", "etc/systemd/system", "etc/security", "etc/security/limits.d"),
+    *("etc", "etc/systemd/system"),
     *("etc/logrotate.d", "etc/cron.d", "etc/cron.daily", "etc/tmpfiles.d"),
 )
 """Directories to search in a copy of a host's file system."""
@@ -52,12 +50,12 @@ _UNIT = regex(r"\.service(?:\.j2)?$")
 _STARTS_KAFKA = regex(r"kafka-server-start|kafka\.Kafka\b")
 _STARTS_CLIENT = regex(r"(?m)^ExecStart=\S*kafka[-_]exporter\b")
 _HOST = regex(
-    r"\.(?:service|mount)(?:\.j2)?$|(?:sysctl|sysctl\.d/|limits|kafka)[^/]*\.conf(?:\.j2)?$"
-    r"|(?:^|/)(?:tasks/[^/]+\.ya?ml|fstab|kafka\.service\.d/[^/]+\.conf)$"
-    r"|(?:mirror[-_.]?maker|mm2)[^/]*\.properties(?:\.j2)?$|logrotate"
+    r"\.service(?:\.j2)?$|kafka[^/]*\.conf(?:\.j2)?$"
+    r"|(?:^|/)(?:tasks/[^/]+\.ya?ml|kafka\.service\.d/[^/]+\.conf)$"
+    r"|(?:mirror[-_.]?maker|mm2)[^/]*\.properties(?:\.j2)?$"
 )
-_CLEANER = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$|tasks/[^/]+\.ya?ml$")
-"""Paths of files that may define cleanup jobs."""
+_CONTEXT = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$")
+"""Files that are not audited, but may limit logs or set JVM options."""
 _ENVIRONMENT = regex(r"(?:^|/)(?:(?:default|sysconfig)/kafka[^/]*|kafka[-_.]env(?:\.sh)?)$")
 """Environment files that systemd or a shell loads before starting Kafka."""
 _LOGGING = regex(r"(?:^|/)(?:kafka[-_.])?(?:log4j2?\.properties|log4j2\.ya?ml)(?:\.j2)?$")
@@ -69,7 +67,7 @@ _RESTARTED = regex(r"\bstate\s{0,9}[:=]\s{0,9}[\"']?restarted")
 _LOG4J2 = regex(r"log4j2\.ya?ml")
 _PATTERN = regex(r"appender\.([\w-]+)\.filePattern")
 _KEYS = regex(
-    r"LimitNOFILE|TimeoutStopSec|StandardOutput|ExecStart|ExecStop|KillSignal|TimeoutStartSec|Type|RemainAfterExit|vm\..+|fs\.file-max|log4j\..+"
+    r"LimitNOFILE|TimeoutStopSec|StandardOutput|ExecStart|ExecStop|KillSignal|TimeoutStartSec|Type|RemainAfterExit|log4j\..+"
     r"|.+->.+\.enabled|.+\.bootstrap\.servers|.+\.max\.request\.size"
     r"|(?:.+->.+\.)?(?:replication\.policy\.class|topics)"
 )
@@ -82,28 +80,13 @@ _MAY_ADD_OPTIONS = regex(
 )
 _STARTS_DIRECTLY = regex(r"\S{0,200}/kafka-server-start(?:\.sh)? ")
 _MAY_LIMIT_LOGS = regex(r"(?i)log4j|logrotate|cron|tmpfiles|-delete\b")
+_LOGROTATE = regex("logrotate")
 _UNPACKS = regex(r"(?i)unarchive:[^#]{0,400}?kafka")
 """A task that installs Kafka's own archive, with the Log4j configuration in it."""
-_OPEN_FILES = regex(r"(?m)^[^#\s]\S*[ \t]+(?:hard|-)[ \t]+nofile[ \t]+(?P<number>\w+)")
-"""A line of limits.conf; Java raises a soft limit by itself."""
 _MEMORY = regex(
     r"(?m)^Memory(?:Max|Limit)[ \t]*=[ \t]*(?P<size>(?P<number>\d{1,15})(?P<unit>[KMGT]?))\s*$"
 )
-_MOUNT = regex(r"(?m)^[^#\s]\S*[ \t]+(?P<folder>/\S*)[ \t]+(?P<type>\w[\w.]*)[ \t]")
-"""A line of fstab."""
 _UNITS = {unit: 1024**power for power, unit in enumerate(("", "K", "M", "G", "T"))}
-_KERNEL_KEY = regex(r"vm\.\w+|fs\.file-max")
-_MAPS = "vm.max_map_count"
-
-
-_FIND = regex(r"\bfind\s+[\"']?(?P<folder>/[\w./-]+)(?P<how>[^\n]*)")
-_BY_AGE = regex(r"-(?:[mca]time|[mca]min|size|newer)\b")
-_DELETING = regex(r"-delete\b|\brm\b")
-_NAME = regex(r"-i?name\s+[\"']?([^\s\"']+)")
-_REMOVED = regex(r"\brm\s+(?:-\w+\s+)*[\"']?(?P<folder>/[\w./-]+)")
-_ROTATED = regex(r"(?m)^[ \t]*[\"']?(?P<folder>/[\w./-]+)/\*/(?P<name>[\w.*-]+)[\"']?[^\n=]*$")
-_TEMPORARY = regex(r"(?m)^[dDeqQv][!+=~^$-]*\s+(?P<folder>/[\w./-]+)(?:\s+\S+){3}\s+~?\d")
-"""A line of tmpfiles.d with an age."""
 
 
 _UNPACKED = regex(
@@ -153,6 +136,8 @@ class HostFiles:
 
     def _setup(self, path: str, folder: str) -> HostSetup:
         setup = self._file(path).setup
+        if self._file(path).settings and self._mention(folder, _LOGROTATE):
+            setup = replace(setup, may_be_rotated=True)
         if setup.default_log4j and self._mention(folder, _MAY_LIMIT_LOGS):
             return replace(setup, default_log4j=None)
         return setup
@@ -245,7 +230,7 @@ class HostFiles:
             places += [join(above, place) for place in _SYSTEM_DIRS]
         for place in dict.fromkeys(map(normpath, places)):
             for path in self._workspace.list(place):
-                if any(kind.search(path) for kind in (*_DESCRIBING, _CLEANER)):
+                if any(kind.search(path) for kind in (*_DESCRIBING, _CONTEXT)):
                     yield path
 
     def _file(self, path: str) -> _HostFile:
@@ -254,15 +239,10 @@ class HostFiles:
             if text is not None and any(kind.search(path) for kind in _DESCRIBING):
                 with suppress(InputError):
                     file = self._parsed(text)
-            if text is not None and _CLEANER.search(path):
-                jobs = tuple(cleanup_jobs(text))
-                file = file._replace(setup=replace(file.setup, cleanup_jobs=jobs))
             self._read[path] = file
         return self._read[path]
 
     def _parsed(self, text: Text) -> _HostFile:
-        if "logrotate" in text.path:
-            return _HostFile({}, setup=HostSetup(logrotate=Lines(text).origin(0, 0)))
         if _LOG4J2.search(text.path):
             appenders = dict(_appenders(yaml.mappings(text)))
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
@@ -273,19 +253,12 @@ class HostFiles:
             client = _STARTS_CLIENT.search(text.content)
             place = (Lines(text).origin(*client.span()),) if client else ()
             return _HostFile({"ExecStart": Value(client[0], place)} if client else {})
-        if line := _OPEN_FILES.search(text.content):
-            limit = Value(line["number"], (Lines(text).origin(*line.span("number")),))
-            return _HostFile({"LimitNOFILE": limit})
         if _ENVIRONMENT.search(text.path):
             return _HostFile({}, tuple(map(explicit, filter(_is_option, properties.read(text)))))
-        if text.path.endswith("fstab"):
-            return _HostFile({}, setup=HostSetup(dict(_mounts(text))))
         settings = read_settings(text, self._workspace).settings
         if "log4j2" in text.path:
             appenders = dict(_appenders_of_properties(settings))
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
-        if where := settings.get("Where"):
-            return _HostFile({}, setup=HostSetup({where.data or "": settings.get("Type", where)}))
         options = [
             explicit(entry)
             for entry in (properties.read(text) if is_unit else ())
@@ -318,17 +291,8 @@ def _memory_limit(unit: Text) -> Value[int]:
     return Value(int(line["number"]) * _UNITS[line["unit"]], (place,))
 
 
-def _mounts(fstab: Text) -> Iterator[tuple[str, Value[str]]]:
-    for line in _MOUNT.finditer(fstab.content):
-        place = Lines(fstab).origin(*line.span("type"))
-        yield line["folder"], Value(line["type"], (place,))
-
-
 def _ansible_file(text: Text) -> _HostFile:
     nodes, lines = list(yaml.nodes(text)), Lines(text)
-    settings = dict(_task_settings(nodes))
-    if (at := text.content.find(_MAPS)) >= 0 and _MAPS not in settings:
-        settings[_MAPS] = unknown("a task sets it", lines.origin(at, at))
     restarts = (
         lines.origin(*match.span())
         for match in _RESTARTED.finditer(text.content)
@@ -336,28 +300,11 @@ def _ansible_file(text: Text) -> _HostFile:
     )
     task = _UNPACKS.search(text.content)
     setup = HostSetup(
-        file_systems={
-            node.word("path") or node.word("name"): literal(kind)
-            for node in nodes
-            if (kind := _written(node, "fstype"))
-        },
         parallel_hosts=tuple(_parallel_hosts(nodes)),
         restart_task=None if "throttle:" in text.content else next(restarts, None),
         default_log4j=lines.origin(task.start(), task.start() + len("unarchive")) if task else None,
     )
-    return _HostFile(settings, setup=setup)
-
-
-def _task_settings(nodes: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
-    """Yield the settings of Ansible `sysctl` and `pam_limits` tasks."""
-    for node in nodes:
-        name, value = node.word("name") or node.word("key"), _written(node, "value")
-        if value and _KERNEL_KEY.fullmatch(name):
-            yield name, literal(value)
-        if value and "nofile" in (name, node.word("limit_item")):
-            yield "LimitNOFILE", literal(value)
-        if value := _written(node, _MAPS):
-            yield _MAPS, literal(value)
+    return _HostFile({}, setup=setup)
 
 
 def _parallel_hosts(nodes: Iterable[Node]) -> Iterator[Value[str]]:
@@ -393,24 +340,6 @@ def _written(node: Node, key: str) -> Value[str] | None:
     entry = node.entry(key)
     text = entry.value if entry else None
     return Value(text.text, (entry.origin,)) if entry and isinstance(text, Scalar) else None
-
-
-def cleanup_jobs(text: Text) -> Iterator[CleanupJob]:
-    """Yield the jobs in a script or configuration file that delete old files."""
-    cleanups = []
-    for line in _FIND.finditer(text.content):
-        if _BY_AGE.search(line["how"]) and _DELETING.search(line["how"]):
-            named = _NAME.search(line["how"])
-            cleanups.append((line, named[1] if named else "*"))
-    if "logrotate" in text.path:
-        cleanups += [(line, line["name"]) for line in _ROTATED.finditer(text.content)]
-    if "tmpfiles" in text.path:
-        cleanups += [(line, "*") for line in _TEMPORARY.finditer(text.content)]
-    if "cron" in text.path:
-        cleanups += [(line, "*") for line in _REMOVED.finditer(text.content)]
-    for line, name in cleanups:
-        place = Lines(text).origin(*line.span("folder"))
-        yield CleanupJob(posixpath.normpath(line["folder"]), name, place)
 
 
 def release_of(path: Value[str]) -> Value[str]:

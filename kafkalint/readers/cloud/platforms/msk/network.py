@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 from kafkalint.core.regex import regex
@@ -65,13 +65,7 @@ def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
         for item in items(cluster.value(*path)) or ()
         if (group := stack.find(item, "aws_security_group")) is not None
     ]
-    yield from security_group_ingress(stack, groups, _has_zookeeper(cluster))
-
-
-def security_group_ingress(
-    stack: Stack, groups: Iterable[Resource], zookeeper: Value[bool]
-) -> Iterator[Ingress]:
-    """Yield the inbound CIDR rules of security groups; `zookeeper` is whether it shares them."""
+    zookeeper = _has_zookeeper(cluster)
     for group in groups:
         for number, block in enumerate(group.blocks("ingress"), 1):
             if block.is_known:
