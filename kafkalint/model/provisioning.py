@@ -33,7 +33,7 @@ class StackState(Record):
     """How a stack's declarations map to the resources that are already deployed.
 
     Attributes:
-        tool: "terraform", "cloudformation", "pulumi" or "controller" (ACK and Crossplane).
+        tool: "terraform", "cloudformation" or "pulumi".
         path: The directory or file that identifies the stack.
         moves: Former and new addresses of resources and modules.
         released: The addresses that the tool stops managing without deleting the resources.

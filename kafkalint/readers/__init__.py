@@ -15,7 +15,6 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
 _READERS = (
     "properties.ansible",
-    "cloud.aws_controllers",
     "kubernetes.cfk",
     "properties.clients",
     "cloud.cloudformation",

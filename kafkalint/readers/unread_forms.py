@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
 from kafkalint.core.notices import Notice
@@ -16,6 +17,7 @@ from kafkalint.workspace.exclusion import is_program
 if TYPE_CHECKING:
     from kafkalint.model import Cluster
     from kafkalint.readers.interface import SourceFile, Workspace
+    from kafkalint.syntax.text import Text
 
 NAME = "unread forms"
 
@@ -32,6 +34,7 @@ class _Format:
         kind: "skipped" for files that usually only help to run a cluster described elsewhere.
         outputs: Readers with a path pattern for the files that describe the same cluster. They
             cover the sources below the directory that precedes the match.
+        unless: A pattern that shows that the markers have another purpose.
     """
 
     title: str
@@ -41,10 +44,32 @@ class _Format:
     kind: str = "unreadable"
     outputs: tuple[tuple[str, str], ...] = ()
     action: str = "runs Kafka"
+    unless: str = ""
 
     @property
     def message(self) -> str:
         return f"{self.action}, but {self.title} are not read; {self.way_out}"
+
+    @cached_property
+    def _path(self) -> re.Pattern[str]:
+        return re.compile(self.path)
+
+    def notice(self, path: str, content: bytes) -> Notice | None:
+        """Return the notice for a file if it has this format."""
+        if not self._path.search(path):
+            return None
+        if not all(_compiled(marker).search(content) for marker in reversed(self.markers)):
+            return None
+        code = _COMMENT.sub(b"", content)
+        first, *others = (_compiled(marker).search(code) for marker in self.markers)
+        if not first or not all(others) or (self.unless and _compiled(self.unless).search(code)):
+            return None
+        return Notice(self.kind, path, code.count(b"\n", 0, first.start()) + 1, self.message)
+
+
+@cache
+def _compiled(marker: str) -> re.Pattern[bytes]:
+    return re.compile(marker.encode(), re.MULTILINE)
 
 
 _YAML = r"\.ya?ml\Z"
@@ -55,9 +80,15 @@ _IMAGE = (
     r"(?<![\w-])(?:cp-(?:enterprise-)?kafka|cp-server"
     r"|(?:apache|bitnami\w{0,10}|wurstmeister|strimzi)/kafka)(?![\w/-])"
 )
-_CHART = r"[\"']?(?:kafka|cp-helm-charts|cp-kafka)(?![\w-])"
+_CHART_NAME = (
+    r"(?:(?:(?:apache|bitnami|confluent|cp|strimzi)-)?kafka(?:-(?:cluster|brokers?|kraft|ha))?"
+    r"|strimzi-cluster|cp-helm-charts)"
+)
+"""Charts of brokers. Any other word beside "kafka" may mean a console, an exporter or a client."""
+_CHART = rf"[\"']?(?:\w[\w:./-]{{0,99}}/)?{_CHART_NAME}(?![\w./-])"
+_CHART_ARGUMENT = rf"[cC]hart(?:_name|_ref)?[\"']? {{0,40}}[=:] {{0,9}}{_CHART}"
 _BROKER = (
-    r"kafka-server-start|\bKAFKA_(?:CFG_)?(?:ADVERTISED_LISTENERS|PROCESS_ROLES)\b"
+    r"kafka-server-start|\bKAFKA_(?:CFG_)?(?:ADVERTISED_(?:LISTENERS|HOST_NAME)|PROCESS_ROLES)\b"
     r"|(?i:kafka)[^\n]{0,99}(?<![\w.-])server\.properties"
 )
 _SERVICE = r"[\"']?(?:confluent-)?kafka(?:-server|-broker)?(?![\w-])"
@@ -73,8 +104,32 @@ _CONSTRUCTOR = (
     r"|\b[cC]hart ?[=:] {0,20}(?:pulumi\.String\()?[\"'](?:[\w:./-]{0,99}/)?kafka[\"']"
     rf"|{_BROKER}"
 )
-_PIPE = "pipe the manifests to `kafkalint check --stdin-filename kafka.yaml -`"
+_OPERATOR_API = r"(?:kafka\.strimzi|platform\.confluent|kafka\.banzaicloud)\.io/"
+_KIND = r"(?:\bkind[\"']?: {0,9}[\"']?|[(,]\s{0,40}[\"'])Kafka(?:Cluster)?(?=[\"',}]|\s{0,9}$)"
+"""The kind of a cluster resource, as a field or as the argument of a function."""
+_OTHER_USE_OF_IMAGE = (
+    r"kafka-(?:topics|console|configs|acls)|connect-distributed|mirror-maker|STRIMZI_|KafkaConnect"
+)
+_COMMAND_TEXT = r"(?:\\\r?\n|[^\n]){0,500}?"
+_CHECK = "kafkalint check --stdin-filename kafka.yaml -"
+_PIPE = f"pipe the manifests to `{_CHECK}`"
+_HELM = f"run `helm template CHART | {_CHECK}`"
+_JSONNET = _Format("Jsonnet files", r"\.(?:j|lib)sonnet\Z", (), f"run `jsonnet FILE | {_CHECK}`")
 
+
+def _with_brokers(form: _Format) -> Iterator[_Format]:
+    """Yield a format for each sign of a broker in a language that can deploy anything."""
+    for markers in ((_KIND, _OPERATOR_API), (_BROKER,), (_CHART_ARGUMENT,)):
+        yield replace(form, markers=(*markers, *form.markers))
+    yield replace(form, markers=(_IMAGE, *form.markers), unless=_OTHER_USE_OF_IMAGE)
+
+
+_COMPOSE_TEMPLATE = _Format(
+    "templates of Compose files",
+    "",
+    (r"^[\"']?services[\"']?:|^[ \t]{1,9}environment:",),
+    "render it, and run `kafkalint check` on the result",
+)
 _FORMATS = (
     _Format(
         "Puppet manifests",
@@ -141,7 +196,73 @@ _FORMATS = (
         outputs=(("pulumi", r"(?<![^/])[^/]*\.json\Z"),),
     ),
     _Format("cdk8s programs", _PROGRAM, (_CONSTRUCTOR, "cdk8s"), _PIPE),
-    _Format("Jsonnet and CUE files", r"\.(?:jsonnet|libsonnet|cue)\Z", _STRIMZI, _PIPE),
+    *_with_brokers(_JSONNET),
+    replace(_JSONNET, markers=(r"\bkafka\.new\(", "strimzi")),
+    replace(_JSONNET, markers=(rf"\bhelm\.template\([^()]{{0,200}}/{_CHART_NAME}[\"']",)),
+    *_with_brokers(_Format("CUE files", r"\.cue\Z", (), f"run `cue export --out yaml | {_CHECK}`")),
+    *_with_brokers(
+        _Format(
+            "OpenShift Templates",
+            r"\.(?:ya?ml|json)\Z",
+            (r"\bobjects\"?:", r"kind\"?: {0,9}[\"']?Template\b"),
+            f"run `oc process --local -o yaml -f FILE | {_CHECK}`",
+        )
+    ),
+    _Format(
+        "resources of ACK and Crossplane",
+        _YAML,
+        (
+            r"\bkind: {1,9}[\"']?(?:Serverless)?Cluster\b",
+            r"kafka\.(?:services\.k8s\.aws|aws\.(?:m\.)?(?:upbound|crossplane)\.io)/",
+        ),
+        "use `kafkalint live --msk NAME`",
+    ),
+    _Format(
+        "its settings",
+        _YAML,
+        (
+            r"^kind: Redpanda\s|\bchart: [\"']?(?:redpanda/)?redpanda(?![\w/-])"
+            r"|(?:redpandadata|vectorized)/redpanda(?![\w/-])",
+            r"^(?:apiVersion|releases):",
+            "redpanda",
+        ),
+        "only Apache Kafka is checked",
+        kind="skipped",
+        action="runs Redpanda",
+        unless="CustomResourceDefinition",
+    ),
+    _Format(
+        "modules for Azure Event Hubs",
+        r"\.t(?:f|ofu)\Z",
+        (r"\bsource {0,40}= \"[^\"\n]{0,200}event[_-]?hubs?(?:[_-]namespace)?[\"?/]", "(?i:kafka)"),
+    ),
+    _Format(
+        "charts that remote Terragrunt modules install",
+        r"(?:^|/)terragrunt\.hcl\Z",
+        (_CHART_ARGUMENT, r"\bsource {0,40}= \"(?:tfr:|git|https:)"),
+        _HELM,
+    ),
+    _Format(
+        "the Helm releases of this tool",
+        _YAML,
+        # Ansible, Skaffold, Fleet, Helmsman and K3s
+        (
+            _CHART_ARGUMENT,
+            r"\bchart_ref:|\bremoteChart:|^helm(?:Repos)?:|helm\.cattle\.io/",
+            "hart",
+        ),
+        _HELM,
+    ),
+    _Format(
+        "Helm commands without a values file",
+        _SCRIPT,
+        (
+            rf"helm (?:install|upgrade)\b{_COMMAND_TEXT}\s"
+            rf"(?!(?:helm|charts?)/)(?=\S{{1,99}}/){_CHART}",
+        ),
+        _HELM,
+        unless=rf"kafka{_COMMAND_TEXT}\s(?:-f|--values)\b|\s(?:-f|--values)\b{_COMMAND_TEXT}kafka",
+    ),
     _Format(
         "Bicep and ARM templates",
         r"\.(?:bicep|json)\Z",
@@ -183,13 +304,13 @@ _FORMATS = (
         "charts of Argo CD ApplicationSets",
         _YAML,
         (rf"\bchart[\"']?:\s*{_CHART}", r"kind[\"']?:\s*[\"']?ApplicationSet\b"),
-        _PIPE,
+        _HELM,
     ),
     _Format(
         "Kustomize's helmCharts",
         r"(?:^|/)(?:kustomization\.ya?ml|Kustomization)\Z",
         (r"\bhelmCharts[\"']?:", rf"\bname[\"']?:\s*{_CHART}"),
-        _PIPE,
+        f"run `kustomize build --enable-helm | {_CHECK}`",
     ),
     _Format("Kubernetes manifests within Terraform", r"\.t(?:f|ofu)\Z", _STRIMZI, _PIPE),
     _Format("resources in scripts", _SCRIPT, _STRIMZI, _PIPE),
@@ -218,11 +339,7 @@ _FORMATS = (
         kind="skipped",
     ),
 )
-_PATTERNS = tuple(
-    (form, regex(form.path), [regex(marker.encode(), re.MULTILINE) for marker in form.markers])
-    for form in _FORMATS
-)
-_KEYWORDS = (b"kafka", b"msk", b"cp-server", b"cp-helm-charts")
+_KEYWORDS = (b"kafka", b"msk", b"cp-server", b"cp-helm-charts", b"redpanda")
 _COMMENT = regex(rb"(?m)^[ \t]*(?:#|//|/?\*).*")
 _NOT_DEPLOYED = regex(r"(?:^|/)(?:__tests__|cdk\.out|\.gen)/|[._](?:test|spec|d)\.\w+\Z")
 """Unit tests and generated code."""
@@ -239,6 +356,23 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         _notice(file.path, file.text.plain.encode(errors="replace")) for file in files if file.named
     )
     return Reading(notices=[notice for notice in notices if notice])
+
+
+def compose_template(text: Text) -> list[Notice]:
+    """Return the notice for a Compose template that is not valid YAML, if it runs a broker."""
+    content = text.plain.encode(errors="replace")
+    notices = (form.notice(text.path, content) for form in _with_brokers(_COMPOSE_TEMPLATE))
+    return [notice for notice in notices if notice][:1]
+
+
+def is_broker_chart(reference: str) -> bool:
+    """Return whether the name or URL of a remote chart shows that it deploys brokers."""
+    return re.fullmatch(_CHART, reference) is not None
+
+
+def installs_broker_chart(arguments: str) -> bool:
+    """Return whether the source text of a module's arguments selects a chart of brokers."""
+    return re.search(_CHART_ARGUMENT, arguments) is not None
 
 
 def without_audited(notices: Iterable[Notice], clusters: Sequence[Cluster]) -> Iterator[Notice]:
@@ -266,11 +400,4 @@ def _notice(path: str, content: bytes) -> Notice | None:
         return None
     if is_program(path) and _NOT_DEPLOYED.search(path):
         return None
-    for form, name, markers in _PATTERNS:
-        if name.search(path) and all(marker.search(content) for marker in reversed(markers)):
-            code = _COMMENT.sub(b"", content)
-            first, *others = (marker.search(code) for marker in markers)
-            if first and all(others):
-                line = code.count(b"\n", 0, first.start()) + 1
-                return Notice(form.kind, path, line, form.message)
-    return None
+    return next(filter(None, (form.notice(path, content) for form in _FORMATS)), None)

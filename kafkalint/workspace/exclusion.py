@@ -33,7 +33,7 @@ _FOLDERS = frozenset(
 _FILLED_BY = {
     "build": ("build.gradle", "build.gradle.kts"),
     "target": ("pom.xml", "build.sbt", "Cargo.toml"),
-    "vendor": ("go.mod", "composer.json", "Gemfile"),
+    "vendor": ("go.mod", "composer.json", "Gemfile", "jsonnetfile.json"),
 }
 """Generated directories, with the sibling files that identify their build tool."""
 

@@ -49,14 +49,6 @@ problems:
     message: The change requires replacing {address}, which is protected from deletion.
     why: The deployment fails, which also blocks later changes to the stack.
     outcome: fails to replace {kind} {item}
-  immutable:
-    title: Controller cannot change an immutable field
-    impact: outage
-    severity: {production: high, test: medium, development: "off"}
-    effect: refused
-    message: The change requires replacing {kind} {item}, which its controller does not do.
-    why: The deployment fails, which also blocks later changes to the stack.
-    outcome: fails to replace {kind} {item}
   name-taken:
     title: Replacement has the name of the existing resource
     impact: outage
@@ -120,11 +112,6 @@ ko:
     protected:
       title: 보호된 리소스의 교체가 필요합니다
       message: 삭제가 방지된 {address} 리소스를 교체해야 하는 변경입니다.
-      why: 배포가 실패하고 스택의 이후 변경도 막힙니다.
-      outcome: "{kind} {item} 교체 실패"
-    immutable:
-      title: 컨트롤러가 불변 필드를 바꿀 수 없습니다
-      message: "{kind} {item} 교체가 필요하지만 컨트롤러는 교체하지 않습니다."
       why: 배포가 실패하고 스택의 이후 변경도 막힙니다.
       outcome: "{kind} {item} 교체 실패"
     name-taken:
@@ -365,22 +352,6 @@ examples:
             Properties:
               # finding: retained
               ClusterName: shop
-  - bad: cluster.yaml
-    name: another name in ACK
-    files:
-      before/cluster.yaml: |
-        apiVersion: kafka.services.k8s.aws/v1alpha1
-        kind: Cluster
-        metadata: {name: orders}
-        spec:
-          name: orders
-      cluster.yaml: |
-        apiVersion: kafka.services.k8s.aws/v1alpha1
-        kind: Cluster
-        metadata: {name: orders}
-        spec:
-          # finding: immutable
-          name: shop
   - good: Pulumi.yaml
     name: a Pulumi alias
     files:

@@ -100,6 +100,17 @@ CDK = "from aws_cdk import aws_msk as msk\nmsk.CfnCluster(self, 'Orders', **prop
 NOMAD = 'job "bus" {\n  task "kafka" {\n    config { image = "apache/kafka:4.1.0" }\n  }\n}\n'
 PULUMI = 'import * as aws from "@pulumi/aws";\nnew aws.msk.Cluster("orders", args);\n'
 DATABASE = 'resource "digitalocean_database_cluster" "kafka" {\n  engine = "kafka"\n}\n'
+OPENSHIFT = "apiVersion: template.openshift.io/v1\nkind: Template\nobjects:\n"
+STRIMZI_ITEM = "- apiVersion: kafka.strimzi.io/v1\n  kind: Kafka\n"
+MSK = "apiVersion: kafka.{}/v1\nkind: Cluster\n"
+JINJA = (
+    "services:\n{% for id in ids %}\n  bus{{ id }}:\n"
+    "    environment: [KAFKA_ADVERTISED_LISTENERS=a]\n    image: bus\n{% endfor %}\n"
+)
+WRAPPER = 'module "a" {\n  source = "acme/release/helm"\n  release = { chart = "kafka" }\n}\n'
+RELEASE = 'resource "helm_release" "a" {\n  chart = "oci://example.net/kafka-cluster"\n}\n'
+EVENT_HUBS = 'module "kafka" {\n  source = "acme/eventhub/azurerm"\n}\n'
+TERRAGRUNT = 'terraform { source = "tfr:///acme/release/helm" }\ninputs = { chart = "kafka" }\n'
 BICEP = "resource c 'Microsoft.HDInsight/clusters@2021-06-01' = {\n  kind: 'kafka'\n}\n"
 
 
@@ -118,6 +129,22 @@ BICEP = "resource c 'Microsoft.HDInsight/clusters@2021-06-01' = {\n  kind: 'kafk
         ("main.tf", DATABASE, 1, ('= "kafka"', '= "pg"')),
         ("main.tf", 'resource "yandex_mdb_kafka_cluster" "a" {}\n', 1, ("resource", "data")),
         ("bus.yaml", "apiVersion: aiven.io/v1alpha1\nkind: Kafka\n", 2, ("Kafka", "KafkaConnect")),
+        ("bus.jsonnet", "object('kafka.strimzi.io/v1', 'Kafka')", 1, ("'Kafka", "'KafkaUser")),
+        ("bus.libsonnet", "{ image: 'apache/kafka:4.1.0' }", 1, ("}", ", cmd: 'kafka-topics' }")),
+        ("bus.jsonnet", "helm.template('a', './charts/kafka', {})", 1, ("kafka", "kafka-ui")),
+        ("bus.jsonnet", "strimzi.kafka.v1.kafka.new('a')", 1, (".new", "Connect.new")),
+        ("bus.yaml", OPENSHIFT + STRIMZI_ITEM, 5, ("Kafka", "KafkaConnect")),
+        ("bus.yaml", OPENSHIFT + "- image: strimzi/kafka:1\n", 4, ("image", "STRIMZI_IMAGE")),
+        ("bus.yaml", MSK.format("services.k8s.aws"), 2, ("Cluster", "Configuration")),
+        ("bus.yaml", MSK.format("aws.upbound.io"), 2, ("Cluster", "ClusterPolicy")),
+        ("compose.yml.j2", JINJA, 4, ("ADVERTISED_LISTENERS", "BROKERS")),
+        ("main.tf", WRAPPER, 1, ('chart = "kafka', 'chart = "kafka-ui')),
+        ("main.tf", RELEASE, 1, ("kafka-cluster", "strimzi-kafka-operator")),
+        ("main.tf", EVENT_HUBS, 2, ("kafka", "amqp")),
+        ("terragrunt.hcl", TERRAGRUNT, 2, ("kafka", "kafka-exporter")),
+        ("helmfile.yaml", "releases: [{name: a, chart: b/kafka-kraft}]", 1, ("kraft", "ui")),
+        ("tasks.yml", "- helm: {chart_ref: bitnami/kafka}\n", 1, ("kafka", "kafka-ui")),
+        ("up.sh", "helm install kafka \\\n  bitnami/kafka\n", 1, ("/kafka", "/kafka-ui")),
     ],
 )
 def test_only_a_deployment_makes_the_audit_incomplete(
@@ -136,6 +163,39 @@ def test_only_a_deployment_makes_the_audit_incomplete(
     assert not audit_paths(["."], Options(exclude=(path,))).incomplete
     write(tmp_path, {path: text.replace(*harmless)})
     assert not audit_paths(["."], Options()).notices
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "services: {bus: {image: redpandadata/redpanda}}\n",
+        "apiVersion: cluster.redpanda.com/v1alpha2\nkind: Redpanda\n",
+        "apiVersion: v1\nkind: Pod\nspec: {containers: [{image: redpandadata/redpanda}]}\n",
+    ],
+)
+def test_redpanda_is_listed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, text: str) -> None:
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {"bus.yaml": text})
+    report = audit_paths(["."], Options())
+    (notice,) = report.notices
+    assert (notice.kind, "Redpanda" in notice.message, report.clusters) == ("skipped", True, ())
+
+
+@pytest.mark.parametrize("text", [MSK.format("aws.upbound.io"), OPENSHIFT + STRIMZI_ITEM])
+@pytest.mark.parametrize(
+    "unit",
+    [
+        {"kustomization.yaml": "resources: [templates/bus.yaml]\n"},
+        {"Chart.yaml": "apiVersion: v2\nname: bus\nversion: 1.0.0\n"},
+    ],
+)
+def test_resource_in_an_overlay_or_chart_is_listed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, unit: dict[str, str], text: str
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {**unit, "templates/bus.yaml": text + "metadata: {name: bus}\n"})
+    notices = audit_paths(["."], Options()).notices
+    assert [notice[:2] for notice in notices] == [("unreadable", "templates/bus.yaml")]
 
 
 def test_synthesized_template_covers_only_its_own_project(

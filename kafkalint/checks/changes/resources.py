@@ -114,8 +114,6 @@ def _obstacle(
     is_protected = "protect" in old.guards or "service" in old.guards
     if is_protected or (has_block and "prevent_destroy" in new.guards):
         return "protected"
-    if tool == "controller" and not is_readdressed:
-        return "immutable"
     is_retained = "retain" in old.guards or new.stack.releases(old.address)
     if tool == "cloudformation" and not is_readdressed:
         is_retained = "retain_replaced" in new.guards

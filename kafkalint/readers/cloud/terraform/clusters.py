@@ -52,7 +52,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 reading.notices.extend(root.notices)
                 continue
             described = platforms.clusters(stack)
-            clusters = [*described.clusters, *helm_releases.clusters(stack)]
+            clusters = [*described.clusters, *helm_releases.clusters(stack, reading.notices)]
             clusters += remote_modules.clusters(stack.name, root.remote_calls)
             units += [root.unit] if root.unit else []
             deployed += [(_in_unit(cluster, root), stack) for cluster in clusters]

@@ -6,10 +6,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
+from kafkalint.readers.unread_forms import is_broker_chart
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence, nested
@@ -17,8 +19,8 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence, n
 _ANYWHERE = Span(1, 1, 1, 1)
 
 
-def clusters(stack: Stack) -> Iterator[Cluster]:
-    """Yield the clusters of the known charts among a stack's releases."""
+def clusters(stack: Stack, notices: list[Notice]) -> Iterator[Cluster]:
+    """Yield the clusters of the known charts, and add a notice for other remote Kafka charts."""
     for release in stack.of_type("helm_release"):
         from kafkalint.readers.kubernetes.helm import bundled_charts, chart_values, installations
         from kafkalint.readers.kubernetes.helm import clusters as chart_clusters
@@ -30,6 +32,9 @@ def clusters(stack: Stack) -> Iterator[Cluster]:
         chart = chart_values.recognise(repository, name, version)
         bundle = bundled_charts.find(repository, name, version)
         if chart is None and bundle is None:
+            is_remote = "://" in name or not release.value("repository").is_absent
+            if is_remote and not repository.startswith(".") and is_broker_chart(name):
+                notices.append(installations.unknown_chart(release.anchor))
             continue
         values = Mapping(release.anchor.path, release.anchor.span or _ANYWHERE)
         for layer in _layers(release):

@@ -15,6 +15,7 @@ from kafkalint.readers.cloud.terraform import (
     remote_modules,
 )
 from kafkalint.readers.cloud.terraform.root_module import MAX_MODULES, UnreadableModule
+from kafkalint.readers.unread_forms import installs_broker_chart
 from kafkalint.syntax.hcl.tree import Block, Literal
 
 if TYPE_CHECKING:
@@ -143,6 +144,9 @@ def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
 
 
 def _deploys_kafka(module: Module, block: Block) -> bool:
-    return not module.published and remote_modules.deploys_kafka(
-        source(block), block.body.attributes
+    attributes = block.body.attributes
+    arguments = (f"{name} = {attribute.source}" for name, attribute in attributes.items())
+    return not module.published and (
+        remote_modules.deploys_kafka(source(block), attributes)
+        or any(map(installs_broker_chart, arguments))
     )

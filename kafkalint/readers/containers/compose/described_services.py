@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
-from kafkalint.core.values import Value, unknown
+from kafkalint.core.values import Value
 from kafkalint.knowledge.images import recognise
 from kafkalint.model import Container
 from kafkalint.model.definition import Definition, flatten
@@ -208,9 +208,6 @@ def _member(reader: Reader, described: DescribedContainer) -> ContainerMember:
     project = reader.project
     partial = _missing(project, reader)
     container = services.container(reader, described.image, described.mounts, partial)
-    if project.is_conditional(reader.service.key):
-        reason = "depends on a loop or condition of the template"
-        container = replace(container, replicas=unknown(reason, reader.anchor))
     member = members.member(
         described,
         container,

@@ -29,6 +29,7 @@ from kafkalint.readers.kubernetes.helm import (
 )
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, Command, merged
 from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
+from kafkalint.readers.unread_forms import is_broker_chart
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
@@ -48,7 +49,6 @@ _CHART_NAME = regex(r"bitnami(?:charts|legacy)?/kafka(?![\w-])|cp-kafka(?![\w-])
 _UNNAMED = "nothing names the chart of these values; for Kafka, check the output of `helm template`"
 _PRIVATE = charts.chart(charts.PRIVATE)
 _CP_KAFKA = "cp-kafka"
-_BROKER_CHARTS = ("kafka", _CP_KAFKA)
 _OVERRIDES = "configurationOverrides"
 _CP_BROKER_KEYS = ("enabled", "brokers", _OVERRIDES)
 """Keys that configure cp-kafka brokers rather than a connection to them."""
@@ -96,7 +96,7 @@ def is_kafka(reference: ChartReference) -> bool:
     """Return whether a chart of a chart repository installs Kafka."""
     parts = reference[:3]
     is_known = reference.name and (chart_values.recognise(*parts) or bundled_charts.find(*parts))
-    return reference.name in _BROKER_CHARTS or bool(is_known)
+    return is_broker_chart(reference.name) or bool(is_known)
 
 
 def bind(
@@ -113,7 +113,7 @@ def bind(
     if chart is None and name == "kafka":
         chart = _infer_chart(written, version)  # a mirror of the chart
     bound = list(values_for(chart, written, place, *beside))
-    if name in _BROKER_CHARTS and not bound:
+    if is_broker_chart(name) and not bound:
         notices.append(unknown_chart(place))
     return bound
 

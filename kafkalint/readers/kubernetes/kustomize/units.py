@@ -12,7 +12,6 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
-from kafkalint.readers.cloud import aws_controllers
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.readers.kubernetes import cfk, helm, koperator, strimzi, workloads
 from kafkalint.readers.kubernetes.kustomize import (
@@ -30,7 +29,7 @@ from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import ClaimedFile, Discovery
 from kafkalint.workspace.exclusion import Excluded
 
-_READERS = (aws_controllers, cfk, helm, koperator, strimzi, workloads)
+_READERS = (cfk, helm, koperator, strimzi, workloads)
 _FLUX_RELEASE = regex(r"\bkind\W{1,4}HelmRelease")
 _ANY_RELEASE = regex(r"\bkind\W{1,4}(?:HelmRelease|Application)")
 _DEPLOYMENT = regex(

@@ -177,7 +177,7 @@ def _started(
         if start.runs == "one_off" and not command_lines.starts_no_server(start):
             start = start._replace(runs="unknown")  # setup.sh may do more than its name says
     role = roles.assign(name, image, variables, start, family, is_awaited=pod.workload.is_job)
-    if not role.name:
+    if role.name in ("", "redpanda"):
         return None
     read_files = (start.text.or_else(""), *(role.family.config_files if role.family else ()))
     return DescribedContainer(

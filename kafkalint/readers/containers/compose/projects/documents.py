@@ -8,16 +8,18 @@ from collections.abc import Sequence
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
+from kafkalint.readers import unread_forms
 from kafkalint.readers.containers.compose.projects import ansible_containers, workflow_services
 from kafkalint.readers.containers.compose.projects.files import WORKFLOWS, is_named_compose
 from kafkalint.readers.containers.compose.projects.merge import merge
 from kafkalint.readers.interface import Workspace, read_or_none
-from kafkalint.syntax import placeholders, template_tags, yaml
+from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
 
 _BROKER = regex(r"(?i)KAFKA_|image[\"']?\s*:.{0,200}(?:kafka|zookeeper)")
 _SERVICES = regex(r"(?m)^(?:[{?!&]\S{0,99}\s{0,9})?[\"']?services[\"']?\s*:")
+_TEMPLATE_TAG = regex(r"\{[{%#]|<[%#]")
 _NO_SERVICE = frozenset({"script", "stage", "steps", "apiVersion", "kind", "runs-on", "hosts"})
 _TOP_LEVEL = frozenset("version name services volumes networks secrets configs".split())
 _STARTED_BY = ("image", "build", "extends")
@@ -45,8 +47,6 @@ class Documents:
         """Start with an empty cache."""
         self.workspace = workspace
         self.notices: list[Notice] = []
-        self.conditional: dict[str, frozenset[int]] = {}
-        """The lines of a template that its conditions may leave out, by path."""
         self.playbooks: set[str] = set()
         """The files whose containers are started by Ansible."""
         self.workflows: set[str] = set()
@@ -98,7 +98,8 @@ class Documents:
         try:
             documents = yaml.read(text)
         except InputError as problem:
-            return self._parse_template(text, problem)
+            self._report_invalid(text, problem)
+            return None
         roots = [document.root for document in documents]
         joined = _joined(roots)
         for root in filter(None, roots[1:] if joined is not None else ()):
@@ -113,19 +114,14 @@ class Documents:
             return workflow_services.services(roots)
         return joined
 
-    def _parse_template(self, text: Text, problem: InputError) -> Mapping | None:
-        if isinstance(problem, SyntaxProblem) and placeholders.placeholder(text.content):
-            try:
-                documents = yaml.read(template_tags.mask_tags(text))
-                self.conditional[text.path] = template_tags.conditional_lines(text)
-                return _joined([document.root for document in documents])
-            except InputError:
-                pass
+    def _report_invalid(self, text: Text, problem: InputError) -> None:
+        if isinstance(problem, SyntaxProblem) and _TEMPLATE_TAG.search(text.content):
+            self.notices.extend(unread_forms.compose_template(text))
+            return
         # Docker may still run a file that exceeds the limits, but not one with invalid YAML.
         exceeds_limit = isinstance(problem, LimitExceeded)
         if _SERVICES.search(text.plain) and (exceeds_limit or _BROKER.search(text.plain)):
             self.notices.append(Notice("unreadable", text.path, problem.line, problem.message))
-        return None
 
 
 def _joined(roots: Sequence[Node | None]) -> Mapping | None:

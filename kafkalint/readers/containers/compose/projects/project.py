@@ -106,8 +106,6 @@ class Project:
 
     def text(self, text: str, written: Node, origins: tuple[Origin, ...]) -> Value[str]:
         """Interpolate `text` with the variables of the file that contains `written`."""
-        if written.path in self.documents.conditional and self.is_conditional(written):
-            return unknown("depends on a condition of the template", *origins)
         if "$" not in text:
             return Value(text, origins)
         variables = self.scopes[written.path].variables
@@ -201,11 +199,6 @@ class Project:
             for key in ("entrypoint", "command")
             for word in scalars(entry.value.get(key))
         )
-
-    def is_conditional(self, written: Node) -> bool:
-        """Return whether a template's condition or loop may omit or repeat the node."""
-        lines = self.documents.conditional.get(written.path)
-        return lines is not None and written.span.line in lines
 
     def section(self, name: str) -> Mapping:
         """Return a top-level section, or an empty mapping if it is missing."""
