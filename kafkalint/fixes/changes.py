@@ -81,7 +81,9 @@ def changes(finding: Finding) -> tuple[Change, ...]:
             entry, environment[rule.variable], finding.cluster, on_topics, inherited
         )
     ]
-    unique = dict.fromkeys(change._replace(cluster=finding.cluster.id) for change in result)
+    # Adding partitions moves keys and cannot be undone, so not even a custom rule may do it.
+    allowed = (change for change in result if change.key != "partitions")
+    unique = dict.fromkeys(change._replace(cluster=finding.cluster.id) for change in allowed)
     return tuple(_merge_list_additions(unique))
 
 
@@ -115,8 +117,6 @@ def _entry_changes(
                 yield Change(target, owner.anchor, owner.name, entry.key, entry.new, entry.old)
         return
     if isinstance(subject, Topic):
-        if entry.key == "partitions":
-            return  # More partitions move keys, and cannot be undone.
         present = _explicit_topic_value(subject, entry.key)
         if present is not None or target == "override" or on_topics:
             can_add = entry.new is not None and not entry.key.startswith("log.")

@@ -12,7 +12,7 @@ check: operations.system_limits.system_limit
 references:
   - https://kafka.apache.org/documentation/#os
 why: >-
-  Every log segment needs open files and two memory maps, and every connection a file descriptor.
+  Every log segment needs open files, and every connection a file descriptor.
   At the limit, a log directory goes offline or the broker exits.
 fix:
   summary: Raise the limit to at least {system_limit.needed}
@@ -40,7 +40,7 @@ problems:
 ko:
   title: 운영체제 제한이 브로커에 비해 너무 낮습니다
   why: >-
-    로그 세그먼트마다 열린 파일과 메모리 맵 두 개가, 연결마다 파일 디스크립터가 필요합니다. 제한에 도달하면 로그
+    로그 세그먼트마다 열린 파일이, 연결마다 파일 디스크립터가 필요합니다. 제한에 도달하면 로그
     디렉터리가 오프라인이 되거나 브로커가 종료됩니다.
   fix: 제한을 {system_limit.needed} 이상으로 올립니다
   problems:

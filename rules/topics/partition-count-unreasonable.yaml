@@ -3,7 +3,7 @@ title: Topic has too many partitions
 impact: upkeep
 severity: {production: medium, test: low, development: off}
 for: topic
-when: topic.kind != "internal" && !topic.uses_platform_partition_count && !topic.needs_single_partition && (cluster.broker_count >= 3 || topic.partition_count > topic.most_partitions)
+when: topic.kind != "internal"
 check: topics.definitions.unreasonable_partitions
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_num.partitions
@@ -17,13 +17,12 @@ problems:
       note:
         - Kafka cannot remove partitions from an existing topic. Move its clients to a new topic.
 ko:
-  title: 파티션 수가 클러스터에 맞지 않습니다
-  why: 파티션이 하나면 브로커 한 대가 모든 부하를 받고 그룹에서 컨슈머 하나만 읽을 수 있습니다.
+  title: 토픽의 파티션이 너무 많습니다
+  why: 파티션이 많을수록 장애 조치와 재시작이 오래 걸립니다.
   problems:
     too-many:
       title: 토픽의 파티션이 너무 많습니다
       message: "{topic.name}의 파티션 수가 {count}개입니다."
-      why: 파티션이 많을수록 장애 조치와 재시작이 오래 걸립니다.
       fix:
         summary: 파티션을 {topic.most_partitions}개 이하로 사용합니다
         note:
@@ -39,35 +38,13 @@ examples:
       # finding: too-many
       num.partitions=250
   - good: compose
-    name: more partitions do not help on a single broker
     text: |
       services:
         kafka: {image: "confluentinc/cp-kafka:7.9.0", environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}}
         zk: {image: "zookeeper:3.9"}
-  - good: strimzi
-    name: the Schema Registry and Connect refuse these topics with more partitions
-    text: |
-      apiVersion: kafka.strimzi.io/v1
-      kind: Kafka
-      metadata: {name: orders}
-      spec: {kafka: {version: 4.3.1, listeners: [], config: {num.partitions: 6}}}
-      ---
-      apiVersion: kafka.strimzi.io/v1
-      kind: KafkaNodePool
-      metadata: {name: nodes, labels: {strimzi.io/cluster: orders}}
-      spec: {replicas: 3, roles: [broker, controller], storage: {type: persistent-claim, size: 1Gi}}
-      ---
-      apiVersion: kafka.strimzi.io/v1
-      kind: KafkaTopic
-      metadata: {name: schemas, labels: {strimzi.io/cluster: orders}}
-      spec: {topicName: _schemas, partitions: 1, replicas: 3, config: {cleanup.policy: compact}}
-      ---
-      apiVersion: kafka.strimzi.io/v1
-      kind: KafkaTopic
-      metadata: {name: connect-cluster-configs, labels: {strimzi.io/cluster: orders}}
-      spec: {partitions: 1, replicas: 3, config: {cleanup.policy: compact}}
   - undecided: server.properties
     text: |
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      num.partitions=${PARTITIONS}

@@ -64,17 +64,6 @@ def supported(platform: platforms.Platform) -> tuple[str, ...]:
 
 
 @fact
-def uses_platform_partition_count(topic: Topic) -> bool:
-    """Return whether the default number of partitions is the platform's."""
-    if topic.kind != "default" or topic.cluster.managed is None:
-        return False
-    return all(
-        "num.partitions" not in node.settings or node.settings["num.partitions"].is_default
-        for node in brokers(topic.cluster)
-    )
-
-
-@fact
 def uses_platform_leader_election(topic: Topic) -> bool:
     """Return whether the platform's default decides on unclean leader election."""
     key, cluster = "unclean.leader.election.enable", topic.cluster

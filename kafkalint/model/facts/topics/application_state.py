@@ -26,7 +26,6 @@ class Program(NamedTuple):
 
     name: str
     topics: re.Pattern[str]
-    has_one_partition: bool
     is_log: bool = False
     expires_by_design: bool = False
     keys: tuple[str, ...] = ()
@@ -37,14 +36,12 @@ _PROGRAMS = (
     Program(
         "Schema Registry",
         regex(r"_schemas(?:[-_.].+)?"),
-        has_one_partition=True,
         keys=("kafkastore.topic",),
     ),
-    Program("ksqlDB", regex(r"_confluent-ksql-.+_command_topic"), True, is_log=True),
+    Program("ksqlDB", regex(r"_confluent-ksql-.+_command_topic"), is_log=True),
     Program(
         CONNECT,
         regex(r"(?i)(?:.*[-_.])?(?:connect|mm2|mirror-?maker)(?:.*[-_.])?configs?(?:[-_.].+)?"),
-        has_one_partition=True,
         keys=("config.storage.topic",),
     ),
     Program(
@@ -54,31 +51,27 @@ _PROGRAMS = (
             r"(?:offsets?|status(?:es)?|storage[-_.]offsets?|offset-storage|status-storage)"
             r"(?:[-_.].*)?"
         ),
-        has_one_partition=False,
         keys=("offset.storage.topic", "status.storage.topic"),
     ),
     Program(
         CONNECT,
         regex(r"(?i)(?:debezium|dbz)[-_](?:offsets?|configs?|status(?:es)?)"),
-        has_one_partition=False,
     ),
     Program(
         "Debezium",
         regex(r"(?i)(?:.*[-_.])?(?:schema[-_.]?(?:history|changes)|db-?history)(?:[-_.].+)?"),
-        has_one_partition=True,
         is_log=True,
         keys=("schema.history.internal.kafka.topic", "database.history.kafka.topic"),
     ),
-    Program("Apicurio Registry", regex("kafkasql-journal"), has_one_partition=False, is_log=True),
+    Program("Apicurio Registry", regex("kafkasql-journal"), is_log=True),
     Program(
         "Kafka Streams",
         regex(r".+-(?:store|(?:KSTREAM|KTABLE)-.+)-changelog"),
-        has_one_partition=False,
         expires_by_design=True,
     ),
-    Program("Confluent Platform", regex(r"_confluent-(?:license|command)"), has_one_partition=True),
-    Program("Kafka", regex("__transaction_state"), has_one_partition=False),
-    Program("Kafka", regex("__consumer_offsets"), has_one_partition=False),
+    Program("Confluent Platform", regex(r"_confluent-(?:license|command)")),
+    Program("Kafka", regex("__transaction_state")),
+    Program("Kafka", regex("__consumer_offsets")),
 )
 """Names that these programs' own documentation gives the topics."""
 
@@ -102,13 +95,6 @@ def _by_setting(cluster: Cluster) -> dict[str, Program]:
         for service in cluster.related_services
         if key in service.settings
     }
-
-
-@fact
-def needs_single_partition(topic: Topic) -> bool:
-    """Return whether the application that owns the state topic requires a single partition."""
-    program = state_program(topic)
-    return program is not None and program.has_one_partition
 
 
 @fact
