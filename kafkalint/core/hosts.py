@@ -58,11 +58,6 @@ def is_address(host: str) -> bool:
     return host.replace(".", "").isdecimal()
 
 
-def is_private_address(host: str) -> bool:
-    """Return whether a host is an address in a private range."""
-    return _PRIVATE_ADDRESS.match(host) is not None
-
-
 def intended_name(host: str, names: Iterable[str]) -> str:
     """Return the name of which `host` is a misspelling; "" if it is correct or resembles none."""
     known = [name.lower() for name in names]

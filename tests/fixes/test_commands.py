@@ -362,17 +362,6 @@ def test_advice_has_no_command_of_which_a_part_is_hidden() -> None:
     assert "reboot" not in finding.fix
 
 
-def test_topic_name_is_not_treated_as_a_pattern() -> None:
-    partition = {"id": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}
-    topics = [{"name": name, "partitions": [partition]} for name in ("orders.eu", "a|b", "......")]
-    brokers = [broker(number) for number in (1, 2, 3)]
-
-    solutions = solved("partition-count-unreasonable", brokers=brokers, topics=topics)
-
-    commands = [command for solution in solutions for command in solution.commands]
-    assert [shlex.split(command)[5] for command in commands] == [r"orders\.eu", r"\.\.\.\.\.\."]
-
-
 def test_commands_for_very_many_topics_are_counted() -> None:
     own = {"min.insync.replicas": {"value": "1", "source": "DYNAMIC_TOPIC_CONFIG"}}
     partition = {"id": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}

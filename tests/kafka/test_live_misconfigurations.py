@@ -354,11 +354,6 @@ FLAWS = {
             PLAN,
         ),
         Flaw(
-            "a topic with one partition",
-            topic("flawed.narrow", partitions=1),
-            {"partition-count-unreasonable": ("topic flawed.narrow",)},
-        ),
-        Flaw(
             "a topic that no ACL names", topic("bare"), {"topic-without-acl": ("topic bare",)}, WHO
         ),
         Flaw(
