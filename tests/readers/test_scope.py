@@ -54,6 +54,12 @@ def test_only_known_programs_have_their_addresses_checked(text: str, code: str) 
     assert code not in problem_codes(text.replace("IMAGE", "example/billing"))
 
 
+def test_job_reads_only_the_variables_in_its_command() -> None:
+    job = BROKER + CLIENT.format("example/tools") + "    command: sh -c 'kafka-topics --list {}'\n"
+    assert "localhost" in problem_codes(job.format("--bootstrap-server $$KAFKA_BROKERS"))
+    assert "localhost" not in problem_codes(job.format("--bootstrap-server bus:9092"))
+
+
 def test_application_files_are_not_a_cluster() -> None:
     files = {
         "compose.yml": "services:\n" + CLIENT.format("example/billing"),

@@ -19,6 +19,8 @@ from kafkalint.checks.listeners.client_security import (
 from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.checks.listeners.service_urls import address_problem, service_urls
 from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
 from kafkalint.model import Container, Listener, Node, RelatedService, Variable, client_security
 from kafkalint.model.addresses import Address, match_origins, servers
@@ -49,6 +51,7 @@ _OF_CONFLUENT = frozenset(
     " SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS".split()
 )
 """Variables of programs that use PLAINTEXT unless another variable names a protocol."""
+_REFERENCE = regex(r"\$[{(]?(\w+)")
 _IN_GO = ("redpandadata/console", "cloudhut/kowl", "danielqsj/kafka-exporter", "kminion")
 
 
@@ -64,6 +67,8 @@ def client_connections(client: RelatedService) -> Problems:
         yield from provider_settings(client)
         return
     if isinstance(container, Container):
+        if client.role in ("init", "client"):
+            container = _with_used_variables(container)
         yield from client_security.client_settings(container)
         if starts_broker(container):
             return
@@ -71,6 +76,13 @@ def client_connections(client: RelatedService) -> Problems:
         yield from first_per_item(chain(_bootstrap_addresses(client, container), urls))
     if protocol := unsecured_connectors(client):
         yield Problem("connectors-unsecured", protocol.origins, protocol=protocol.data)
+
+
+def _with_used_variables(job: Container) -> Container:
+    """Keep the variables in a job's command line; nothing shows that it reads the others."""
+    line = f"{job.entrypoint.or_else('')} {job.command.or_else('')}"
+    used = set(_REFERENCE.findall(line))
+    return replace(job, variables=tuple(item for item in job.variables if item.name in used))
 
 
 def _has_known_network(client: RelatedService, container: Container) -> bool:
