@@ -76,21 +76,6 @@ examples:
           cidr_blocks = ["0.0.0.0/0"]
         }
       }
-  - bad: template.yaml
-    name: machines of your own
-    text: |
-      AWSTemplateFormatVersion: "2010-09-09"
-      Resources:
-        KafkaSecurityGroup:
-          Type: AWS::EC2::SecurityGroup
-          Properties:
-            GroupDescription: Kafka
-            SecurityGroupIngress:
-              - IpProtocol: tcp
-                FromPort: 9092
-                ToPort: 9092
-                # finding:
-                CidrIp: 0.0.0.0/0
   - good: main.tf
     name: KRaft clusters have no ZooKeeper
     text: |

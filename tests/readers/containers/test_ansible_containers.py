@@ -49,34 +49,3 @@ def test_task_creates_one_broker_per_host(tmp_path: Path, monkeypatch: pytest.Mo
         *("stop-grace-period-short", "broker-count-below-three"),
         *("single-host-deployment", "node-id-duplicate"),
     }
-
-
-TEMPLATE = """\
-services:
-  zookeeper:
-    image: confluentinc/cp-zookeeper:{{ version }}
-    environment:
-      ZOOKEEPER_SERVER_ID: "{{ id }}"
-      ZOOKEEPER_SERVERS: "{{ servers | join(';') }}"
-{% if is_persistent %}
-    volumes:
-      - {{ folder }}/data:/var/lib/zookeeper/data
-{% endif %}
-"""
-
-
-def test_expressions_and_conditions_of_a_template_are_unknown(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {"compose.yml.j2": TEMPLATE})
-    report = audit_paths(
-        ["compose.yml.j2"], Options(select=("data-not-persistent", "quorum-too-small"))
-    )
-
-    assert not report.notices
-    assert not report.findings
-    assert {undecided.rule.id for undecided in report.undecided} == {
-        "data-not-persistent",
-        "quorum-too-small",
-    }

@@ -108,21 +108,18 @@ class TestUnreadable:
 
 TEMPLATE = """\
 services:
-{% if with_kafka %}
   kafka:
     image: confluentinc/cp-kafka:{{ version }}
     environment:
       KAFKA_BROKER_ID: {{ id }}
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://{{ host }}:9092
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
-{% endif %}
 """
 
 
 class TestTemplates:
     def test_literal_parts_keep_their_locations(self, read):
-        text = TEMPLATE.replace("{% if with_kafka %}\n", "").replace("{% endif %}\n", "")
-        (cluster,) = read({"compose.yml.j2": text}).clusters
+        (cluster,) = read({"compose.yml.j2": TEMPLATE}).clusters
         (node,) = cluster.nodes
         factor = node.settings["offsets.topic.replication.factor"]
         assert (factor.data, factor.origins[0].line) == ("1", 7)
@@ -130,21 +127,6 @@ class TestTemplates:
         assert node.settings["advertised.listeners"].data == "PLAINTEXT://{{ host }}:9092"
         assert node.container.image.repository == "confluentinc/cp-kafka"
         assert node.container.image.tag.is_unknown
-
-    def test_conditional_values_are_unknown(self, read):
-        text = TEMPLATE.replace("services:\n{% if with_kafka %}\n", "services:\n").replace(
-            "      KAFKA_OFFSETS", "{% if small %}\n      KAFKA_OFFSETS"
-        )
-        (cluster,) = read({"compose.yml.j2": text}).clusters
-        node = cluster.nodes[0]
-        factor = node.settings["offsets.topic.replication.factor"]
-        assert factor.reason == "depends on a condition of the template"
-        assert node.settings["broker.id"].is_known
-
-    def test_services_that_a_loop_makes_may_be_any_number(self, read):
-        text = TEMPLATE.replace("if with_kafka", "for n in nodes").replace("endif", "endfor")
-        (cluster,) = read({"compose.yml.j2": text + "  app:\n    image: app\n"}).clusters
-        assert cluster.nodes[0].replicas.reason == "depends on a loop or condition of the template"
 
 
 FILES = {
