@@ -28,6 +28,7 @@ problems:
         org.apache.kafka.sasl.oauthbearer.allowed.urls.
   jwks-url-not-allowed:
     title: URL of the OAuth signing keys is not allowed
+    impact: broken
     severity: {production: critical, test: critical, development: critical}
     message: >-
       The JWKS URL of listener {listener.name} on {listener.node.name} is not in

@@ -47,6 +47,7 @@ fix:
                 operations: [Read, Describe]  # producers: [Write, Describe]
 problems:
   wide-access:
+    severity: {production: medium, test: low, development: off}
     message: >-
       An ACL grants {acl.principal} the permission "{acl.operation}" on {acl.resource_type}
       {acl.resource_pattern}.

@@ -24,6 +24,7 @@ fix:
 problems:
   type-missing:
     title: Super user has no principal type
+    impact: broken
     severity: {production: critical, test: critical, development: high}
     message: super.users on {node.name} lists {entries} without the prefix "User:".
     why: Kafka fails to start if an entry is not a valid principal.

@@ -4,7 +4,7 @@ impact: outage
 severity: {production: high, test: medium, development: off}
 escalate:
   - when: cluster.brokers_without_rack < cluster.described_brokers
-    severity: {production: high, test: high, development: low}
+    severity: {development: low}
 for: cluster
 when: size(cluster.brokers) > 0 && !has(cluster.managed) && cluster.needs_racks
 require: cluster.brokers_without_rack == 0

@@ -1,7 +1,7 @@
 id: cc-basic-cluster
 title: Cluster type or size is not suitable for production
 impact: outage
-severity: {production: high, test: off, development: off}
+severity: {production: medium, test: off, development: off}
 for: cluster
 when: cluster.platform == "confluent-cloud" && size(cluster.nodes) > 0
 check: confluent_cloud.resources.cluster_type
@@ -27,6 +27,7 @@ problems:
         a new cluster.
   too-few-ckus:
     title: Multi-zone Dedicated cluster has too few CKUs
+    impact: broken
     severity: {production: critical, test: critical, development: critical}
     message: Multi-zone Dedicated cluster {cluster.name} has {count} CKU.
     why: Confluent Cloud rejects a multi-zone Dedicated cluster with fewer than 2 CKUs.

@@ -1,7 +1,7 @@
 id: docker-socket-mounted
 title: Container has access to the Docker socket
 impact: exposure
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: node
 when: node.is_containerised
 require: is_absent(node.docker_socket)

@@ -8,6 +8,8 @@ escalate:
   - when: topic.replication_factor == cluster.broker_count && cluster.broker_count < 3
     severity: {production: low, test: low}
     impact: upkeep
+  - when: topic.replication_factor == 1
+    severity: {production: critical}
 for: topic
 when: topic.kind == "internal" && !(topic.replication_factor == 2 && is_known(topic.min_isr) && topic.min_isr == 2)
 check: durability.replicas.internal_topic

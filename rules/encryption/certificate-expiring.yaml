@@ -23,6 +23,7 @@ fix:
 problems:
   expired:
     title: Certificate has expired
+    impact: broken
     severity: {production: critical, test: critical, development: high}
     message: >-
       The certificate of {endpoint.listener} on broker {endpoint.broker} ({endpoint.name}) has

@@ -7,7 +7,7 @@ escalate:
     severity: {production: high, test: medium, development: low}
     impact: broken
   - when: certificate.days_left < 14
-    severity: {production: high, test: medium, development: low}
+    severity: {test: medium, development: low}
 for: certificate
 require: certificate.days_left >= 30
 message: >-

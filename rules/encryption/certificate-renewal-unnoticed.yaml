@@ -1,7 +1,7 @@
 id: certificate-renewal-unnoticed
 title: Brokers do not load renewed certificates
 impact: outage
-severity: {production: high, test: low, development: off}
+severity: {production: medium, test: low, development: off}
 for: node
 when: has(node.pod)
 require: is_absent(node.pod.renewed)

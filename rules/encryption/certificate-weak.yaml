@@ -1,7 +1,7 @@
 id: certificate-weak
 title: Certificate has a weak key or signature
 impact: exposure
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: endpoint
 when: endpoint.shows_certificate
 check: encryption.certificates.strength

@@ -12,6 +12,7 @@ why: >-
 problems:
   verification-disabled:
     title: Terraform provider accepts any certificate
+    severity: {production: medium, test: low, development: low}
     message: skip_tls_verify is true in {related_service.name}.
     fix: Set ca_cert to the CA certificate of the brokers, and remove skip_tls_verify.
   tls-disabled:

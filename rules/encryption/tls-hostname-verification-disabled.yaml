@@ -1,7 +1,7 @@
 id: tls-hostname-verification-disabled
 title: TLS host name verification between nodes is disabled
 impact: exposure
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: node
 when: node.software == "kafka"
 require: node.checks_host_names

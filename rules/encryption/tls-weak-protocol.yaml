@@ -1,7 +1,7 @@
 id: tls-weak-protocol
 title: Listener accepts outdated TLS versions or weak ciphers
 impact: exposure
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: listener
 when: listener.uses_tls
 require: size(listener.weak_tls) == 0

@@ -1,7 +1,7 @@
 id: weak-tls-accepted
 title: Test connection with outdated TLS was accepted
 impact: exposure
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: endpoint
 when: endpoint.shows_certificate && has(endpoint.weak_tls_seen)
 require: size(endpoint.weak_tls_seen) == 0

@@ -1,7 +1,7 @@
 id: producer-ids-accumulating
 title: Brokers keep too many producer IDs in memory
 impact: outage
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: topic
 when: has(topic.producer_ids)
 require: topic.producer_ids < 100000

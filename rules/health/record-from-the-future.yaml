@@ -1,7 +1,7 @@
 id: record-from-the-future
 title: A record has a timestamp in the future
 impact: outage
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: topic
 when: has(topic.days_ahead) && "delete" in topic.cleanup_policy
 require: topic.days_ahead < 1

@@ -2,10 +2,6 @@ id: retention-exceeds-capacity
 title: Topics can grow larger than the disks
 impact: outage
 severity: {production: medium, test: low, development: off}
-escalate:
-  - when: broker.needed_bytes > broker.disk_bytes + broker.disk_bytes / 4
-    severity: {production: high}
-    impact: data-loss
 for: broker
 when: has(broker.disk_bytes) && has(broker.needed_bytes)
 check: health.capacity.disk_capacity

@@ -1,7 +1,7 @@
 id: zk-migration-left-on
 title: Migration from ZooKeeper is still enabled
 impact: outage
-severity: {production: high, test: medium, development: medium}
+severity: {production: medium, test: low, development: low}
 for: node
 when: node.software == "kafka"
 require: node["zookeeper.metadata.migration.enable"] != true

@@ -1,7 +1,7 @@
 id: brokers-autoscaled
 title: Autoscaler removes brokers that hold data
 impact: outage
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: broker
 when: has(broker.is_autoscaled)
 require: broker.is_autoscaled == false

@@ -41,7 +41,6 @@ problems:
     message: No PodDisruptionBudget limits evictions of {node.name}.
   selector-mismatch:
     title: PodDisruptionBudget selects other pods
-    severity: {production: high, test: low, development: off}
     message: No PodDisruptionBudget has a selector that matches the labels of {node.name}.
   budget-too-large:
     title: PodDisruptionBudget allows several evictions at once

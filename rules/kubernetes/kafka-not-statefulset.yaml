@@ -20,7 +20,8 @@ fix:
 problems:
   no-stable-identity:
     title: Pods have no stable names or volumes
-    severity: {production: critical, test: critical, development: critical}
+    impact: data-loss
+    severity: {production: critical, test: medium, development: low}
     message: A {kind} runs the {node.pod_count} pods of {node.name} without stable names or volumes.
     why: >-
       Each server needs an ID, an address and a volume that outlive its pod. Without them, a

@@ -1,7 +1,7 @@
 id: liveness-probe-harmful
 title: Liveness probe kills healthy brokers
 impact: outage
-severity: {production: high, test: low, development: off}
+severity: {production: medium, test: low, development: off}
 for: broker
 when: broker.is_containerised
 check: kubernetes.pods.liveness_probe

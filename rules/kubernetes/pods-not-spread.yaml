@@ -1,10 +1,7 @@
 id: pods-not-spread
 title: Several pods can run on one Kubernetes node
 impact: outage
-severity: {production: high, test: medium, development: off}
-escalate:
-  - when: node.separation == "preferred"
-    severity: {production: medium, test: low, development: off}
+severity: {production: medium, test: low, development: off}
 for: node
 when: has(node.separation) && node.pod_count >= 2
 require: node.separation == "required"

@@ -1,7 +1,7 @@
 id: pods-on-spot-machines
 title: Pods run on spot instances
 impact: outage
-severity: {production: high, test: off, development: off}
+severity: {production: medium, test: off, development: off}
 for: node
 when: has(node.spot)
 require: size(node.spot) == 0

@@ -71,7 +71,7 @@ problems:
   operator-not-pinned:
     title: Operator upgrades to a release without ZooKeeper
     impact: outage
-    severity: {production: high, test: high, development: high}
+    severity: {production: medium, test: medium, development: low}
     message: >-
       {resource.name} uses ZooKeeper, but the stable channel of its Subscription upgrades Strimzi to
       0.46 or later.

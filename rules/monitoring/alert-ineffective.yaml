@@ -1,7 +1,10 @@
 id: alert-ineffective
 title: Alert misses the problem or fires constantly
 impact: upkeep
-severity: {production: high, test: medium, development: off}
+severity: {production: medium, test: medium, development: off}
+escalate:
+  - when: alert.watches_required_signal
+    severity: {production: high}
 for: alert
 check: monitoring.alert_conditions.alert_condition
 guide: "6"

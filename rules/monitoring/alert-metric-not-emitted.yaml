@@ -1,7 +1,10 @@
 id: alert-metric-not-emitted
 title: Alert uses a metric that is never reported
 impact: upkeep
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: medium, development: low}
+escalate:
+  - when: alert.watches_required_signal
+    severity: {production: high}
 for: alert
 check: monitoring.alert_metrics.alert_metric
 references:

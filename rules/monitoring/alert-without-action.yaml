@@ -1,7 +1,10 @@
 id: alert-without-action
 title: Alert sends no notification
 impact: upkeep
-severity: {production: high, test: low, development: off}
+severity: {production: medium, test: low, development: off}
+escalate:
+  - when: alert.watches_required_signal
+    severity: {production: high}
 for: alert
 require: alert.notifies
 message: Alert {alert.name} sends no notification.

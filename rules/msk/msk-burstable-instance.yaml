@@ -1,7 +1,7 @@
 id: msk-burstable-instance
 title: MSK brokers use burstable instances
 impact: outage
-severity: {production: high, test: off, development: off}
+severity: {production: medium, test: off, development: off}
 for: cluster
 when: cluster.is_msk
 require: "!cluster.is_burstable"

@@ -1,7 +1,7 @@
 id: msk-public-access
 title: MSK brokers are reachable from the internet
 impact: exposure
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: low}
 escalate:
   - when: cluster.violates_public_access_rules
     severity: {production: critical, test: critical, development: high}

@@ -1,7 +1,7 @@
 id: msk-storage-autoscaling-missing
 title: MSK broker storage does not grow automatically
 impact: outage
-severity: {production: high, test: off, development: off}
+severity: {production: medium, test: off, development: off}
 escalate:
   - when: cluster.monitors_disk_usage
     severity: {production: low}

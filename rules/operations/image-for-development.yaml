@@ -1,7 +1,7 @@
 id: image-for-development
 title: Image is intended for development only
 impact: outage
-severity: {production: high, test: off, development: off}
+severity: {production: medium, test: off, development: off}
 for: node
 require: "!node.image_is_for_development"
 message: "{node.name} has the development-only image {node.image_name}."

@@ -1,7 +1,7 @@
 id: image-unpinned
 title: Image version is not pinned
 impact: upkeep
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: node
 when: node.is_containerised
 require: node.image_is_pinned

@@ -1,13 +1,13 @@
 id: kafka-version-unsupported
 title: Kafka version no longer receives fixes
 impact: upkeep
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 escalate:
   - when: "!at_least(broker.version, '2.0')"
-    severity: {production: critical, test: high, development: medium}
+    severity: {production: high, test: medium}
     impact: data-loss
   - when: size(broker.data_loss_faults) > 0
-    severity: {production: high}
+    severity: {production: high, test: medium}
     impact: data-loss
 for: broker
 when: is_known(broker.version) && has(broker.version) && !broker.has_vendor_support

@@ -1,7 +1,7 @@
 id: memory-misconfigured
 title: Heap size or memory limit does not suit a broker
 impact: outage
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: broker
 when: >-
   broker.is_containerised || (size(broker.jvm_options) > 0 && is_known(broker.heap_bytes))

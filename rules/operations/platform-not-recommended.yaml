@@ -1,11 +1,7 @@
 id: platform-not-recommended
 title: Platform does not suit this environment
-impact: outage
-severity: {production: critical, test: medium, development: off}
-escalate:
-  - when: cluster.platform == "swarm"
-    severity: {production: medium, test: low, large-scale: high}
-    impact: upkeep
+impact: upkeep
+severity: {production: medium, test: low, development: off}
 for: cluster
 when: size(cluster.brokers) > 0
 require: cluster.platform != "compose" && cluster.platform != "swarm"

@@ -41,7 +41,6 @@ problems:
     fix: Put exec before the command that starts Kafka.
   controlled-shutdown-disabled:
     title: Controlled shutdown is disabled
-    severity: {production: high, test: low, development: off}
     message: "{broker.name} has controlled.shutdown.enable=false."
     why: The broker stops without handing over leadership, so its partitions go offline at every restart.
     fix:
@@ -50,7 +49,6 @@ problems:
         controlled.shutdown.enable: true
   killed-by-systemd:
     title: systemd kills the broker at every stop
-    severity: {production: high, test: low, development: off}
     message: The systemd unit of {broker.name} sends SIGKILL with {directive}.
     fix: Remove this line from the unit, so that systemd sends SIGTERM and waits.
 ko:

@@ -3,8 +3,6 @@ title: Operating system limit is too low for a broker
 impact: outage
 severity: {production: medium, test: low, development: off}
 escalate:
-  - when: system_limit.value * 8 < system_limit.needed
-    severity: {production: high}
   - when: system_limit.value * 2 >= system_limit.needed
     severity: {production: low}
 for: system-limit

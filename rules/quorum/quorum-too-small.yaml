@@ -2,9 +2,6 @@ id: quorum-too-small
 title: Quorum has fewer than three voters
 impact: outage
 severity: {production: critical, test: medium, development: off}
-escalate:
-  - when: quorum.size == 2
-    severity: {production: critical, test: high, development: off}
 for: quorum
 check: quorum.fault_tolerance.minimum_size
 guide: "4"

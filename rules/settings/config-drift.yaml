@@ -2,9 +2,6 @@ id: config-drift
 title: Setting differs between brokers
 impact: outage
 severity: {production: medium, test: medium, development: low}
-escalate:
-  - when: config_mismatch.name in ["inter.broker.listener.name", "zookeeper.connect"]
-    severity: {production: high, test: high, development: medium}
 for: config-mismatch
 check: settings.consistency.config_drift
 references:

@@ -1,7 +1,7 @@
 id: data-on-windows
 title: Broker stores its data on Windows
 impact: outage
-severity: {production: high, test: medium, development: medium}
+severity: {production: medium, test: low, development: low}
 for: directory
 when: directory.node.software == "kafka"
 require: '!directory.path.matches("^[A-Za-z]:[/\\\\]")'

@@ -1,7 +1,7 @@
 id: log-cleaner-disabled
 title: Log compaction is disabled
 impact: outage
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: broker
 when: is_set(broker["log.cleaner.enable"])
 require: broker["log.cleaner.enable"]

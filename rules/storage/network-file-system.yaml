@@ -1,7 +1,7 @@
 id: network-file-system
 title: Data is on a network file system
 impact: outage
-severity: {production: critical, test: medium, development: off}
+severity: {production: medium, test: low, development: off}
 for: directory
 when: directory.node.software == "kafka"
 require: is_absent(directory.network_share)

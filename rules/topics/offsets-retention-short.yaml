@@ -1,10 +1,10 @@
 id: offsets-retention-short
 title: Consumer offsets expire too early
 impact: data-loss
-severity: {production: high, test: low, development: off}
+severity: {production: medium, test: low, development: off}
 escalate:
   - when: broker.offsets_retention_ms >= 604800000
-    severity: {production: medium, test: off}
+    severity: {test: off}
   - when: is_set(broker["offsets.retention.minutes"])
     severity: {development: low}
 for: broker

@@ -1,7 +1,7 @@
 id: quota-below-a-batch
 title: Quota is smaller than one batch
 impact: outage
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 for: cluster
 when: size(cluster.quotas) > 0
 check: topics.clients.low_quotas

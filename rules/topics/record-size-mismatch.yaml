@@ -1,11 +1,9 @@
 id: record-size-mismatch
 title: Record size limits do not match
 impact: outage
-severity: {production: high, test: medium, development: low}
+severity: {production: medium, test: low, development: low}
 escalate:
-  - when: record_flow.is_likely
-    severity: {production: medium, test: low, development: low}
-  - when: environment == "development"
+  - when: environment == "development" && !record_flow.is_likely
     impact: broken
     severity: {development: low}
 for: record-flow

@@ -4,9 +4,7 @@ impact: data-loss
 severity: {production: medium, test: off, development: off}
 escalate:
   - when: topic.is_retention_in_seconds
-    severity: {production: high, test: medium}
-  - when: topic.kind == "default"
-    severity: {production: high}
+    severity: {test: medium}
 for: topic
 when: topic.kind != "internal" && topic.deletes_by_time
 require: topic.retention_ms >= 86400000

@@ -23,6 +23,7 @@ problems:
       unsafe: true
   acls-skipped:
     title: ZooKeeper does not check ACLs
+    impact: exposure
     message: "{zookeeper.name} has {item}=yes."
     why: Any client can change or delete Kafka's metadata.
     fix:
@@ -34,6 +35,7 @@ problems:
       note: First make sure that the brokers have the credentials that the ACLs require.
   empty-snapshot-trusted:
     title: ZooKeeper starts without a snapshot
+    severity: {production: medium, test: low, development: low}
     message: "{zookeeper.name} has {item}=true."
     why: A server that has lost its data can rejoin and vote, which can lose metadata.
     fix:

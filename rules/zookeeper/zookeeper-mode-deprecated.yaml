@@ -4,6 +4,7 @@ impact: upkeep
 severity: {production: medium, test: low, development: off}
 escalate:
   - when: cluster.brokers.exists(broker, broker.cannot_start_with_zookeeper)
+    impact: broken
     severity: {production: critical, test: critical, development: critical}
 for: cluster
 when: size(cluster.brokers) > 0

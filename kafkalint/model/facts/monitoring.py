@@ -334,6 +334,18 @@ def watches(alert: Alert, signal: str) -> Value[bool]:
     return all_of(parts)
 
 
+@fact
+def watches_required_signal(alert: Alert) -> Value[bool]:
+    """Return whether the alert watches a signal that the monitoring requirement asks for."""
+    required = (
+        "under-replicated partitions",
+        "partitions below min.insync.replicas",
+        "offline partitions",
+        "consumer lag",
+    )
+    return any_of([watches(alert, signal) for signal in required])
+
+
 def _watches(cluster: Cluster, signal: str) -> Value[bool]:
     own = [watches(alert, signal) for alert in cluster.alerts]
     if cluster.unknown_alerts_reason:
