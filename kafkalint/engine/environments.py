@@ -2,26 +2,36 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterator
+from ipaddress import ip_address
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.engine.findings import Environment
-from kafkalint.model import Cluster, Listener, Node
+from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.advertised_addresses import DOCKER_MACHINE
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
-from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.nodes import brokers, copies
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _STRICTEST_FIRST = ("production", "test", "development")
+_DOCKER_BRIDGE_GATEWAY = "172.17.0.1"
+_LOCAL_HOSTS = frozenset({"", *DOCKER_HOST, DOCKER_MACHINE, _DOCKER_BRIDGE_GATEWAY})
+_LOCAL_DOMAINS = (".localhost", ".docker.internal", ".containers.internal")
 
 
 def choose(cluster: Cluster) -> Environment:
-    """Return the strictest environment for which there is evidence; production by default."""
+    """Return the strictest environment for which there is evidence.
+
+    Without evidence, Compose is development and everything else is production.
+    """
     if cluster.running is not None:
         return Environment("production", "it is a running cluster")
-    named = sorted(_named_environments(cluster), key=lambda hint: _STRICTEST_FIRST.index(hint.name))
-    return named[0] if named else _by_addresses(cluster)
+    if evidence := [*_named_environments(cluster), *_compose_in_production(cluster)]:
+        return min(evidence, key=lambda hint: _STRICTEST_FIRST.index(hint.name))
+    if cluster.platform == "compose":
+        return Environment("development", "Compose with no sign of production")
+    return Environment("production", "no sign of development")
 
 
 def of_workflow(cluster: Cluster) -> Environment | None:
@@ -41,50 +51,51 @@ def _named_environments(cluster: Cluster) -> Iterator[Environment]:
         is_shared = unit and not unit.uses_defaults and cluster.platform != "compose"
         name = "test" if is_shared and word.lower() == "test" else environment_of(word)
         yield Environment(name, f"its path contains '{word}'")
-    for path in cluster.files:
-        word = environment_word(path.rpartition("/")[2])
+    for path in dict.fromkeys(_defining_files(cluster)):
+        word = environment_word(posixpath.basename(path))
         if environment_of(word) == "production":
             yield Environment("production", f"its path contains '{word}'")
 
 
-def _by_addresses(cluster: Cluster) -> Environment:
-    """Return development for Compose brokers that only local clients can reach."""
-    nodes = brokers(cluster)
-    if cluster.platform != "compose" or not nodes:
-        return Environment("production", "no sign of development")
-    outside = [listener.advertised_host for node in nodes for listener in _advertised_outside(node)]
-    if not outside:
-        is_one = sum(copies(node).or_else(2) for node in nodes) == 1
-        reason = "it advertises no address for clients outside Docker"
-        return Environment("production", reason if is_one else "it has several brokers")
-    for host in outside:
-        if not host.is_known:
-            reason = "an advertised address is unknown"
-            return Environment("production", reason, next(iter(host.origins), None))
-        if not is_loopback(host.data) and host.data.lower() not in {*DOCKER_HOST, DOCKER_MACHINE}:
-            reason = f"it advertises {host.data}"
-            return Environment("production", reason, next(iter(host.origins), None))
-    if not any(map(_serves_the_host, nodes)):
-        return Environment("production", "it advertises no address for clients outside Docker")
-    reason = f"it advertises only {outside[0].data}"
-    return Environment("development", reason, next(iter(outside[0].origins), None))
+def _defining_files(cluster: Cluster) -> Iterator[str]:
+    """Yield the entry point and the files that configure nodes.
+
+    Attached files, such as alerts and topics, can be shared between environments.
+    """
+    yield from cluster.unit.files[:1] if cluster.unit else ()
+    yield cluster.anchor.path
+    for node in cluster.nodes:
+        yield node.anchor.path
+        yield from (origin.path for value in node.settings.values() for origin in value.origins)
 
 
-def _serves_the_host(broker: Node) -> bool:
-    """Return whether its local addresses are meant for clients, rather than for itself."""
-    container = broker.container
-    if container is None or container.ports or not has_own_network(container):
+def _compose_in_production(cluster: Cluster) -> Iterator[Environment]:
+    """Yield the evidence that containers run on servers rather than on a developer's machine."""
+    if cluster.platform == "swarm":
+        yield Environment("production", "it is a Swarm stack")
+    elif cluster.platform == "vm" and cluster.reader == "compose":
+        yield Environment("production", "Ansible deploys it")
+    elif cluster.platform == "compose":
+        containers = [node.container for node in cluster.nodes if node.container]
+        names = {
+            name.lower()
+            for container in containers
+            for name in (*container.names, *(container.resolves or ()))
+        }
+        for broker in brokers(cluster):
+            for listener in advertised_listeners(broker):
+                host = listener.advertised_host
+                if host.is_known and not _is_local(host.data) and host.data.lower() not in names:
+                    origin = next(iter(host.origins), None)
+                    yield Environment("production", f"it advertises {host.data}", origin)
+
+
+def _is_local(host: str) -> bool:
+    host = host.lower()
+    if is_loopback(host) or host in _LOCAL_HOSTS or host.endswith(_LOCAL_DOMAINS):
         return True
-    return len(_advertised_outside(broker)) == len(advertised_listeners(broker))
-
-
-def _advertised_outside(broker: Node) -> list[Listener]:
-    """Return the listeners whose advertised host is not a container name."""
-    containers = [node.container for node in broker.cluster.nodes if node.container is not None]
-    inside = {"", *(name.lower() for container in containers for name in container.names)}
-    return [
-        listener
-        for listener in advertised_listeners(broker)
-        if not listener.advertised_host.is_known
-        or listener.advertised_host.data.lower() not in inside
-    ]
+    try:
+        address = ip_address(host.strip("[]"))
+    except ValueError:
+        return False
+    return address.is_link_local or address.is_unspecified

@@ -108,10 +108,9 @@ phrases:
   these files have no broker or topic: 이 파일들에는 브로커나 토픽이 없습니다
   with its defaults: 기본값 기준
   no sign of development: 개발 환경이라는 단서 없음
-  it has several brokers: 브로커가 여러 대임
-  it advertises no address for clients outside Docker: Docker 외부 클라이언트용 주소 없음
-  an advertised address is unknown: advertised 주소를 알 수 없음
-  it advertises only {}: advertised 주소가 {}뿐임
+  Compose with no sign of production: 프로덕션이라는 단서가 없는 Compose
+  it is a Swarm stack: Swarm 스택임
+  Ansible deploys it: Ansible로 배포함
   it advertises {}: advertised 주소가 {}임
   it is a running cluster: 실행 중인 클러스터
 

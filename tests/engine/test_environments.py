@@ -1,4 +1,4 @@
-"""The environment that `--env auto` judges a cluster for."""
+"""The environment that `--env auto` chooses for a cluster."""
 
 from __future__ import annotations
 
@@ -46,56 +46,27 @@ def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize(
-    ("advertised", "name", "reason"),
-    [
-        (
-            "INTERNAL://kafka:29092,EXTERNAL://localhost:9092",
-            "development",
-            "it advertises only localhost",
-        ),
-        (
-            "INTERNAL://kafka:29092,EXTERNAL://host.docker.internal:9092",
-            "development",
-            "it advertises only host.docker.internal",
-        ),
-        (
-            "INTERNAL://kafka:29092,EXTERNAL://192.168.99.100:9092",
-            "development",
-            "it advertises only 192.168.99.100",
-        ),
-        (
-            "INTERNAL://kafka:29092,EXTERNAL://kafka.example.com:9092",
-            "production",
-            "it advertises kafka.example.com",
-        ),
-        (
-            "INTERNAL://kafka:29092,EXTERNAL://kafka:9092",
-            "production",
-            "it advertises no address for clients outside Docker",
-        ),
-        (
-            "INTERNAL://localhost:29092,EXTERNAL://${ADDRESS}:9092",
-            "production",
-            "an advertised address is unknown",
-        ),
-    ],
+    "host",
+    "localhost kafka KAFKA1 host.docker.internal 172.17.0.1 192.168.99.100 169.254.7.7 [fe80::1] "
+    "0.0.0.0 bus.localhost ${ADDRESS}".split(),
 )
-def test_a_single_broker_is_judged_by_its_addresses(
-    tmp_path: Path, advertised: str, name: str, reason: str
-) -> None:
-    environment = chosen(tmp_path, "compose.yml", advertised)
-    assert (environment.name, environment.reason) == (name, reason)
+def test_compose_without_evidence_is_development(tmp_path: Path, host: str) -> None:
+    advertised = f"INTERNAL://kafka:29092,EXTERNAL://{host}:9092"
+    environment = chosen(tmp_path, "compose.yml", advertised, advertised)
+    assert environment[:2] == ("development", "Compose with no sign of production")
 
 
-def test_several_brokers_without_outside_addresses_are_for_production(tmp_path: Path) -> None:
-    environment = chosen(tmp_path, "compose.yml", "A://kafka:9092", "A://kafka1:9092")
-    assert (environment.name, environment.reason) == ("production", "it has several brokers")
+@pytest.mark.parametrize("path", ["compose.yml", "demo/compose.yml"])
+@pytest.mark.parametrize("host", ["kafka.example.com", "10.4.0.7"])
+def test_address_of_a_machine_is_production(tmp_path: Path, path: str, host: str) -> None:
+    environment = chosen(tmp_path, path, f"INTERNAL://${{ADDRESS}}:29092,EXTERNAL://{host}:9092")
+    assert environment[:2] == ("production", f"it advertises {host}")
 
 
-def test_several_brokers_are_for_development_if_clients_are_on_the_machine(tmp_path: Path) -> None:
-    local = "INTERNAL://kafka:29092,EXTERNAL://localhost:9092"
-    environment = chosen(tmp_path, "compose.yml", local, local.replace("kafka:", "kafka1:"))
-    assert (environment.name, environment.reason) == ("development", "it advertises only localhost")
+@pytest.mark.parametrize("platform", ["swarm", "vm"])
+def test_containers_on_servers_are_production(platform: str) -> None:
+    cluster = Cluster("orders", Origin("demo/kafka.yml"), platform=platform, reader="compose")
+    assert environments.choose(cluster).name == "production"
 
 
 @pytest.mark.parametrize(
@@ -109,19 +80,24 @@ def test_several_brokers_are_for_development_if_clients_are_on_the_machine(tmp_p
         ("envs/PRD/demo/compose.yml", "production"),
         ("envs/staging/compose.yml", "test"),
         ("envs/pre-prod/compose.yml", "test"),
-        ("latest/compose.yml", "production"),
+        ("products/compose.yml", "development"),
     ],
 )
-def test_words_of_the_path_decide_first(tmp_path: Path, path: str, name: str) -> None:
-    address = "INTERNAL://kafka:29092,EXTERNAL://kafka.example.com:9092"
+def test_words_of_the_path_are_evidence(tmp_path: Path, path: str, name: str) -> None:
+    address = "INTERNAL://kafka:29092,EXTERNAL://localhost:9092"
     assert chosen(tmp_path, path, address).name == name
 
 
-def test_unpublished_loopback_listener_is_no_sign_of_development() -> None:
-    broker = BROKER.format(
-        name="kafka", advertised="INTERNAL://localhost:29092,EXTERNAL://kafka:9092"
-    )
-    Path("compose.yml").write_text("services:\n" + broker.replace('"9092:9092"', ""))
+def test_attached_file_is_no_evidence() -> None:
+    files = ("qa/kafka.yaml", "shared/alerts-prod.yaml")
+    cluster = Cluster("orders", Origin(files[0]), files=files, unit=Unit("qa", "qa", files))
+    assert environments.choose(cluster).name == "test"
+
+
+def test_env_file_of_a_broker_is_evidence() -> None:
+    Path("prod.env").write_text("KAFKA_NUM_PARTITIONS=6\n")
+    broker = BROKER.format(name="kafka", advertised="INTERNAL://kafka:29092")
+    Path("compose.yml").write_text(f"services:\n{broker}    env_file: prod.env\n")
     (cluster,), _, _ = read_clusters(["."], Options())
     assert environments.choose(cluster).name == "production"
 
