@@ -137,7 +137,7 @@ def _label_baseline(report: Report, ctx: click.Context, revision: str) -> Report
 
 def _with_variables(chosen: Options, var_files: Sequence[str], tf_var_env: bool) -> Options:
     if not var_files and not tf_var_env:
-        return replace(chosen, variables={}, var_files=(), private_files=())
+        return replace(chosen, variables={}, var_files=(), env_files=(), private_files=())
     from kafkalint.cli.var_files import of_environment, read
 
     variables = of_environment(chosen.suppressions_from) if tf_var_env else {}
@@ -145,6 +145,7 @@ def _with_variables(chosen: Options, var_files: Sequence[str], tf_var_env: bool)
         chosen,
         variables=variables | read(var_files, chosen.suppressions_from),
         var_files=tuple(path for path in var_files if path.endswith(TERRAFORM)),
+        env_files=tuple(path for path in var_files if not path.endswith(TERRAFORM)),
         private_files=tuple(var_files) if chosen.suppressions_from else (),
     )
 

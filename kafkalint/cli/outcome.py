@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 TERMINAL_OUTPUT = Output("text", "")
 _AUDIT_OPTIONS = ("environment", "select", "ignore", "rules_dirs", "kafka_version", "exclude")
 """Options that the audit has under the same name."""
+_INPUT_OPTIONS = ("stdin_filename", "var_files", "values", "tf_var_env", "kafka_version")
 
 
 Arguments = SimpleNamespace
@@ -99,7 +100,17 @@ def style(output: Output, args: Arguments) -> Style:
         chosen = Style(args.color == "always", 100, frozenset(args.show), args.full)
     else:
         chosen = stdout_style(args.color, args.show, args.full)
-    return chosen._replace(fails_on_low=args.fail_on == Severity.LOW.word)
+    return chosen._replace(
+        fails_on_low=args.fail_on == Severity.LOW.word, paths=_reusable_paths(args)
+    )
+
+
+def _reusable_paths(args: Arguments) -> tuple[str, ...]:
+    """Return the paths of `check`, or nothing if its result also depends on other inputs."""
+    given = vars(args)
+    if "paths" not in given or any(map(given.get, _INPUT_OPTIONS)):
+        return ()
+    return tuple(args.paths) or (".",)
 
 
 def _write_each(

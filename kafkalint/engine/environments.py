@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from ipaddress import ip_address
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
@@ -20,16 +20,22 @@ _LOCAL_HOSTS = frozenset({"", *DOCKER_HOST, DOCKER_MACHINE, _DOCKER_BRIDGE_GATEW
 _LOCAL_DOMAINS = (".localhost", ".docker.internal", ".containers.internal")
 
 
-def choose(cluster: Cluster) -> Environment:
+def choose(cluster: Cluster, env_files: Sequence[str] = ()) -> Environment:
     """Return the strictest environment for which there is evidence.
 
-    Without evidence, Compose is development and everything else is production.
+    Without evidence, Compose is development and everything else is production. The `env_files`
+    of `--var-file` apply to every project, so their names count only if nothing else does.
     """
     if cluster.running is not None:
         return Environment("production", "it is a running cluster")
     if evidence := [*_named_environments(cluster), *_compose_in_production(cluster)]:
         return min(evidence, key=lambda hint: _STRICTEST_FIRST.index(hint.name))
     if cluster.platform == "compose":
+        for word in map(environment_word, env_files):
+            if word:
+                return Environment(
+                    environment_of(word), f"the path of --var-file contains '{word}'"
+                )
         return Environment("development", "Compose with no sign of production")
     return Environment("production", "no sign of development")
 

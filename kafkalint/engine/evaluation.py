@@ -108,6 +108,7 @@ def evaluate(
     configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
     progress: Callable[[str], None] = lambda step: None,
     render_messages: bool = True,
+    env_files: Sequence[str] = (),
 ) -> Evaluation:
     """Evaluate every rule on every cluster.
 
@@ -119,7 +120,9 @@ def evaluate(
     for number, cluster in enumerate(clusters, 1):
         is_auto = environment_name == AUTO
         decided = configured(cluster) if is_auto else Environment(environment_name, "")
-        chosen = environments.of_workflow(cluster) or decided or environments.choose(cluster)
+        chosen = (
+            environments.of_workflow(cluster) or decided or environments.choose(cluster, env_files)
+        )
         if is_auto:
             results.environments[id(cluster)] = chosen
         with crashes.contained(results.notices, "checking it", cluster.anchor.path):
@@ -136,9 +139,7 @@ def evaluate(
             if is_auto:
                 results.environments[id(cluster)] = other
         progress(f"checked {number} of {len(clusters)} clusters")
-    results.findings[:] = causes.report_order(
-        _merged(sorted(results.findings, key=causes.sort_key))
-    )
+    results.findings[:] = sorted(_merged(results.findings), key=causes.sort_key)
     return results
 
 
@@ -167,7 +168,7 @@ def _with_other(
     """Add the finding counts that the cluster would have in the alternative environment."""
     other = "development" if chosen.name == "production" else "production"
     counts = evaluator.counts_for(other, [rule for rule in rules if not _is_on(rule, chosen.name)])
-    return chosen._replace(other=other, other_counts=counts)
+    return chosen._replace(other=other, other_counts=counts, is_assumed=True)
 
 
 def _is_on(rule: Rule, environment_name: str) -> bool:
@@ -175,9 +176,9 @@ def _is_on(rule: Rule, environment_name: str) -> bool:
 
 
 def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
-    """Merge findings that several clusters have at one location, keeping the first."""
+    """Merge findings that several clusters have at one location, keeping the most severe."""
     merged: dict[object, Finding] = {}
-    for finding in findings:
+    for finding in sorted(findings, key=lambda f: (-f.severity, causes.sort_key(f))):
         place = finding.locations[0]
         key: object = finding.identity
         if place.path:
@@ -189,6 +190,8 @@ def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
             merged[finding.identity] = finding
         else:
             marks = tuple(sorted((*known.marks, *finding.marks)))
+            if finding.severity not in _SERIOUS:
+                known = known._replace(minor_in=(*known.minor_in, finding.cluster))
             merged[key] = known._replace(also_in=(*known.also_in, finding.cluster), marks=marks)
     return merged.values()
 

@@ -147,6 +147,7 @@ class Finding(NamedTuple):
         locations: The origins of the deciding values, the primary one first.
         suppressed: The reason of the suppression that accepts it, or None.
         also_in: Other clusters with the same problem at the same location, as in a shared module.
+        minor_in: Those of `also_in` in whose environment it is at most medium.
     """
 
     rule: Rule
@@ -165,6 +166,7 @@ class Finding(NamedTuple):
     solver: Solver | None = None
     marks: tuple[str, ...] = ()  # what identifies its subjects across runs, sorted
     also_in: tuple[Cluster, ...] = ()
+    minor_in: tuple[Cluster, ...] = ()
     impact: str = "upkeep"
     is_default: bool = False  # something is missing, and nothing written is wrong
     code: str = ""  # of the check's `Problem`; "" for a rule with `require`
@@ -188,6 +190,11 @@ class Finding(NamedTuple):
     def is_harmful(self) -> bool:
         """Whether it has an effect that is harmful and certain."""
         return self.effect is not None and self.effect.is_harmful and not self.is_possible
+
+    @property
+    def is_malfunction(self) -> bool:
+        """Whether something is broken or has no effect, as opposed to being a risk."""
+        return self.impact == "broken" or self.problem.is_ineffective
 
     @property
     def problem(self) -> ProblemType:
@@ -275,6 +282,7 @@ class Environment(NamedTuple):
     origin: Origin | None = None
     other: str = ""
     other_counts: Mapping[Severity, int] = {}
+    is_assumed: bool = False  # detected rather than chosen by the user
 
     @property
     def is_production(self) -> bool:
@@ -299,7 +307,7 @@ class Report(Record):
     environment: str
     chosen_by: str  # "--env", "KAFKALINT_ENV", "default"
     clusters: tuple[Cluster, ...] = ()
-    findings: tuple[Finding, ...] = ()  # as `causes.lead` sorts them; suppressed ones included
+    findings: tuple[Finding, ...] = ()  # ordered by `causes.sort_key`; suppressed ones included
     implied: tuple[Finding, ...] = ()  # failures that yield to another finding
     changes: tuple[Finding, ...] = ()  # all effects; the harmful ones are in `findings` too
     undecided: tuple[Undecided, ...] = ()
@@ -367,7 +375,12 @@ class Report(Record):
     @cached_property
     def _with_serious_findings(self) -> set[int]:
         serious = (finding for finding in self.active if finding.alarm >= Severity.HIGH)
-        return {id(cluster) for finding in serious for cluster in finding.clusters}
+        return {
+            id(cluster)
+            for finding in serious
+            for cluster in finding.clusters
+            if cluster not in finding.minor_in
+        }
 
     @cached_property
     def active(self) -> tuple[Finding, ...]:

@@ -83,6 +83,11 @@ class ProblemType:
         return self._field("impact").text or IMPACTS[-1]
 
     @cached_property
+    def is_ineffective(self) -> bool:
+        """Whether it is about configuration that has no effect, whatever its impact."""
+        return self._field("ineffective").text == "true"
+
+    @cached_property
     def effect(self) -> Effect | None:
         """The effect on the running cluster, if the problem is about a change."""
         name = self._field("effect").text

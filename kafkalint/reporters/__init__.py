@@ -25,6 +25,7 @@ class Style(NamedTuple):
     `width` is in columns of the terminal; `show` are the parts of `SHOWABLE` to list in full;
     `full` shows every finding with its source, reason and fix. Findings of severity low are
     suggestions that only `full` shows, unless they fail the check (`fails_on_low`).
+    `paths` are the checked paths, if another command finds the same clusters from them alone.
     """
 
     color: bool = False
@@ -33,6 +34,7 @@ class Style(NamedTuple):
     full: bool = False
     fails_on_low: bool = False
     exit_status: int = 0
+    paths: tuple[str, ...] = ()
 
     def problems(self, findings: Iterable[Finding]) -> list[Finding]:
         """Return the findings that are more than suggestions."""

@@ -15,6 +15,8 @@ from kafkalint.model.facts import quorum
 from kafkalint.model.facts.nodes import PLATFORMS
 from kafkalint.reporters._language import plural, say
 
+CHANGE_ENVIRONMENT = "To change that, use --env or `environments` in .kafkalint.yaml."
+
 
 def names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
     """Return a distinct name for each cluster: its path, and its own name where that is shared.

@@ -7,9 +7,8 @@ from dataclasses import dataclass, replace
 
 from kafkalint.core.regex import regex
 from kafkalint.engine import requirements
-from kafkalint.engine.causes import Cause, cause_of
+from kafkalint.engine.causes import Cause, cause_of, has_external_listener, priority
 from kafkalint.engine.findings import Finding, Severity, Solution
-from kafkalint.engine.problem_type import IMPACTS
 from kafkalint.model import Cluster
 from kafkalint.reporters import _language
 from kafkalint.reporters._prose import first_sentence, parts
@@ -21,14 +20,13 @@ _SETS = regex(r"(?<![\w.\"-])[\w.\"-]{1,100}+\s*[=:]\s*\S")
 
 @dataclass(frozen=True)
 class Entry:
-    """Findings with one cause, the most severe first.
+    """Findings with one cause, the worst first.
 
     Attributes:
         cause: The cause, if it has a title and fix of its own that apply to several rules here.
     """
 
     findings: tuple[Finding, ...]
-    impact: str
     cause: Cause | None = None
 
     @property
@@ -43,8 +41,15 @@ class Entry:
 
     @property
     def is_broken(self) -> bool:
-        """Whether something serious does not work now."""
-        return self.impact == "broken" and self.severity >= Severity.HIGH and not self.lead.effect
+        """Whether something does not work now, unless it is only a suggestion."""
+        return (
+            self.lead.impact == "broken" and self.severity > Severity.LOW and not self.lead.effect
+        )
+
+    @property
+    def is_serious(self) -> bool:
+        """Whether it fails a run by default."""
+        return self.severity >= Severity.HIGH
 
     @property
     def title(self) -> str:
@@ -67,11 +72,11 @@ class Entry:
         groups: dict[str, list[Finding]] = {}
         for finding in self.findings:
             groups.setdefault(finding.name, []).append(finding)
-        return [Entry(tuple(group), self.impact) for group in groups.values()]
+        return [Entry(tuple(group)) for group in groups.values()]
 
 
 def entries(findings: Iterable[Finding], by_message: bool = False) -> list[Entry]:
-    """Return the findings grouped by cause or else by rule: effects, broken, then by severity.
+    """Return the findings grouped by cause or else by rule, in reading order.
 
     With `by_message`, findings of one rule stay apart if they describe different problems. What
     is broken in a running cluster always does.
@@ -83,19 +88,22 @@ def entries(findings: Iterable[Finding], by_message: bool = False) -> list[Entry
         groups.setdefault((finding.cluster, cause, part), []).append(finding)
     # Entries of several clusters are one only if they have the same heading.
     merged: dict[object, Entry] = {}
-    for (_, cause, part), group in groups.items():
-        entry = _entry(group, cause)
+    by_cluster = [(_entry(group, cause), part) for (_, cause, part), group in groups.items()]
+    for entry, part in sorted(by_cluster, key=lambda pair: _position(pair[0])):
         key = (entry.lead.name, entry.severity, entry.cause, part)
         earlier = merged[key].findings if key in merged else ()
         merged[key] = replace(entry, findings=(*earlier, *entry.findings))
-    return sorted(
-        merged.values(),
-        key=lambda entry: (
-            not entry.lead.effect,
-            not entry.is_broken,
-            -entry.severity,
-            IMPACTS.index(entry.impact),
-        ),
+    return list(merged.values())
+
+
+def _position(entry: Entry) -> tuple[object, ...]:
+    """Order effects, what is broken, what fails the run, and the rest; each by `priority`."""
+    worst = (finding for finding in entry.findings if finding.severity is entry.severity)
+    return (
+        not entry.lead.effect,
+        not entry.is_broken,
+        -min(entry.severity, Severity.HIGH),
+        min(map(priority, worst)),
     )
 
 
@@ -108,12 +116,12 @@ def _part(finding: Finding, cause: Cause | None, by_message: bool) -> object:
 
 
 def _entry(findings: Sequence[Finding], cause: Cause | None) -> Entry:
-    ordered = sorted(
-        findings,
-        key=lambda finding: (-finding.severity, cause.rules.index(finding.rule.id) if cause else 0),
-    )
+    def rank(finding: Finding) -> tuple[int, bool, int]:
+        position = cause.rules.index(finding.rule.id) if cause else 0
+        return -finding.severity, not has_external_listener(finding), position
+
     is_shared = cause and cause.title and len({finding.rule.id for finding in findings}) > 1
-    return Entry(tuple(ordered), (cause or ordered[0]).impact, cause if is_shared else None)
+    return Entry(tuple(sorted(findings, key=rank)), cause if is_shared else None)
 
 
 def group_by_message(findings: Iterable[Finding]) -> list[list[Finding]]:

@@ -134,7 +134,7 @@ def tally(report: Report, cluster: Cluster) -> str:
     counts = Counter(item.status for item in report.checklist_of(cluster).values())
     met = f"{counts[Status.MET]} of {counts.total()} requirements"
     if not report.environment_of(cluster).is_production:
-        return say(f"For production, {met} are met (--env production)")
+        return say(f"For production, {met} are met")
     others = [s for s in (Status.NOT_MET, Status.UNKNOWN) if counts[s]]
     words = [say(f"{met} met"), *(say(f"{counts[s]} {STATUS_WORDS[s]}") for s in others)]
     if not counts[Status.NOT_MET] and report.verdict_of(cluster) is Verdict.NOT_READY:
@@ -161,8 +161,11 @@ def overall(report: Report) -> str:
 
 
 def matrix_clusters(report: Report) -> Sequence[Cluster]:
-    """Return the clusters that have a row in the matrix, the worst first."""
-    return worst_first(report) if report.is_fleet else production_clusters(report)
+    """Return the clusters of the matrix, the worst first: those in production, or else all."""
+    production = [] if report.is_fleet else production_clusters(report)
+    return production or [
+        cluster for cluster in worst_first(report) if report.checklist_of(cluster)
+    ]
 
 
 def production_clusters(report: Report) -> list[Cluster]:

@@ -160,7 +160,8 @@ def _states(report: Report, names: Mapping[Cluster, str]) -> Iterator[str]:
 
 def _requirements(report: Report, names: Mapping[Cluster, str]) -> Iterator[str]:
     """Yield the matrix of production clusters, and for a single one what is not met or unknown."""
-    clusters = _readiness.matrix_clusters(report)
+    has_matrix = report.is_fleet or _readiness.production_clusters(report)
+    clusters = _readiness.matrix_clusters(report) if has_matrix else []
     if clusters or report.unread:
         headings = ["cluster", "verdict", *(item.title for item in _readiness.all_requirements())]
         yield from ("", f"| {' | '.join(headings)} |", "|---|---|" + ":-:|" * (len(headings) - 2))

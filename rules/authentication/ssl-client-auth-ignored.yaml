@@ -1,6 +1,7 @@
 id: ssl-client-auth-ignored
 title: ssl.client.auth has no effect on SASL_SSL listeners
 impact: exposure
+ineffective: true
 severity: {production: medium, test: medium, development: low}
 for: node
 when: node.software == "kafka"

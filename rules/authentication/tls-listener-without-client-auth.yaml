@@ -2,6 +2,9 @@ id: tls-listener-without-client-auth
 title: TLS listener does not authenticate clients
 impact: exposure
 severity: {production: high, test: medium, development: off}
+escalate:
+  - when: listener.exposure == "public" && !listener.node.denies_anonymous
+    severity: {production: critical, test: high}
 for: listener
 when: listener.protocol == "SSL"
 require: listener.client_auth == "required"

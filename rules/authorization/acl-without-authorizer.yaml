@@ -1,6 +1,7 @@
 id: acl-without-authorizer
 title: ACLs are defined, but there is no authorizer
 impact: exposure
+ineffective: true
 severity: {production: high, test: medium, development: medium}
 for: cluster
 when: size(cluster.acls) > 0 && cluster.nodes.exists(node, node.software == "kafka")

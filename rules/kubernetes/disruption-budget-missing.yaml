@@ -41,6 +41,7 @@ problems:
     message: No PodDisruptionBudget limits evictions of {node.name}.
   selector-mismatch:
     title: PodDisruptionBudget selects other pods
+    ineffective: true
     message: No PodDisruptionBudget has a selector that matches the labels of {node.name}.
   budget-too-large:
     title: PodDisruptionBudget allows several evictions at once

@@ -1,6 +1,7 @@
 id: alert-ineffective
 title: Alert misses the problem or fires constantly
 impact: upkeep
+ineffective: true
 severity: {production: medium, test: medium, development: off}
 escalate:
   - when: alert.watches_required_signal

@@ -1,6 +1,7 @@
 id: alert-metric-not-emitted
 title: Alert uses a metric that is never reported
 impact: upkeep
+ineffective: true
 severity: {production: medium, test: medium, development: low}
 escalate:
   - when: alert.watches_required_signal

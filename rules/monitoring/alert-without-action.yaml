@@ -1,6 +1,7 @@
 id: alert-without-action
 title: Alert sends no notification
 impact: upkeep
+ineffective: true
 severity: {production: medium, test: low, development: off}
 escalate:
   - when: alert.watches_required_signal

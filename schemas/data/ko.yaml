@@ -42,7 +42,10 @@ phrases:
   1 not met: 미충족 {}개
   1 unknown: 알 수 없음 {}개
   "{}, but there are serious problems": "{}. 다만 심각한 문제가 있습니다"
-  For production, 1 of 1 requirements are met (--env production): 프로덕션 요구 사항 {1}개 중 {0}개를 충족합니다 (--env production)
+  For production, 1 of 1 requirements are met: 프로덕션 요구 사항 {1}개 중 {0}개를 충족합니다
+  For production: 프로덕션 기준
+  1 of 1 in production: 프로덕션 {1}개 중 {0}개
+  1 of 1: "{1}개 중 {0}개"
   1 with serious problems: 심각한 문제가 있는 클러스터 {}개
   no serious problems: 심각한 문제 없음
   "Canary on topic {}": "카나리(토픽 {})"
@@ -83,6 +86,7 @@ phrases:
   1 more findings: 발견 항목 {}건
   1 more notices: 알림 {}건
   details: 자세히
+  Next: 다음 명령
   "{} and 1 more": "{} 외 {}개"
   "and 1 more": 외 {}건
   "and {}": 그 외 {}
@@ -100,6 +104,8 @@ phrases:
   self-managed: 직접 운영
   a cluster described elsewhere: 다른 곳에서 정의한 클러스터
   "Checked for {}: {}.": "{} 기준 검사: {}."
+  Environments are assumed: 환경은 추정한 것입니다
+  To change that, use --env or `environments` in .kafkalint.yaml.: --env 또는 .kafkalint.yaml의 `environments`로 바꿀 수 있습니다.
   its path contains '{}': 경로에 '{}' 포함
   it matches {} in {}: "{1}의 패턴 {0}에 해당"
   its environment is set to '{}': 환경이 '{}'(으)로 설정됨
@@ -109,6 +115,7 @@ phrases:
   with its defaults: 기본값 기준
   no sign of development: 개발 환경이라는 단서 없음
   Compose with no sign of production: 프로덕션이라는 단서가 없는 Compose
+  the path of --var-file contains '{}': --var-file 경로에 '{}' 포함
   it is a Swarm stack: Swarm 스택임
   Ansible deploys it: Ansible로 배포함
   it advertises {}: advertised 주소가 {}임

@@ -141,7 +141,7 @@ def test_module_that_two_clusters_share_is_not_new(tree: Tree) -> None:
         }
     )
     commit()
-    options = ("--env", "production", "--select", "kafka-version-unsupported", "--since", "HEAD")
+    options = ("--fail-on", "medium", "--select", "kafka-version-unsupported", "--since", "HEAD")
     assert run(["check", *options]) == 0
     with (folder / "main.tf").open("a") as file:
         file.write(module.format("returns"))

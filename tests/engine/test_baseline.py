@@ -167,7 +167,7 @@ class TestCommand:
         cluster = 'resource "aws_msk_cluster" "kafka" {\n  kafka_version = "3.5.1"\n}\n'
         module = 'module "{}" {{\n  source = "./kafka"\n}}\n'
         folder = tree({"main.tf": module.format("orders"), "kafka/main.tf": cluster})
-        options = ["check", "--env", "production", "--select", "kafka-version-unsupported"]
+        options = ["check", "--fail-on", "medium", "--select", "kafka-version-unsupported"]
         assert run([*options, "--write-baseline", FILE]) == 0
         with (folder / "main.tf").open("a") as file:
             file.write(module.format("payments"))
@@ -176,6 +176,7 @@ class TestCommand:
     def test_fixed_findings_are_counted(
         self, project: Path, capsys: pytest.CaptureFixture[str]
     ) -> None:
+        (project / ".kafkalint.yaml").write_text("environments: {production: [infra]}\n")
         run(["check", "--write-baseline", FILE])
         fixed = {"kafka1": frozenset({"log-dirs-in-tmp"})}
         (project / "infra/compose.yml").write_text(compose(fixed, ["kafka1"]))

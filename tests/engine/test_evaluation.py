@@ -388,7 +388,7 @@ def test_subjects_are_named_by_their_kind(kind: str, subject: Entity, expected: 
     assert subject_names.describe(kind, subject) == expected
 
 
-def test_findings_are_sorted_by_severity_with_repeated_rules_last() -> None:
+def test_findings_are_sorted_by_severity_and_location() -> None:
     many = cluster(*(topic(f"t{line}", written(3, line)) for line in (9, 8)))
     mild = rule(
         "topic.partitions > 4",
@@ -398,8 +398,8 @@ def test_findings_are_sorted_by_severity_with_repeated_rules_last() -> None:
     findings = judge(mild, rule(), of=many).findings
     assert [(finding.rule.id, finding.locations[0].line) for finding in findings] == [
         ("too-few-partitions", 8),
-        ("a-mild-one", 8),
         ("too-few-partitions", 9),
+        ("a-mild-one", 8),
         ("a-mild-one", 9),
     ]
 

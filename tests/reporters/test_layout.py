@@ -56,7 +56,7 @@ def headings(text: str) -> list[str]:
     return re.findall(r"^\w+\[([a-z-]+)[/\]]", text, re.M)
 
 
-def test_one_cluster_fits_about_45_lines_of_80_columns_and_nothing_is_cut() -> None:
+def test_one_cluster_fits_50_lines_of_80_columns_and_nothing_is_cut() -> None:
     text = written({"compose.yml": SINGLE})
 
     assert text.startswith(
@@ -65,7 +65,7 @@ def test_one_cluster_fits_about_45_lines_of_80_columns_and_nothing_is_cut() -> N
     assert "\nNOT READY  0 of 9 requirements met, 9 not met\n" in text
     assert "  ✗ Zones           a single broker\n" in text
     assert "  Losing a broker: the cluster stops\n" in text
-    assert len(text.splitlines()) <= 48
+    assert len(text.splitlines()) <= 50
     assert max(map(len, text.splitlines())) <= 80
     assert "…" not in text
 
@@ -86,7 +86,7 @@ def test_findings_with_one_cause_are_one_entry() -> None:
 
 
 def test_outages_precede_the_verdict() -> None:
-    before_verdict = written({"compose.yml": BROKEN}).partition("NOT READY")[0]
+    before_verdict = written({"prod/compose.yml": BROKEN}).partition("NOT READY")[0]
 
     assert headings(before_verdict) == ["advertised-listener-unusable"]
 
@@ -94,7 +94,8 @@ def test_outages_precede_the_verdict() -> None:
 def test_development_cluster_is_never_called_ready() -> None:
     text = written({"compose.yml": LOCAL})
 
-    assert "Checked for development: it advertises only localhost.\n" in text
+    assert "Checked for development: Compose with no sign of production.\nTo change" in text
+    assert "  ✗ Zones           a single broker\n" in text
     assert "FIT FOR DEVELOPMENT\nFor production, 0 of 9 requirements are met" in text
     assert "READY" not in text
 

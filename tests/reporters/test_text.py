@@ -122,9 +122,10 @@ def test_report_ends_with_skipped_items_and_counts() -> None:
     assert written(report()).endswith(
         "not checked: infra/old.properties:3: is not UTF-8 text\n"
         "\n"
-        "2 problems (1 critical, 1 high)\n"
         "1 check unknown: --show undecided\n"
         "1 finding suppressed: --show suppressed\n"
+        "NOT READY · 2 problems (1 critical, 1 high)\n"
+        f"Next: kafkalint explain {report().findings[0].rule.id}\n"
     )
 
 

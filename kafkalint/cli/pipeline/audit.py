@@ -40,6 +40,7 @@ class Options(Record):
         suppressions_from: The trusted revision, which also supplies the custom rules.
         variables: The supplied variables, except for those in `var_files`.
         var_files: The paths of Terraform variable files.
+        env_files: The paths of the files that supplied `variables`.
         stdin: The content of the path "-", audited as the file `stdin_filename`.
     """
 
@@ -55,6 +56,7 @@ class Options(Record):
     suppressions_from: str = ""
     variables: Mapping[str, str] = field(default_factory=dict)
     var_files: tuple[str, ...] = ()
+    env_files: tuple[str, ...] = ()
     values: tuple[str, ...] = ()  # Helm values files, in increasing precedence
     stdin: bytes | None = None
     stdin_filename: str = ""
@@ -232,6 +234,7 @@ def _report(
         is_shown,
         configuration.environment,
         options.progress,
+        env_files=options.env_files,
     )
     declared = configuration.values.get("declared", {})
     checklists = {id(x): readiness.checklist(x, declared, results.notices) for x in clusters}

@@ -152,7 +152,9 @@ def _mounted_elsewhere(
     kept = [
         cluster.used_files
         for cluster in users
-        if (configuration.environment(cluster) or environments.choose(cluster)).is_production
+        if (
+            configuration.environment(cluster) or environments.choose(cluster, options.env_files)
+        ).is_production
     ]
     return {path for cluster in users for path in paths & cluster.used_files}.difference(*kept)
 

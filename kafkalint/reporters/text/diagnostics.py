@@ -49,7 +49,8 @@ class Diagnostics:
         if finding.rule.is_preview:
             notes.append(say("new rule, fails no check yet"))
         if self._cluster_names:
-            clusters = (cluster for member in entry.findings for cluster in member.clusters)
+            alike = entry.by_rule()[0].findings  # the title may not be true of the others
+            clusters = (cluster for member in alike for cluster in member.clusters)
             names = list(dict.fromkeys(self._cluster_names[cluster] for cluster in clusters))
             notes.append(names[0] if len(names) == 1 else plural(len(names), "cluster"))
         note = ", ".join(filter(None, notes))

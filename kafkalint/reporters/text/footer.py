@@ -9,7 +9,7 @@ from rich.text import Text
 from kafkalint.core.notices import Notice
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Report
-from kafkalint.reporters import Style, _clusters, _notices
+from kafkalint.reporters import Style, _clusters, _notices, _readiness
 from kafkalint.reporters._entries import entries
 from kafkalint.reporters._language import listed, plural, say
 from kafkalint.reporters._locations import location
@@ -56,7 +56,18 @@ def notices(all_notices: Sequence[Notice], style: Style, paint: Paint) -> Iterat
 
 
 def counts(report: Report, style: Style, paint: Paint) -> Iterator[str]:
-    """Yield the numbers of problems, suggestions and other results, with the options for each."""
+    """Yield the numbers of results with the options that show them, and last the verdict."""
+    others = {
+        "undecided": (len(report.undecided), "unknown"),
+        "suppressed": (len(report.suppressed), "suppressed"),
+        "accepted": (len(report.accepted), report.known_from),
+    }
+    for option, (number, state) in others.items():
+        if number and option not in style.show:
+            counted = plural(number, "check" if option == "undecided" else "finding")
+            yield from paint.wrap(
+                paint.text(f"{say(f'{counted} {state}')}: --show {option}", "dim"), 0, 2
+            )
     problems = style.problems(report.active)
     suggestions = len(report.active) - len(problems)
     if problems:
@@ -74,15 +85,21 @@ def counts(report: Report, style: Style, paint: Paint) -> Iterator[str]:
         total += f", {plural(len(entries(low)), 'suggestion')}"
     if report.active and not style.full:
         total += f" · {say('details')}: --full"
-    yield from paint.wrap(total, 0, 2)
-    others = {
-        "undecided": (len(report.undecided), "unknown"),
-        "suppressed": (len(report.suppressed), "suppressed"),
-        "accepted": (len(report.accepted), report.known_from),
-    }
-    for option, (number, state) in others.items():
-        if number and option not in style.show:
-            counted = plural(number, "check" if option == "undecided" else "finding")
-            yield from paint.wrap(
-                paint.text(f"{say(f'{counted} {state}')}: --show {option}", "dim"), 0, 2
-            )
+    parts = [part for part in (_verdict(report, paint), total) if part]
+    line = Text(" · ").join(parts)
+    for text in [line] if line.cell_len <= paint.width else parts:
+        yield from paint.wrap(text, 0, 2)
+
+
+def _verdict(report: Report, paint: Paint) -> Text | None:
+    """Return the worst verdict, and for several clusters how many have it."""
+    production = _readiness.production_clusters(report)
+    clusters = production or _readiness.matrix_clusters(report)
+    if not clusters:
+        return None
+    words = [_readiness.verdict_words(report, cluster) for cluster in clusters]
+    verdict = paint.text(words[0].upper(), report.verdict_of(clusters[0]))
+    if len(report.kafka_clusters) + len(report.unread) == 1:
+        return verdict
+    share = f"{words.count(words[0])} of {len(clusters)}{' in production' if production else ''}"
+    return Text.assemble(verdict, f" ({say(share)})")

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 from itertools import chain
 
 from kafkalint.core.crashes import until_crash
-from kafkalint.engine.findings import Report, Severity
+from kafkalint.engine.findings import Report
 from kafkalint.reporters import Style, _changes, _clusters, _history, _readiness
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import say
-from kafkalint.reporters.text import footer, overview
+from kafkalint.reporters.text import footer, next_command, overview
 from kafkalint.reporters.text.diagnostics import Diagnostics
 from kafkalint.reporters.text.paint import Paint
 
@@ -42,13 +43,32 @@ class Layout:
             self._rendered(block)
             for block in until_crash(body, report.notices, "writing the report")
         ]
-        totals = self._rendered(footer.counts(report, style, paint)) if self._names else []
+        totals = self._rendered(self._conclusion()) if self._names else []
         blocks += [list(footer.notices(report.notices, style, paint)), totals]
         for number, block in enumerate(filter(None, blocks)):
             yield from ([""] if number else []) + block
 
     def _rendered(self, block: _Block) -> list[str]:
         return list(until_crash(block, self._report.notices, "writing the report"))
+
+    def _conclusion(self) -> _Block:
+        report, style, paint = self._report, self._style, self._paint
+        yield from footer.counts(report, style, paint)
+        if command := next_command.suggest(report, style, self._detailed):
+            # Not wrapped, so that it can be copied.
+            yield f"{say('Next')}: {paint(command, 'bold')}"
+
+    @cached_property
+    def _problems(self) -> list[Entry]:
+        problems = self._style.problems(self._report.active)
+        return entries(finding for finding in problems if not finding.effect)
+
+    @cached_property
+    def _detailed(self) -> list[Entry]:
+        """The entries that show their location and fix; serious ones take precedence."""
+        broken = sum(entry.is_broken and entry.is_serious for entry in self._problems)
+        ordered = sorted(self._problems, key=lambda entry: not entry.is_serious)
+        return ordered[: _DETAILED_ENTRIES + (broken > _DETAILED_ENTRIES)]
 
     def _effects(self) -> Iterator[_Block]:
         paint, lines = self._paint, []
@@ -71,9 +91,8 @@ class Layout:
 
     def _short(self) -> Iterator[_Block]:
         report, paint = self._report, self._paint
-        problems = entries(x for x in self._style.problems(report.active) if not x.effect)
+        problems, detailed = self._problems, self._detailed
         broken = [entry for entry in problems if entry.is_broken]
-        detailed = problems[: _DETAILED_ENTRIES + (len(broken) > _DETAILED_ENTRIES)]
         if len(report.clusters) == 1 and not report.is_fleet:
             (cluster,) = report.clusters
             yield overview.heading(report, cluster, self._names[cluster], paint)
@@ -81,8 +100,8 @@ class Layout:
             yield from self._broken(broken, detailed)
             yield overview.canary(cluster, paint)
             yield overview.verdict(report, cluster, paint)
+            yield overview.checklist(report, cluster, paint)
             if report.environment_of(cluster).is_production:
-                yield overview.checklist(report, cluster, paint)
                 yield overview.losses(cluster, paint)
         else:
             yield self._title()
@@ -102,7 +121,7 @@ class Layout:
         yield (
             line
             for entry in listed
-            if entry not in detailed and entry.severity >= Severity.HIGH
+            if entry not in detailed and (entry.is_serious or entry.lead.is_malfunction)
             for line in self._diagnostics.heading(entry)
         )
 

@@ -12,7 +12,7 @@ from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.reporters import Style, _canary, _clusters, _losses, _readiness, _state
 from kafkalint.reporters._entries import entries
-from kafkalint.reporters._language import say
+from kafkalint.reporters._language import listed, say
 from kafkalint.reporters._readiness import MARKS, VERDICT_MARKS
 from kafkalint.reporters.text.paint import Paint, columns, padded
 
@@ -24,6 +24,8 @@ def heading(report: Report, cluster: Cluster, name: str, paint: Paint) -> Iterat
     yield from paint.wrap(paint.text(name, "bold") + paint.text(details), 0, 2)
     if cluster.running is None:
         yield from paint.wrap(paint.text(_clusters.environment_reason(environment), "dim"), 0)
+        if environment.is_assumed:
+            yield from paint.wrap(paint.text(say(_clusters.CHANGE_ENVIRONMENT), "dim"), 0)
 
 
 def state(cluster: Cluster, paint: Paint) -> Iterator[str]:
@@ -99,7 +101,9 @@ def losses_in_full(cluster: Cluster, paint: Paint) -> Iterator[str]:
 
 def _environment_note(report: Report, cluster: Cluster) -> str:
     environment = report.environment_of(cluster)
-    return "" if environment.is_production else f" ({say(environment.name)})"
+    return (
+        f" ({say(environment.name)})" if report.is_fleet and not environment.is_production else ""
+    )
 
 
 def matrix(
@@ -125,6 +129,10 @@ def matrix(
     fixed = 5 + columns(" ".join(headings)) + 1 + max(text.cell_len for text in notes)
     width = max(map(columns, (*names.values(), *unread)), default=0)
     names_fit = width <= paint.width - fixed
+    # Under "For production", the verdict for another environment would read as ready.
+    has_verdicts = report.is_fleet or bool(_readiness.production_clusters(report))
+    if clusters and not has_verdicts:
+        yield paint(say("For production"), "bold")
     if clusters or unread:
         yield " " * (width + 5 if names_fit else 2) + paint(" ".join(headings), "dim")
     for name, state in unread.items():
@@ -143,7 +151,14 @@ def matrix(
         ]
         if names_fit:
             mark = paint(VERDICT_MARKS[cluster_verdict], cluster_verdict)
-            row = [mark, padded(name, width), *cells, *paint.render(worst[cluster])]
+            row = [
+                mark if has_verdicts else " ",
+                padded(name, width),
+                *cells,
+                *paint.render(worst[cluster]),
+            ]
+        elif not has_verdicts:
+            row = [*cells, name]
         else:
             row = [
                 *cells,
@@ -157,3 +172,16 @@ def matrix(
         yield from paint.wrap(paint.text(legend, "dim"), 4)
     for line in _readiness.other_environments(report):
         yield from paint.wrap(line, 2, 4)
+    yield from _assumptions(report, paint)
+
+
+def _assumptions(report: Report, paint: Paint) -> Iterator[str]:
+    environments = [report.environment_of(x) for x in report.clusters if x.running is None]
+    if assumed := [environment for environment in environments if environment.is_assumed]:
+        reasons = listed((say(x.reason) for x in assumed if x.is_production), 2)
+        note = f" ({say('production')}: {reasons})" if reasons else ""
+        for line in (
+            f"{say('Environments are assumed')}{note}.",
+            say(_clusters.CHANGE_ENVIRONMENT),
+        ):
+            yield from paint.wrap(paint.text(line, "dim"), 2, 4)

@@ -13,7 +13,7 @@ from kafkalint.model.facts.authentication.clients import requires_authentication
 from kafkalint.model.facts.containers.admin_consoles import admin_interface_of
 from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import brokers, is_broker
+from kafkalint.model.facts.nodes import is_broker
 
 WILDCARD_ADDRESSES = frozenset({"", "0.0.0.0", "::"})
 
@@ -253,14 +253,6 @@ def has_own_network(container: Container | None) -> bool:
 def is_bound_to_loopback(listener: Listener) -> Value[bool]:
     """Return whether the listener binds a loopback address."""
     return listener.host.map(is_loopback)
-
-
-@fact
-def is_private(cluster: Cluster) -> bool:
-    """Return whether the brokers are in a container or cloud network with no public port."""
-    opened = (exposure(candidate) for node in brokers(cluster) for candidate in listeners(node))
-    is_among_machines = cluster.platform == "vm" or cluster.running is not None
-    return not is_among_machines and not any(value.or_else("") == "public" for value in opened)
 
 
 @fact
