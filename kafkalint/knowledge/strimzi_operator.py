@@ -7,15 +7,21 @@ KafkaCluster and kafka-versions.yaml of the operator's source.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, NamedTuple
 
 from kafkalint.core.package_data import json_table
 from kafkalint.core.regex import regex
-from kafkalint.knowledge.versions import parts
+from kafkalint.core.values import Origin
+from kafkalint.knowledge.versions import minor, parts
 
 LISTENER_NAME = regex(r"[a-z0-9]{1,11}")
 _RELEASE = regex(r"[0-9]{1,4}\.[0-9]{1,4}\.[0-9]{1,4}")
+_MINOR = regex(r"(\d+\.\d+)[\d.]*")
+_CONSTRAINT = regex(r"[\d.xX*v<>=!~^|, ]{1,100}")
+_EARLIER, _LATER = "0.22", "1.999"
+"""Stand-ins for all releases before and after those in the data."""
 
 
 class Release(NamedTuple):
@@ -38,39 +44,105 @@ def releases() -> Mapping[str, Release]:
     }
 
 
-def possible_releases(api: str, kafka: str = "") -> tuple[str, ...]:
-    """Return the operator releases that support an API version and a Kafka version."""
-    return tuple(
-        name
-        for name, release in releases().items()
-        if api in release.apis and (not kafka or kafka in release.kafka)
-    )
+@dataclass(frozen=True)
+class Operator:
+    """The range of operator releases that may run a resource.
 
-
-def defaults_to_kraft(release: str) -> bool:
-    """Return whether a release uses KRaft and node pools without annotations."""
-    return _numbers(release) >= (0, 48)
-
-
-def is_without_zookeeper(release: str) -> bool:
-    """Return whether a release has dropped ZooKeeper support."""
-    return _numbers(release) >= (0, 46)
-
-
-def is_unsupported_version(kafka: str, candidates: Collection[str]) -> bool:
-    """Return whether all candidate operator releases reject a Kafka version.
-
-    False for vendor versions ("3.9.0.1.4") and versions outside the data, because an operator patch
-    release may add a Kafka version.
+    Attributes:
+        releases: Minor releases, oldest first; never empty. They may be outside the data.
+        pins: Where the files install the operator.
+        follows_latest: Whether it is upgraded to every new release automatically.
     """
-    if not candidates or not _RELEASE.fullmatch(kafka):
-        return False
-    wanted = _numbers(kafka)
-    run = {_numbers(version) for name in candidates for version in releases()[name].kafka}
-    known = {_numbers(version) for release in releases().values() for version in release.kafka}
-    patches = [version for version in known if version[:2] == wanted[:2]]
-    is_known = bool(patches) and wanted <= max(patches)
-    return is_known and wanted not in run and wanted[:2] != max(run)[:2]
+
+    releases: tuple[str, ...]
+    pins: tuple[Origin, ...] = ()
+    follows_latest: bool = False
+
+    def __str__(self) -> str:
+        """Return the range in SemVer notation: "0.42", "0.40 - 0.44" or ">=1.0"."""
+        first, last = self.releases[0], self.releases[-1]
+        if last == _LATER:
+            return f">{[*releases()][-1]}" if first == last else f">={first}"
+        if first == _EARLIER:
+            return f"<={last}"
+        return first if first == last else f"{first} - {last}"
+
+    @property
+    def is_covered(self) -> bool:
+        """Whether the data describes a release in the range."""
+        return not releases().keys().isdisjoint(self.releases)
+
+    @property
+    def needs_node_pools(self) -> bool:
+        """Whether every release has dropped ZooKeeper and `spec.kafka.replicas`."""
+        return self.is_at_least("0.46")
+
+    def is_at_least(self, release: str) -> bool:
+        """Return whether the whole range is `release` or later."""
+        return _numbers(self.releases[0]) >= _numbers(release)
+
+    def is_at_most(self, release: str) -> bool:
+        """Return whether the whole range is `release` or earlier."""
+        return _numbers(self.releases[-1]) <= _numbers(release)
+
+    def may_run(self, kafka: str) -> bool:
+        """Return whether a release in the range may support a Kafka version."""
+        return any(_may_run(release, kafka) for release in self.releases)
+
+    def running(self, kind: str, api: str, kafka: str) -> Operator:
+        """Narrow the range to the releases that accept a resource's API and Kafka versions.
+
+        A version that no release accepts does not narrow it, so that checks can report it.
+        """
+        serving = [name for name in self.releases if _may_serve(name, kind, api)] or self.releases
+        running = [name for name in serving if _may_run(name, kafka)] or serving
+        return replace(self, releases=tuple(running))
+
+
+def matching_releases(constraints: Collection[str] = ()) -> tuple[str, ...]:
+    """Return the releases that meet any SemVer constraint; all if one is not understood."""
+    everything = (_EARLIER, *releases(), _LATER)
+    if not constraints or not all(map(_CONSTRAINT.fullmatch, constraints)):
+        return everything
+    from kafkalint.syntax.go_templates.number_functions import meets
+
+    constraint = "||".join(constraints)
+    names = {*everything, *(match[1] for match in _MINOR.finditer(constraint))}
+    candidates = [f"{name}.{patch}" for name in names for patch in (0, 999)]
+    candidates += _RELEASE.findall(constraint)
+    matching = {minor(version) for version in candidates if meets(constraint, version)}
+    return tuple(sorted(matching, key=_numbers)) or everything
+
+
+def api_removed_in(kind: str, api: str) -> str:
+    """Return the first release that no longer serves an API version of a kind, or ""."""
+    if api in ("v1alpha1", "v1beta1"):
+        return "1.0" if kind in ("KafkaTopic", "KafkaUser") else "0.23"
+    return "1.0" if api == "v1beta2" else ""
+
+
+def _may_serve(release: str, kind: str, api: str) -> bool:
+    if removed := api_removed_in(kind, api):
+        return _numbers(release) < _numbers(removed)
+    if release in releases():
+        return api in releases()[release].apis
+    return _numbers(release) > _numbers(_EARLIER)
+
+
+def _may_run(release: str, kafka: str) -> bool:
+    if not _RELEASE.fullmatch(kafka):  # unknown, or a vendor's version such as "3.9.0.1.4"
+        return True
+    oldest, *_, newest = releases().values()
+    if _numbers(release) <= _numbers(_EARLIER):
+        return _numbers(kafka) < _numbers(oldest.kafka[-1])
+    if release not in releases():
+        return _numbers(kafka) >= _numbers(newest.kafka[0])
+    # A patch release of the operator may add a patch release of Kafka.
+    supported = releases()[release].kafka
+    is_listed = any(kafka in other.kafka for other in releases().values())
+    return kafka in supported or minor(kafka) in map(
+        minor, supported[-1:] if is_listed else supported
+    )
 
 
 @cache
@@ -123,8 +195,3 @@ def broker_address_options() -> Mapping[str, Collection[str]]:
 def v1_replacement(kind: str, path: str) -> str:
     """Return what replaces a field that `v1` removed, or ""; `path=text` denotes one value."""
     return str(_data()["v1_replacements"].get(kind, {}).get(path, ""))
-
-
-def may_prefer_zones(candidates: Collection[str]) -> bool:
-    """Return whether `rack` may add a preferred zone anti-affinity, as it did up to 0.48."""
-    return not candidates or any((parts(name) or ()) < (0, 49) for name in candidates)

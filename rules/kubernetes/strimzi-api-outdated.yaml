@@ -8,29 +8,31 @@ check: kubernetes.strimzi_api.outdated
 references:
   - https://strimzi.io/docs/operators/latest/deploying.html#assembly-api-conversion-str
 why: >-
-  After an upgrade to Strimzi 1.0, Kubernetes rejects the file and no change in it reaches the
+  After an operator upgrade, Kubernetes rejects the file and no change in it reaches the
   cluster.
 problems:
   version-outdated:
-    title: Strimzi 1.0 does not serve this API version
-    message: "{resource.name} uses apiVersion v1beta2, which Strimzi 1.0 and later reject."
+    title: Later Strimzi releases do not serve this API version
+    message: "{resource.name} uses apiVersion {version}, which Strimzi {release} and later reject."
     fix:
       summary: >-
         While you run Strimzi 0.49 to 0.51, convert all Strimzi resources to v1 with
         `v1-api-conversion.sh convert-file`
-      note: The tool is a separate download on Strimzi's release page.
+      note: >-
+        The tool is a separate download on Strimzi's release page. Convert older versions to v1beta2
+        with Strimzi 0.22 first.
 ko:
   title: Strimzi API 버전이 지원 중단 예정입니다
-  why: Strimzi 1.0으로 업그레이드하면 Kubernetes가 파일을 거부하여 변경이 클러스터에 적용되지 않습니다.
+  why: 오퍼레이터를 업그레이드하면 Kubernetes가 파일을 거부하여 변경이 클러스터에 적용되지 않습니다.
   problems:
     version-outdated:
-      title: Strimzi 1.0은 이 API 버전을 제공하지 않습니다
-      message: "{resource.name}의 apiVersion은 Strimzi 1.0부터 거부되는 v1beta2입니다."
+      title: 이후 Strimzi 릴리스는 이 API 버전을 제공하지 않습니다
+      message: "{resource.name}의 apiVersion은 Strimzi {release}부터 거부되는 {version}입니다."
       fix:
         summary: >-
           Strimzi 0.49~0.51을 사용하는 동안 `v1-api-conversion.sh
           convert-file`로 모든 Strimzi 리소스를 v1로 변환합니다
-        note: 이 도구는 Strimzi 릴리스 페이지에서 따로 내려받습니다.
+        note: 이 도구는 Strimzi 릴리스 페이지에서 따로 내려받습니다. 더 오래된 버전은 먼저 Strimzi 0.22에서 v1beta2로 변환하십시오.
 examples:
   - bad: strimzi
     name: a version that ends with Strimzi 1.0

@@ -112,6 +112,11 @@ examples:
   - bad: strimzi
     name: an API version of Strimzi 0.22
     text: |
+      apiVersion: operators.coreos.com/v1alpha1
+      kind: Subscription
+      metadata: {name: strimzi}
+      spec: {name: strimzi-kafka-operator, channel: strimzi-0.38.x}
+      ---
       # finding: version-removed
       apiVersion: kafka.strimzi.io/v1beta1
       kind: Kafka

@@ -94,6 +94,13 @@ problems:
             strimzi.io/kraft: enabled
             strimzi.io/node-pools: enabled
       note: If the cluster already runs with ZooKeeper, restore spec.zookeeper and migrate it instead.
+  node-pools-missing:
+    title: Cluster has no node pool
+    message: >-
+      {resource.name} has no KafkaNodePool, and Strimzi {release} ignores spec.kafka.replicas.
+    why: Since Strimzi 0.46, only node pools define brokers and controllers, so no node starts.
+    fix: >-
+      Move replicas and storage to KafkaNodePool resources with the roles broker and controller.
   pool-without-roles:
     title: Node pool has no roles
     message: In {resource.name}, {item} has no roles.
@@ -217,6 +224,11 @@ ko:
       fix:
         summary: Kafka 리소스에서 KRaft와 노드 풀을 활성화합니다
         note: 이미 ZooKeeper로 운영 중인 클러스터라면 대신 spec.zookeeper를 복원하고 마이그레이션하십시오.
+    node-pools-missing:
+      title: 클러스터에 노드 풀이 없습니다
+      message: "{resource.name}에 KafkaNodePool이 없으며 Strimzi {release}에서는 spec.kafka.replicas가 무시됩니다."
+      why: Strimzi 0.46부터는 노드 풀만 브로커와 컨트롤러를 정의하므로 어떤 노드도 시작되지 않습니다.
+      fix: replicas와 storage를 broker 및 controller 역할의 KafkaNodePool 리소스로 옮깁니다.
     pool-without-roles:
       title: 노드 풀에 역할이 없습니다
       message: "{resource.name}의 {item}에 roles가 없습니다."
@@ -738,3 +750,15 @@ examples:
         name: open_orders
         labels: {strimzi.io/cluster: orders}
       spec: {partitions: 3, replicas: 3}
+  - bad: strimzi
+    name: every release that runs Kafka 4 needs node pools
+    text: |
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          version: 4.0.0
+          # finding: node-pools-missing
+          replicas: 3
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]

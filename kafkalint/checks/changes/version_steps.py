@@ -9,7 +9,7 @@ from kafkalint.checks.changes.working_nodes import differs, strimzi_kafka, worki
 from kafkalint.checks.kubernetes.strimzi_validation import unsupported_version
 from kafkalint.checks.settings.keys import missing_in_version
 from kafkalint.core.values import Value, absent, any_of, known
-from kafkalint.knowledge import strimzi_operator, versions
+from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions.settings import definition
 from kafkalint.model import Cluster, Node, Transition
 from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
@@ -85,8 +85,7 @@ def _is_older(one: Value[str], other: Value[str]) -> bool:
 
 def _lacks_zookeeper(node: Node) -> bool:
     kafka = strimzi_kafka(node.cluster)
-    releases = kafka.operators if kafka else ()
-    is_dropped = bool(releases) and all(map(strimzi_operator.is_without_zookeeper, releases))
+    is_dropped = kafka is not None and kafka.operator.needs_node_pools
     return is_dropped or versions.at_least(node.version, "4.0").or_else(False)
 
 

@@ -4,31 +4,35 @@ from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.kubernetes.strimzi_schema import violations
+from kafkalint.knowledge.strimzi_operator import api_removed_in
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.strimzi import StrimziKafka, StrimziResource
-
-_CURRENT_VERSIONS = ("v1", "v1beta2")
-_SERVED_LONGER = ("KafkaTopic", "KafkaUser")
 
 
 @check
 def outdated(resource: DeclaredResource) -> Problems:
-    """Yield a `Kafka` of v1beta2; it stands for the other resources of its cluster."""
-    if isinstance(resource, StrimziKafka) and resource.manifest.version == "v1beta2":
-        yield Problem("version-outdated", [resource.get("apiVersion").place])
+    """Yield an API version that only a later operator rejects.
+
+    A `Kafka` stands for the other resources of its cluster.
+    """
+    if isinstance(resource, StrimziKafka):
+        yield from _api_version(resource, "version-outdated", is_removed=False)
 
 
 @check
 def removed(resource: DeclaredResource) -> Problems:
-    """Yield an API version that is no longer served, or the fields of other versions."""
+    """Yield an API version that no possible operator serves, or the fields of other versions."""
     yield from violations(resource, "field-removed", "field-not-in-operator")
-    if not isinstance(resource, StrimziResource) or resource.kafka is None:
-        return
-    kind, version = resource.manifest.kind, resource.manifest.version
-    if version not in _CURRENT_VERSIONS:
-        release = "1.0" if kind in _SERVED_LONGER else "0.23"
-        origins = [resource.get("apiVersion").place]
-        yield Problem("version-removed", origins, version=version, release=release)
+    if isinstance(resource, StrimziResource):
+        yield from _api_version(resource, "version-removed", is_removed=True)
+
+
+def _api_version(resource: StrimziResource, code: str, is_removed: bool) -> Problems:
+    version, operator = resource.manifest.version, resource.operator
+    release = api_removed_in(resource.manifest.kind, version)
+    if release and operator.is_at_least(release) == is_removed:
+        origins = (resource.get("apiVersion").place, *(operator.pins if is_removed else ()))
+        yield Problem(code, origins, version=version, release=release)
 
 
 @check

@@ -15,7 +15,7 @@ from kafkalint.knowledge.strimzi_schemas import ANY, ITEMS, Schema
 from kafkalint.model import DeclaredResource
 from kafkalint.model.facts import once
 from kafkalint.model.kubernetes.fields import Field
-from kafkalint.model.kubernetes.strimzi import OperatedResource, StrimziResource
+from kafkalint.model.kubernetes.strimzi import OperatedResource
 from kafkalint.syntax import scalar
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
@@ -38,13 +38,10 @@ def _violations(resource: OperatedResource) -> dict[tuple[str, str], Problem | V
     schema = strimzi_schemas.spec(resource.manifest.kind, resource.manifest.version)
     if schema is None:
         return {}
-    *older, newest = strimzi_schemas.releases()
-    kafka = resource.kafka if isinstance(resource, StrimziResource) else None
-    may_be_newer = newest in schema.releases
-    if resource.operators and schema.releases.issuperset(resource.operators):
-        schema, may_be_newer = replace(schema, releases=frozenset(resource.operators)), False
-    elif kafka and kafka.releases and set(older).issuperset(kafka.releases):
-        may_be_newer = False
+    newest = strimzi_schemas.releases()[-1]
+    may_be_newer = newest in schema.releases and not resource.operator.is_at_most(newest)
+    if possible := schema.releases.intersection(resource.operator.releases):
+        schema = replace(schema, releases=possible)
     merged: dict[tuple[str, str], list[Problem]] = {}
     validator = _Validator(resource, schema)
     for problem in validator.validate(resource.get("spec"), schema, (), resource.get()):
@@ -111,14 +108,14 @@ class _Validator:
     def _of_other_version(
         self, field: Field, path: _Path, item: str, value: str = ""
     ) -> Problem | None:
-        kind, operators = self.resource.manifest.kind, self.resource.operators
+        kind, operator = self.resource.manifest.kind, self.resource.operator
         for api in (self.spec.api, "v1beta2"):
             other = _at(strimzi_schemas.spec(kind, api), path)
             if other is None or (value and value not in other.values):
                 continue
             if api == self.spec.api:
-                origins = (field.place, *operators.values())
-                return Problem("field-not-in-operator", origins, item, releases=tuple(operators))
+                origins = (field.place, *operator.pins)
+                return Problem("field-not-in-operator", origins, item, releases=str(operator))
             replacement = strimzi_operator.v1_replacement(kind, item)
             return Problem("field-removed", [field.place], item, replacement=replacement)
         return None

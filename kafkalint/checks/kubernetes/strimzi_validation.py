@@ -47,6 +47,7 @@ def rejected(resource: DeclaredResource) -> Problems:
         yield from unsupported_version(resource, cluster.kafka.get("version").text())
         yield from _zookeeper(resource)
         yield from _kraft(cluster)
+        yield from _node_pools(cluster)
         yield from _roles(cluster)
         owners = {pool.name: pool.field for pool in cluster.pools} or {"spec.kafka": cluster.kafka}
         for owner, field in owners.items():
@@ -57,20 +58,17 @@ def rejected(resource: DeclaredResource) -> Problems:
 
 def unsupported_version(resource: StrimziResource, version: Value[str]) -> Problems:
     """Yield a problem if no operator that may run the resource supports the Kafka version."""
-    api = resource.manifest.version
-    serving = strimzi_operator.possible_releases(api)
-    installed = [release for release in resource.operators if release in serving]
-    if not strimzi_operator.is_unsupported_version(version.or_else(""), installed or serving):
+    operator, api = resource.operator, resource.manifest.version
+    if not operator.is_covered or operator.may_run(version.or_else("")):
         return
-    if installed:
-        origins = (*version.origins, *(resource.operators[release] for release in installed))
-        supported = strimzi_operator.releases()[installed[-1]].kafka
+    if operator.pins:
+        *_, newest = filter(None, map(strimzi_operator.releases().get, operator.releases))
         yield Problem(
             "version-not-in-operator",
-            origins,
+            (*version.origins, *operator.pins),
             version=version,
-            release=installed[-1],
-            supported=supported,
+            release=str(operator),
+            supported=newest.kafka,
         )
     else:
         yield Problem("version-not-in-api", version.origins, version=version, api=api)
@@ -84,19 +82,19 @@ def _connect_cluster(spec: Field) -> Problems:
 
 
 def _zookeeper(resource: StrimziKafka) -> Problems:
-    cluster, operators = resource.kafka, resource.operators
+    cluster, operator = resource.kafka, resource.operator
     zookeeper, replicas = cluster.spec.get("zookeeper"), cluster.kafka.get("replicas")
     if not zookeeper.is_known or replicas.is_absent:
         return
     version = cluster.kafka.get("version").text()
-    is_kraft_only = operators and all(map(strimzi_operator.is_without_zookeeper, operators))
+    is_kraft_only = operator.pins and operator.needs_node_pools
     if not cluster.pools and versions.at_least(version, "4.0").or_else(False):
         yield Problem("zookeeper-unsupported", version.origins, software="Kafka", version=version)
     elif is_kraft_only and replicas.is_known and KRAFT not in cluster.resource.annotations:
-        origins = (zookeeper.place, *operators.values())
-        yield Problem("zookeeper-unsupported", origins, software="Strimzi", version=min(operators))
-    elif resource.automatic_upgrades and _is_disabled(cluster, KRAFT):
-        yield Problem("operator-not-pinned", (zookeeper.place, *resource.automatic_upgrades))
+        origins = (zookeeper.place, *operator.pins)
+        yield Problem("zookeeper-unsupported", origins, software="Strimzi", version=str(operator))
+    elif operator.follows_latest and _is_disabled(cluster, KRAFT):
+        yield Problem("operator-not-pinned", (zookeeper.place, *operator.pins))
 
 
 def _is_disabled(cluster: DescribedKafka, annotation: str) -> bool:
@@ -108,12 +106,18 @@ def _kraft(cluster: DescribedKafka) -> Problems:
     if (versions.parts(metadata.or_else("")) or _OLDEST_METADATA) < _OLDEST_METADATA:
         yield Problem("metadata-version-too-old", metadata.origins, version=metadata)
     # KRaft is opt-in up to Strimzi 0.47 (KafkaAssemblyOperator.reconcile).
-    releases = cluster.releases if version.is_known else ()
-    is_opt_in = releases and not any(map(strimzi_operator.defaults_to_kraft, releases))
+    is_opt_in = version.is_known and cluster.operator.is_at_most("0.47")
     missing = tuple(key for key in (KRAFT, NODE_POOLS) if _is_disabled(cluster, key))
     if is_opt_in and missing and cluster.spec.get("zookeeper").is_absent:
         origins = [root(cluster.resource).place]
         yield Problem("kraft-not-enabled", origins, version=version, annotations=missing)
+
+
+def _node_pools(cluster: DescribedKafka) -> Problems:
+    # Without spec.kafka.replicas, the pools are evidently in files that are not checked.
+    operator, replicas = cluster.operator, cluster.kafka.get("replicas")
+    if operator.needs_node_pools and cluster.is_kraft and replicas.is_known and not cluster.pools:
+        yield Problem("node-pools-missing", (replicas.place, *operator.pins), release=str(operator))
 
 
 def _roles(cluster: DescribedKafka) -> Problems:
@@ -189,7 +193,7 @@ def ignored_settings(resource: DeclaredResource) -> Problems:
     cluster = resource.kafka
     listeners = [listener.identifier for listener in cluster.listeners]
     for key, field in cluster.kafka.get("config").entries():
-        is_ignored = strimzi_operator.ignores(key, cluster.releases, listeners)
+        is_ignored = strimzi_operator.ignores(key, cluster.operator.releases, listeners)
         if is_ignored is None:
             yield unknown(
                 f"whether {key} is ignored depends on the operator's version", field.place

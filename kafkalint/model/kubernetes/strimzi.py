@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import NamedTuple
 
-from kafkalint.core.values import Origin, Value, derive, unknown
+from kafkalint.core.values import Value, derive, unknown
+from kafkalint.knowledge.strimzi_operator import Operator
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.model.kubernetes.objects import KubernetesObject
@@ -69,12 +69,12 @@ class Pool(NamedTuple):
 
 
 class DescribedKafka(NamedTuple):
-    """A `Kafka`, and the `releases` of the operator that may run it."""
+    """A `Kafka`, and the releases of the operator that may run it."""
 
     resource: KubernetesObject
     spec: Field
     listeners: list[StrimziListener]
-    releases: tuple[str, ...]
+    operator: Operator
     pools: tuple[Pool, ...]
 
     @property
@@ -93,7 +93,7 @@ class DescribedKafka(NamedTuple):
     def has_inline_brokers(self) -> bool:
         """Whether `spec.kafka` defines the brokers without node pools, as up to Strimzi 0.45."""
         uses_pools = self.resource.annotations.get(NODE_POOLS) == "enabled"
-        is_supported = self.resource.version != "v1" and not uses_pools
+        is_supported = not (uses_pools or (self.is_kraft and self.operator.needs_node_pools))
         return is_supported and not self.kafka.get("replicas").is_absent
 
     @property
@@ -108,9 +108,9 @@ class DescribedKafka(NamedTuple):
 
 
 class OperatedResource(KubernetesResource):
-    """A resource of one of Strimzi's kinds; `operators` are the releases installed for it."""
+    """A resource of one of Strimzi's kinds; `operator` has the releases that may run it."""
 
-    operators: Mapping[str, Origin]
+    operator: Operator
 
 
 class StrimziResource(OperatedResource):
@@ -121,10 +121,9 @@ class StrimziResource(OperatedResource):
 
 
 class StrimziKafka(StrimziResource):
-    """A `Kafka`; `automatic_upgrades` are where its operator is set to follow new releases."""
+    """A `Kafka` resource."""
 
     kafka: DescribedKafka
-    automatic_upgrades: tuple[Origin, ...]
 
 
 class StrimziClient(StrimziResource):

@@ -109,5 +109,6 @@ def _is_in(condition: re.Match[str], version: list[int]) -> bool:
     if sign in ("~", "~>"):
         return known[:2] == numbers[:2] and known >= numbers
     if sign == "^":
-        return version[:1] == numbers[:1] and known >= numbers
+        fixed = 2 if numbers[:1] == [0] else 1  # Before 1.0, a minor release is a breaking one.
+        return known[:fixed] == numbers[:fixed] and known >= numbers
     return (known == numbers) is (sign != "!=")

@@ -16,6 +16,8 @@ _DISKS = b"storage.k8s.io/"  # the API group of StorageClass
 
 def claims(path: str, content: bytes) -> bool:
     """Return whether the file may define or refer to Strimzi resources."""
+    if path.endswith(".tf"):
+        return b"helm_release" in content and _OPERATOR[0] in content
     marks = (_API, _ADDRESS, _DISKS, *_OPERATOR)
     return is_named_manifest(path) and any(mark in content for mark in marks)
 

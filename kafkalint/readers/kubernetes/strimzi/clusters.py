@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from kafkalint.core.record import replace
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import known
+from kafkalint.knowledge.strimzi_operator import Operator, matching_releases
 from kafkalint.model import Cluster, DeclaredResource, RelatedService
 from kafkalint.model.kubernetes import fields
 from kafkalint.model.kubernetes.objects import KubernetesObject
@@ -47,8 +48,10 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the Strimzi clusters in these files, with notices for invalid documents."""
     reading = Reading()
     kinds = ("ConfigMap", "StorageClass", *workloads.KINDS, *operator_releases.KINDS)
-    by_folder = operator_manifests.read(files, reading, GROUP, kinds)
-    resources = StrimziIndex([resource for group in by_folder.values() for resource in group])
+    manifests = [file for file in files if not file.path.endswith(".tf")]
+    by_folder = operator_manifests.read(manifests, reading, GROUP, kinds)
+    objects = [resource for group in by_folder.values() for resource in group]
+    resources = StrimziIndex([*objects, *operator_releases.other_installers(files, workspace)])
 
     def add(cluster: Cluster, resource: KubernetesObject) -> None:
         reading.clusters.append(cluster.in_unit(resource.unit) if resource.unit else cluster)
@@ -69,15 +72,15 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def _client_resources(
     client: KafkaClient, kafka: DescribedKafka | None, index: StrimziIndex
 ) -> Iterator[DeclaredResource]:
-    manifest, operators = client.resource, operator_releases.installed(client.resource, index)
+    manifest, operator = client.resource, operator_releases.operator_of(client.resource, index)
     yield StrimziClient.of(
-        manifest, kafka=kafka, index=index, operators=operators, target=client.target
+        manifest, kafka=kafka, index=index, operator=operator, target=client.target
     )
     if manifest.kind == "KafkaConnect":
         for connector in index.of_kind("KafkaConnector"):
             if distance(connector, manifest) <= 1:
                 yield StrimziConnector.of(
-                    connector, worker=manifest, index=index, operators=operators
+                    connector, worker=manifest, index=index, operator=operator
                 )
 
 
@@ -87,18 +90,15 @@ def _cluster_resources(
     clients: Sequence[KafkaClient],
     index: StrimziIndex,
 ) -> Iterator[DeclaredResource]:
-    manifest, operators = kafka.resource, operator_releases.installed(kafka.resource, index)
-    upgrades = operator_releases.automatic_upgrades(manifest, index)
-    resource = StrimziKafka.of(
-        manifest, kafka=kafka, index=index, operators=operators, automatic_upgrades=upgrades
-    )
+    manifest, operator = kafka.resource, kafka.operator
+    resource = StrimziKafka.of(manifest, kafka=kafka, index=index, operator=operator)
     yield resource
     if (authorization := kafka.kafka.get("authorization")).is_known:
         users = authorization.get("superUsers")
         yield KafkaListeners(f"a listener of {resource.name}", resource.anchor, kafka)
         yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
     for member in members:
-        yield StrimziResource.of(member, kafka=kafka, index=index, operators=operators)
+        yield StrimziResource.of(member, kafka=kafka, index=index, operator=operator)
     classes = used_storage_classes((manifest, *members, *index.of_kind("StorageClass")))
     yield from map(KubernetesResource.of, classes)
     for client in clients:
@@ -112,8 +112,9 @@ def _member_resources(
     name: str, members: Sequence[KubernetesObject], index: StrimziIndex
 ) -> Iterator[DeclaredResource]:
     files = {member.root.path for member in members}
+    operator = Operator(matching_releases())  # It is installed with the cluster, elsewhere.
     for member in members:
-        yield StrimziResource.of(member, kafka=None, index=index, operators={})
+        yield StrimziResource.of(member, kafka=None, index=index, operator=operator)
     for other in index.of_kind("KafkaTopic", "KafkaUser"):
         if (
             other.unit is members[0].unit
@@ -169,7 +170,7 @@ def _topic_manager(kafka: DescribedKafka) -> str:
 def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
     members = resources.members(resource, "KafkaNodePool")
     pools = tuple(map(read_pool, members))
-    described = describe(resource, pools)
+    described = describe(resource, pools, operator_releases.operator_of(resource, resources))
     kafka, exporter = described.kafka, described.spec.get("kafkaExporter")
     all_topics = resources.members(resource, "KafkaTopic")
     topics = list(filter(_is_managed, all_topics))

@@ -7,7 +7,6 @@ from functools import partial
 from typing import Any
 
 from kafkalint.core.values import Value, absent, derive, known, unknown
-from kafkalint.knowledge import strimzi_operator
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.model.definition import Definition
 from kafkalint.model.kubernetes.fields import Field, root
@@ -163,7 +162,8 @@ def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") ->
         if value.is_unknown or value.data != "none":
             return value
     has_racks = software == "kafka" and not rack.is_absent
-    if has_racks and strimzi_operator.may_prefer_zones(cluster.releases):
+    # Up to 0.48, `rack` adds a preferred anti-affinity over zones.
+    if has_racks and not cluster.operator.is_at_least("0.49"):
         return known("preferred", rack.place)
     return known("none", pool.place.place)
 

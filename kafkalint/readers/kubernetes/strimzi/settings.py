@@ -24,14 +24,13 @@ SUPPLIED = frozenset({"node.id", "broker.id", "log.dirs", "authorizer.class.name
 """Settings that the operator generates or derives from fields other than `config`."""
 
 
-def describe(resource: KubernetesObject, pools: tuple[Pool, ...]) -> DescribedKafka:
-    """Parse a `Kafka` resource and determine which operator releases may run it."""
+def describe(
+    resource: KubernetesObject, pools: tuple[Pool, ...], operator: strimzi_operator.Operator
+) -> DescribedKafka:
+    """Parse a `Kafka` resource."""
     spec = root(resource).get("spec")
-    releases = strimzi_operator.possible_releases(
-        resource.version, spec.get("kafka", "version").word
-    )
     listeners = read_listeners(spec.get("kafka", "listeners"))
-    return DescribedKafka(resource, spec, listeners, releases, pools)
+    return DescribedKafka(resource, spec, listeners, operator, pools)
 
 
 def settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
@@ -40,7 +39,7 @@ def settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
     settings = {
         key: value
         for key, value in kafka.get("config").texts().items()
-        if strimzi_operator.ignores(key, cluster.releases, names) is False
+        if strimzi_operator.ignores(key, cluster.operator.releases, names) is False
     }
     settings.update(listener_settings(cluster.listeners))
     field, default = kafka.get("authorization"), _STANDARD if cluster.is_kraft else _ZOOKEEPER

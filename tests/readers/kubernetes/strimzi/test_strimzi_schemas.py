@@ -103,3 +103,70 @@ def test_operator_of_another_installation_is_ignored(tmp_path: Path) -> None:
     }
 
     assert outcome(tmp_path, files) == ""
+
+
+FLUX = "apiVersion: source.toolkit.fluxcd.io/v1\nmetadata: {name: operator}\n"
+PINS = {
+    "operator/Chart.yaml": "name: operator\ndependencies: [{name: CHART, version: 'PIN'}]",
+    "helmfile.yaml": "releases: [{name: operator, chart: strimzi/CHART, version: 'PIN'}]",
+    "main.tf": 'resource "helm_release" "operator" {\n chart = "CHART"\n version = "PIN"\n}\n',
+    "oci.yaml": FLUX + "kind: OCIRepository\nspec: {url: 'oci://r/CHART', ref: {semver: 'PIN'}}",
+    "source.yaml": FLUX + "kind: HelmChart\nspec: {chart: CHART, version: 'PIN'}",
+}
+
+
+def pinned(path: str, constraint: str) -> dict[str, str]:
+    return {path: PINS[path].replace("CHART", "strimzi-kafka-operator").replace("PIN", constraint)}
+
+
+@pytest.mark.parametrize("path", PINS)
+@pytest.mark.parametrize(("pin", "expected"), [("0.51.0", ""), ("1.0.1", "version-removed")])
+def test_pin_decides_whether_api_is_served(
+    tmp_path: Path, path: str, pin: str, expected: str
+) -> None:
+    assert outcome(tmp_path, {"kafka.yaml": kafka("", "v1beta2"), **pinned(path, pin)}) == expected
+
+
+@pytest.mark.parametrize(
+    ("constraint", "expected"),
+    [
+        (">=0.44.0", ""),
+        (">=0.44.0 <0.46.0", "version-not-in-operator"),
+        ("^0.44.0", "version-not-in-operator"),
+        ("0.44.x || 0.48.x", ""),
+        ("main", ""),
+        ("7.0.0", ""),
+    ],
+)
+def test_every_release_of_a_range_must_fail(tmp_path: Path, constraint: str, expected: str) -> None:
+    files = {"kafka.yaml": kafka("version: 4.1.0"), **pinned("oci.yaml", constraint)}
+
+    assert ("version-not-in-operator" in outcome(tmp_path, files)) == bool(expected)
+
+
+def test_starting_csv_is_only_a_floor(tmp_path: Path) -> None:
+    olm = subscription("installPlanApproval: Manual, startingCSV: strimzi-cluster-operator.v0.40.0")
+
+    assert (
+        outcome(tmp_path, {"kafka.yaml": kafka("version: 4.1.0", "v1beta2"), "olm.yaml": olm}) == ""
+    )
+
+
+def test_dependency_pins_operator_for_each_values_file(tmp_path: Path) -> None:
+    files = {
+        "operator/templates/kafka.yaml": kafka("replicas: {{ .Values.brokers }}", "v1beta2"),
+        "operator/values.yaml": "brokers: 1",
+        "operator/values-prod.yaml": "brokers: 3",
+        **pinned("operator/Chart.yaml", "0.48.0"),
+    }
+
+    assert outcome(tmp_path, files) == "node-pools-missing"
+
+
+@pytest.mark.parametrize(
+    ("api", "expected"), [("v1beta1", "unknown"), ("v1beta2", "storage-field-missing")]
+)
+def test_operator_outside_the_data_is_not_said_to_fail(
+    tmp_path: Path, api: str, expected: str
+) -> None:
+    assert outcome(tmp_path, {"kafka.yaml": kafka("storage: {type: jbod}", api)}) == expected
