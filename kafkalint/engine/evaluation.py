@@ -23,6 +23,7 @@ from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Severi
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Entity, Node, Topic, Transition, facts
+from kafkalint.model.data_coverage import uncovered_program
 from kafkalint.model.unread import UnreadInput
 
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
@@ -309,7 +310,9 @@ class _ClusterEvaluator:
         outcome = _Outcome(
             rule, subject, evidence, locations, severity, scope, problem.code, problem.item
         )
-        if outcome.impact == "broken" and (reason := self._missing_proof(problem, locations)):
+        if outcome.impact == "broken" and (
+            reason := self._missing_proof(subject.entity, problem, locations)
+        ):
             if problem_type.impact == "broken":
                 if severity:
                     self._undecided.append(
@@ -320,10 +323,12 @@ class _ClusterEvaluator:
             outcome = outcome._replace(severity=outcome.severity_in(self._name))
         (self._failed if outcome.severity else self._unreported).append(outcome)
 
-    def _missing_proof(self, problem: Problem, locations: Sequence[Origin]) -> str:
+    def _missing_proof(self, entity: Entity, problem: Problem, locations: Sequence[Origin]) -> str:
         """Return why the files do not prove a problem and how to decide it; "" if they do."""
         if self._cluster.running is not None:
             return ""
+        if program := uncovered_program(entity):
+            return f"kafkalint has no data for {program}; use `kafkalint live`"
         unresolved = (
             UnreadInput(value.reason, "supply the value or use `kafkalint live`")
             for value in problem.values.values()

@@ -39,6 +39,12 @@ class Chart(NamedTuple):
         return self.name != BITNAMI or self.oldest > (0,)
 
     @property
+    def is_covered(self) -> bool:
+        """Whether the data describes a version in the range."""
+        first, last = _data(self.name).get("covered_majors", (0, _LAST))
+        return bool(self.oldest[0] <= last and self.newest[0] >= first)
+
+    @property
     def title(self) -> str:
         """The display name with the version or range, such as "bitnami/kafka 32.4.3"."""
         title: str = _data(self.name)["title"]
@@ -96,7 +102,7 @@ class Chart(NamedTuple):
     def _values_in_range(self, changes: Mapping[str, Any]) -> list[Any]:
         """Return the values in effect within the range, given the changes by version."""
         held: list[Any] = []
-        for version, value in changes.items():
+        for version, value in changes.items() if self.is_covered else ():
             since = parts(version)
             if since > self.newest:
                 break

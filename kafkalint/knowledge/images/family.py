@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.package_data import json_table, load_record
 from kafkalint.core.regex import regex
+from kafkalint.knowledge import versions
 
 # "${REGISTRY}confluentinc/cp-kafka": a variable before a name is the registry with its slash
 _PREFIX = regex(r"(?:^|(?<=/))(?:\$\{[^}]{0,300}\}|\$\w{1,300}\b)(?=[\w-])")
@@ -51,6 +52,7 @@ class Family(NamedTuple):
     heap: str = ""  # its default: "-Xmx1G -Xms1G"
     java: Mapping[str, int] = MappingProxyType({})  # Kafka versions from which it has this Java
     sources: tuple[str, ...] = ()  # what it was taken from
+    covered_tags: tuple[str, ...] = ()  # the first and last that `sources` describe; none: all
     oldest: str = ""  # its first Kafka version; "" where all that matter were in it
     newest: str = ""  # the last Kafka version of an image that gets no new ones
     tags: str = ""  # how a tag tells Kafka's version: see `kafkalint.knowledge.images.tag`
@@ -67,6 +69,14 @@ class Family(NamedTuple):
     def is_known(self) -> bool:
         """Whether the image's handling of variables is known."""
         return bool(self.behaviour) or self.role not in ("broker", "zookeeper")
+
+    def covers(self, tag: str) -> bool:
+        """Return whether the data describes a tag; one without a version counts as current."""
+        version = versions.parts(tag)
+        if version is None or not self.covered_tags:
+            return True
+        first, last = filter(None, map(versions.parts, self.covered_tags))
+        return first <= version <= last
 
     def runs_start_script(self, command: str) -> bool:
         """Return whether this command (or entrypoint) still runs the image's own start."""

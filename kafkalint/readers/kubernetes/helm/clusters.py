@@ -37,6 +37,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 def cluster(values: ChartValues) -> Cluster | None:
     """Build the cluster of a release, or return None if it has no nodes."""
+    if not values.chart.is_covered:
+        values = values._replace(unseen=f"kafkalint has no data for {values.chart.title}")
     nodes = tuple(_nodes(values))
     if not nodes:
         return None

@@ -64,7 +64,7 @@ def test_version_range_uses_values_common_to_its_versions(check: Check) -> None:
 def test_defaults_of_very_old_chart_are_unknown(check: Check) -> None:
     report = check({"Chart.yaml": chart("7.0.0")})
 
-    assert broker_count(only(report)).data == 1
+    assert broker_count(only(report)).is_unknown
     assert not report.notices
 
 
