@@ -289,3 +289,11 @@ examples:
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           healthcheck:
             test: kafka-topics --bootstrap-server localhost:${PORT} --list
+  - good: compose
+    name: only the first argument of CMD-SHELL is the script
+    text: |
+      services:
+        kafka:
+          image: apache/kafka:4.1.0
+          healthcheck:
+            test: [CMD-SHELL, "true", "nc -z localhost 1234"]

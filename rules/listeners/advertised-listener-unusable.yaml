@@ -956,3 +956,23 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=PLAINTEXT://:9092
       advertised.listeners=PLAINTEXT://${HOST}:9092
+  - good: kubernetes
+    name: an unknown port may be that of the Service
+    text: |
+      apiVersion: v1
+      kind: Service
+      metadata: {name: events}
+      spec: {selector: {app: events}, ports: [{port: 9092}]}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: broker, labels: {app: events}}
+      spec:
+        containers:
+          - name: kafka
+            image: confluentinc/cp-kafka:7.6.1
+            env:
+              - {name: PORT, valueFrom: {configMapKeyRef: {name: ports, key: kafka}}}
+              - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk.example.com:2181"}
+              - {name: KAFKA_LISTENERS, value: "PLAINTEXT://:9092"}
+              - {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://events:$(PORT)"}

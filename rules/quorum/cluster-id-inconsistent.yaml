@@ -133,3 +133,14 @@ examples:
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@k1:9093
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+  - good: compose
+    name: base64 with padding
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          environment:
+            KAFKA_PROCESS_ROLES: broker,controller
+            KAFKA_NODE_ID: 1
+            KAFKA_CONTROLLER_QUORUM_VOTERS: 1@k1.example.com:9093,2@k2.example.com:9093,3@k3.example.com:9093
+            CLUSTER_ID: q1Sh-9_ISia_zwGINzRvyQ==

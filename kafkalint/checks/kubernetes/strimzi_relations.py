@@ -184,7 +184,7 @@ def _connection(client: StrimziClient, cluster: DescribedKafka) -> Problems:
     servers, kafka = client.target.get("bootstrapServers"), cluster.resource
     host, _, port = servers.word.partition(",")[0].strip().partition(":")
     origins = [servers.place]
-    if "." not in host and not share_namespace(client.manifest, kafka):
+    if host and "." not in host and not share_namespace(client.manifest, kafka):
         yield Problem(
             "bootstrap-unresolvable",
             origins,
@@ -198,7 +198,7 @@ def _connection(client: StrimziClient, cluster: DescribedKafka) -> Problems:
         for listener in cluster.listeners
         if listener.kind.or_else("internal") == "internal"
     }
-    if "" in by_port:
+    if "" in by_port or not port.isdecimal():
         return
     if (listener := by_port.get(port)) is None:
         yield Problem(

@@ -16,7 +16,7 @@ from kafkalint.model.facts.quorum import node_id
 from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.syntax.placeholders import placeholder
 
-_UUID = regex(r"^[A-Za-z0-9_-]{22}$")
+_UUID = regex(r"^[A-Za-z0-9_-]{22}(?:==)?$")
 """What kafka-storage.sh takes for a cluster id up to Kafka 3.8; later ones take any text."""
 _SAMPLES = ("5L6g3nShT-eMCtK--X86sw", "4L6g3nShT-eMCtK--X86sw", "MkU3OEVBNTcwNTJENDM2Qk")
 """Defaults of the apache/kafka and confluent-local images and of Confluent's documentation."""

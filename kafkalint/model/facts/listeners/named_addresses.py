@@ -80,5 +80,6 @@ def service_defect(address: Address, container: Container | None) -> Value[str]:
         return known("localhost")
     if not ports.data:
         return known("service-without-pods", *ports.origins)
-    is_open = whole_number(address.port) in ports.data
+    number = whole_number(address.port)
+    is_open = number is None or number in ports.data
     return absent() if is_open else known("service-port-missing", *ports.origins)

@@ -48,7 +48,7 @@ def image_with_zookeeper(node: Node) -> str:
     return _LAST_WITH_ZOOKEEPER.get(image.repository, "") if is_past else ""
 
 
-_HUB = r"\A(?:(?:\w+\.)?docker\.io/)?"
+_HUB = r"\A(?:(?:[\w-]+\.)?docker\.io/)?"
 _MOVED = {
     regex(_HUB + r"bitnami/(?=(?:kafka|zookeeper)(?:[:@]|\Z))"): "bitnamilegacy/",
     regex(_HUB + r"debezium/zookeeper(?::latest)?\Z"): "quay.io/debezium/zookeeper:2.7",

@@ -145,6 +145,8 @@ def healthcheck(reader: Reader) -> Value[str]:
         return absent(reader.anchor)
     key = test.key if test else entry.key
     origin = Origin(key.path, key.span, f"services.{reader.name}.healthcheck")
+    if words[:1] == ["CMD-SHELL"]:
+        words = words[:2]  # `sh -c` takes further arguments as $0, $1 and so on.
     start = 1 if words[:1] in (["NONE"], ["CMD"], ["CMD-SHELL"]) else 0
     return known(" ".join(words[start:]), origin)
 

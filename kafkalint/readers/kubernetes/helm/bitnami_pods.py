@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from kafkalint.core.record import replace
-from kafkalint.core.values import Value, absent, all_origins, known, unknown
+from kafkalint.core.values import Value, absent, all_origins, derive, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, Image, Node, Pod, Port, Variable
 from kafkalint.readers.containers.image_references import parse_image
@@ -117,14 +117,21 @@ def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
 
 def _image(values: ChartValues) -> Image:
     """Return the configured image, falling back to the chart's default."""
-    repository, chart = values.text("image.repository"), values.chart
-    if not values.text("image.tag").is_absent:
-        return values.image("image.repository", "image.tag")
-    reason = f"the image tag is the default of {chart.title}"
-    tag: Value[str] = unknown(reason, *repository.origins)
-    if chart.kafka:
-        tag = supplied(chart.kafka, repository.origins[0], reason)
-    return replace(parse_image(repository), tag=tag)
+    repository, tag, chart = values.text("image.repository"), values.text("image.tag"), values.chart
+    if tag.is_absent:
+        reason = f"the image tag is the default of {chart.title}"
+        tag = unknown(reason, *repository.origins)
+        if chart.kafka:
+            tag = supplied(chart.kafka, repository.origins[0], reason)
+        image = replace(parse_image(repository), tag=tag)
+    else:
+        image = values.image("image.repository", "image.tag")
+    registry = values.written("global.imageRegistry") or values.written("image.registry")
+    if registry is None or registry.data == "docker.io":
+        return image
+    return replace(
+        image, reference=derive(lambda name, host: f"{host}/{name}", image.reference, registry)
+    )
 
 
 def _version(values: ChartValues, run: Image) -> Value[str]:

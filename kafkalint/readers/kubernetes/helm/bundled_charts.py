@@ -8,7 +8,7 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.values import Origin, Span
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.charts import Chart
-from kafkalint.readers.kubernetes.helm.chart_values import merged
+from kafkalint.readers.kubernetes.helm.chart_values import merged, with_globals
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
 
 KEY = "kafka"
@@ -28,7 +28,8 @@ class Bundle(NamedTuple):
         defaults = _to_node(self.values, place)
         assert isinstance(defaults, Mapping)
         below = entry.value if entry else None
-        return merged(defaults, below) if isinstance(below, Mapping) else defaults, place
+        values = merged(defaults, below) if isinstance(below, Mapping) else defaults
+        return with_globals(values, written), place
 
 
 def find(repository: str, name: str, version: str) -> Bundle | None:

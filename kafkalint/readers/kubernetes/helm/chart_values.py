@@ -30,6 +30,15 @@ def merged(base: Mapping, over: Mapping) -> Mapping:
     return both
 
 
+def with_globals(values: Mapping, parent: Mapping | None) -> Mapping:
+    """Return a subchart's values with the `global` values of its parent, which take precedence."""
+    if parent is None or parent.mapping("global") is None:
+        return values
+    shared = Mapping(values.path, values.span)
+    shared.entries["global"] = parent.entries["global"]
+    return merged(values, shared)
+
+
 class ChartValues(NamedTuple):
     """The values of one Helm release.
 

@@ -12,7 +12,7 @@ from kafkalint.knowledge import charts
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kubernetes.helm import bundled_charts, chart_values, installations, releases
-from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, merged
+from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, merged, with_globals
 from kafkalint.readers.kubernetes.helm.dependencies import ChartIndex, Dependency, is_enabled
 from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
 from kafkalint.syntax.go_templates.data import from_node
@@ -63,7 +63,9 @@ class KnownCharts:
             else:
                 self.enabled.add(local)
                 below = values.mapping(dependency.key) or releases.empty_values(values.path)
-                yield from self.installed(local, below, rendered, budget, depth + 1)
+                yield from self.installed(
+                    local, with_globals(below, values), rendered, budget, depth + 1
+                )
         name = described.word("name")
         if "kafka" in name and not rendered.has(folder):
             chart = installations.upstream_chart(described) or (
@@ -88,7 +90,7 @@ class KnownCharts:
             return
         below = values.mapping(key)
         origin = values.entries[key].origin if below else described.origin
-        below = below or releases.empty_values(origin.path)
+        below = with_globals(below or releases.empty_values(origin.path), values)
         chart = releases.ChartReference(*reference)
         for bound in installations.bind(chart, below, origin, self._notices, *self.files(folder)):
             is_bundled = bundled_charts.find(*reference) is not None
