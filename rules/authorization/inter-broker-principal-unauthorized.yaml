@@ -2,9 +2,6 @@ id: inter-broker-principal-unauthorized
 title: Authorizer rejects the brokers themselves
 impact: broken
 severity: {production: critical, test: critical, development: high}
-escalate:
-  - when: "!broker.is_kraft"
-    severity: {production: high, test: high, development: medium}
 for: broker
 when: broker.shows_authorizer && broker.enforces_acls
 check: authorization.super_users.broker_access
@@ -113,9 +110,8 @@ examples:
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
       # finding: not-listed
       super.users=User:broker
-  - bad: compose
-    name: brokers without credentials are User:ANONYMOUS
-    by-hand: as a super user, User:ANONYMOUS would let every client in
+  - undecided: compose
+    name: an ACL may allow User:ANONYMOUS
     text: |
       services:
         kafka:
@@ -124,7 +120,6 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
-            # finding: anonymous
             KAFKA_SUPER_USERS: User:admin
   - bad: server.properties
     name: there are no super users by default
@@ -140,8 +135,8 @@ examples:
       controller.listener.names=CONTROLLER
       # finding: no-super-users
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-  - bad: server.properties
-    name: another user than the one that the broker logs in as
+  - undecided: server.properties
+    name: an ACL may allow the broker's user
     text: |
       broker.id=0
       log.dirs=/var/lib/kafka
@@ -152,7 +147,6 @@ examples:
       sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512
       listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="broker" password="${file:/run/secrets/kafka:broker}";
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
-      # finding: not-listed
       super.users=User:admin
   - good: server.properties
     text: |

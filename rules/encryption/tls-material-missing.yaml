@@ -29,12 +29,6 @@ problems:
     fix:
       summary: Mount the keystore at {path}
       effect: restart
-  keystore-is-truststore:
-    title: Truststore is used as the keystore
-    message: >-
-      The keystore {path} of listener {listener.name} on {listener.node.name} is named like a
-      truststore.
-    fix: *keystore
   keystore-password-missing:
     title: Keystore has no password
     message: ssl.keystore.password is not set for listener {listener.name} on {listener.node.name}.
@@ -104,12 +98,6 @@ ko:
       message: "{listener.node.name}의 {listener.name} 리스너의 키스토어({path})를 제공하는 볼륨이 없습니다."
       fix:
         summary: 키스토어를 {path} 경로에 마운트합니다
-    keystore-is-truststore:
-      title: 트러스트스토어를 키스토어로 사용합니다
-      message: >-
-        {listener.node.name}의 {listener.name} 리스너의 키스토어({path})는 이름으로 보아
-        트러스트스토어입니다.
-      fix: *ko-keystore
     keystore-password-missing:
       title: 키스토어 비밀번호가 없습니다
       message: "{listener.node.name}의 {listener.name} 리스너에 ssl.keystore.password가 없습니다."
@@ -155,19 +143,6 @@ ko:
       why: Java는 용도가 다른 인증서를 거부합니다. 상호 TLS에서는 노드끼리도 클라이언트로서 인증서를 제시합니다.
       fix: 확장 키 용도에 serverAuth와 clientAuth를 넣어 인증서를 다시 발급합니다.
 examples:
-  - bad: server.properties
-    name: the truststore in place of the keystore
-    by-hand: the keystore's name is not in the file
-    text: |
-      process.roles=broker
-      node.id=5
-      controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
-      controller.listener.names=CONTROLLER
-      listeners=SSL://:9092
-      # finding: keystore-is-truststore
-      ssl.keystore.location=/etc/kafka/kafka.truststore.jks
-      ssl.keystore.password=${file:/etc/kafka/secrets.properties:password}
-      ssl.truststore.location=/etc/kafka/kafka.truststore.jks
   - bad: server.properties
     name: certificates in PEM, which is not the default
     text: |

@@ -63,15 +63,6 @@ problems:
     message: The operator turns User:{item} in superUsers of Kafka {cluster.name} into User:User:{item}.
     why: No client has that principal, so the intended user is not a super user.
     fix: Write {item} without the prefix.
-  anonymous-clients-denied:
-    title: Authorizer denies all clients of a listener
-    message: >-
-      Listener "{item}" of Kafka {cluster.name} does not authenticate clients, but authorization is
-      enabled.
-    why: >-
-      Its clients are User:ANONYMOUS, to which no KafkaUser can grant ACLs. The authorizer denies
-      their requests.
-    fix: Set authentication on listener {item}, and give each client a KafkaUser with ACLs.
   connector-resources-disabled:
     title: KafkaConnect ignores KafkaConnector resources
     message: >-
@@ -175,11 +166,6 @@ ko:
       message: 오퍼레이터가 Kafka {cluster.name}의 superUsers에 있는 User:{item} 항목을 User:User:{item} 형태로 바꿉니다.
       why: 그런 principal을 가진 클라이언트는 없으므로 의도한 사용자가 슈퍼 유저가 되지 못합니다.
       fix: 접두사 없이 {item}만 적습니다.
-    anonymous-clients-denied:
-      title: 인가 기능이 리스너의 모든 클라이언트를 거부합니다
-      message: Kafka {cluster.name}의 {item} 리스너는 클라이언트를 인증하지 않지만 인가는 켜져 있습니다.
-      why: 클라이언트는 KafkaUser로 ACL을 줄 수 없는 User:ANONYMOUS가 되므로 요청이 거부됩니다.
-      fix: "{item} 리스너에 authentication을 설정하고 클라이언트마다 ACL이 있는 KafkaUser를 만듭니다."
     connector-resources-disabled:
       title: KafkaConnect가 KafkaConnector 리소스를 무시합니다
       message: >-
@@ -256,28 +242,6 @@ examples:
           - {alias: remote, bootstrapServers: "kafka.example.com:9093"}
         mirrors:
           - {sourceCluster: local, targetCluster: remote}
-  - bad: strimzi
-    name: ACLs for clients without a name
-    text: |
-      apiVersion: kafka.strimzi.io/v1
-      kind: Kafka
-      metadata:
-        name: orders
-      spec:
-        kafka:
-          version: 4.3.1
-          authorization: {type: simple}
-          listeners:
-            # finding: anonymous-clients-denied
-            - name: plain
-              port: 9092
-              type: internal
-              tls: false
-            - name: secure
-              port: 9093
-              type: internal
-              tls: true
-              authentication: {type: tls}
   - bad: strimzi
     name: programs that do not fit the listener behind their address
     text: |

@@ -215,11 +215,6 @@ problems:
     message: >-
       Listener {item} on {broker.name} advertises {listener.advertised_host}, but no service has
       this name.
-  private-name:
-    title: One broker advertises a private host name
-    message: >-
-      Listener {item} on {broker.name} advertises the private name {listener.advertised_host}, while
-      the other brokers advertise public names.
   container-id-with-tls:
     title: TLS listener advertises the container ID
     message: Listener {item} on {broker.name} uses TLS and advertises the container ID.
@@ -381,9 +376,6 @@ ko:
     host-unknown:
       title: 광고된 호스트 이름을 찾을 수 없습니다
       message: "{broker.name}의 {item} 리스너가 {listener.advertised_host} 이름을 광고하지만 이 이름의 서비스가 없습니다."
-    private-name:
-      title: 브로커 한 대가 사설 호스트 이름을 광고합니다
-      message: "{broker.name}의 {item} 리스너가 사설 이름({listener.advertised_host})을 광고하지만 다른 브로커는 공개 이름을 광고합니다."
     container-id-with-tls:
       title: TLS 리스너가 컨테이너 ID를 광고합니다
       message: "{broker.name}의 {item} 리스너가 TLS를 사용하면서 컨테이너 ID를 광고합니다."
@@ -833,26 +825,6 @@ examples:
             KAFKA_BROKER_ID: 2
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:29092
-  - bad: server.properties
-    name: one broker has the name that its machine was given at first
-    by-hand: which name it has in the domain of the others is not in the files
-    files:
-      kafka-1/server.properties: |
-        broker.id=1
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-        listeners=PLAINTEXT://:9092
-        advertised.listeners=PLAINTEXT://kafka-1.example.com:9092
-      kafka-2/server.properties: |
-        broker.id=2
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-        listeners=PLAINTEXT://:9092
-        advertised.listeners=PLAINTEXT://kafka-2.example.com:9092
-      kafka-3/server.properties: |
-        broker.id=3
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-        listeners=PLAINTEXT://:9092
-        # finding: private-name
-        advertised.listeners=PLAINTEXT://kafka-3.localdomain:9092
   - bad: compose
     name: the address of Docker Machine
     by-hand: the file does not show the intended value

@@ -753,12 +753,10 @@ examples:
         replication_factor = 3
         partitions         = 6
       }
-  - bad: main.tf
-    name: a provider that uses TLS by default
-    by-hand: the port may be the wrong one as well
+  - good: main.tf
+    name: only MSK fixes the protocol of a port
     text: |
       provider "kafka" {
-        # finding: provider-tls
         bootstrap_servers = ["localhost:9092"]
       }
       resource "kafka_topic" "orders" {

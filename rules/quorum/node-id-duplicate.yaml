@@ -191,3 +191,15 @@ examples:
         FROM zookeeper:3.9
         COPY start.sh /
         ENTRYPOINT ["/start.sh"]
+  - good: compose
+    name: jobs that share the broker's env file are not brokers
+    files:
+      compose.yml: |
+        services:
+          kafka: {image: "confluentinc/cp-kafka:7.6.1", env_file: kafka.env}
+          notifier: {image: "acme/notifier:2", env_file: kafka.env, entrypoint: notify subscribe}
+          topics: {image: "confluentinc/cp-kafka:7.6.1", env_file: kafka.env, command: /create-topics.sh}
+      kafka.env: |
+        KAFKA_BROKER_ID=1
+        KAFKA_ZOOKEEPER_CONNECT=zk.example.com:2181
+        KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092

@@ -100,3 +100,24 @@ examples:
         persistence:
           # finding: shared-claim
           existingClaim: kafka-data
+  - undecided: compose
+    name: separate projects may run on different hosts
+    files:
+      host1/compose.yml: |
+        services:
+          kafka1:
+            image: confluentinc/cp-kafka:7.9.0
+            environment:
+              KAFKA_BROKER_ID: 1
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka1.example.com:9092
+            volumes: ["/srv/kafka:/var/lib/kafka/data"]
+      host2/compose.yml: |
+        services:
+          kafka2:
+            image: confluentinc/cp-kafka:7.9.0
+            environment:
+              KAFKA_BROKER_ID: 2
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka2.example.com:9092
+            volumes: ["/srv/kafka:/var/lib/kafka/data"]

@@ -91,11 +91,10 @@ examples:
             # finding: same-volume
             - data:/var/lib/kafka/data
       volumes: {data: {}}
-  - bad: swarm
-    name: the default ZooKeeper ID on every machine
+  - undecided: swarm
+    name: a global service may have one machine
     text: |
       services:
-        # finding: same-id
         zk:
           image: zookeeper:3.9
           deploy: {mode: global}

@@ -61,6 +61,36 @@ examples:
         kafka.bootstrap.servers=kafka-1.example.net:9092
         backup.bootstrap.servers=kafka-1.example.net:9092
         kafka->backup.enabled=true
+        replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy
+  - good: server.properties
+    name: copies within a cluster get another name
+    files:
+      server.properties: |
+        broker.id=1
+        log.dirs=/var/lib/kafka
+        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+        listeners=PLAINTEXT://kafka-1.example.net:9092
+      mm2.properties: |
+        clusters=kafka,backup
+        kafka.bootstrap.servers=kafka-1.example.net:9092
+        backup.bootstrap.servers=kafka-1.example.net:9092
+        kafka->backup.enabled=true
+        topics=orders
+  - undecided: server.properties
+    name: a transformation may rename the topics
+    files:
+      server.properties: |
+        broker.id=1
+        log.dirs=/var/lib/kafka
+        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+        listeners=PLAINTEXT://kafka-1.example.net:9092
+      mm2.properties: |
+        clusters=kafka,backup
+        kafka.bootstrap.servers=kafka-1.example.net:9092
+        backup.bootstrap.servers=kafka-1.example.net:9092
+        kafka->backup.enabled=true
+        replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy
+        transforms=rename
   - bad: server.properties
     files:
       a/server.properties: |

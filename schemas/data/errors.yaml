@@ -1148,7 +1148,6 @@ A keystore or truststore cannot be read:
       do: List the path inside the container, as the user that runs Kafka
     - cause: The keystore has no private key, or a type of key that the enabled ciphers do not use
       only: [No available authentication scheme]
-      rules: [tls-material-missing/keystore-is-truststore]
       do: keytool -list -keystore FILE must show PrivateKeyEntry; create the key with -keyalg RSA
     - cause: The file is not in the format PEM, or has no private key
       only: [no start line]
@@ -1380,7 +1379,6 @@ The TLS handshake failed:
     - cause: The client has no truststore for the broker's certificate, or the certificate is for another host name
       rules:
         - tls-material-missing/keystore-missing
-        - tls-material-missing/keystore-is-truststore
         - certificate-expiring/expired
         - certificate-host-mismatch
         - client-cannot-connect/truststore-missing
@@ -1740,7 +1738,6 @@ The client may not use the topic:
       rules:
         - no-client-authentication
         - tls-listener-without-client-auth
-        - strimzi-resource-without-effect/anonymous-clients-denied
     - cause: The access policy of Azure Event Hubs lacks the right to listen or send
       only: [claim(s) are required]
       do: Use a connection string whose policy has the claim that the message names
@@ -1933,7 +1930,6 @@ Kafka Connect or the Schema Registry cannot use its own topics:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -3553,7 +3549,6 @@ The producer gets no transactional ID:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -3740,7 +3735,6 @@ Records were not delivered in time:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -3989,7 +3983,6 @@ Consumer groups have no coordinator:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -4738,7 +4731,6 @@ The host name cannot be resolved:
       rules:
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - client-cannot-connect/host-unknown
         - client-cannot-connect/other-network
         - client-cannot-connect/name-on-host-network
@@ -4907,7 +4899,6 @@ The client does not reach the address that a broker advertises:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -5011,7 +5002,6 @@ The network lets no connection through:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -5174,7 +5164,6 @@ The client does not learn about the topic:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -5280,7 +5269,6 @@ The partition has no leader:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised
@@ -5343,7 +5331,6 @@ The coordinator of the group has moved or still starts:
         - advertised-listener-unusable/bound-to-loopback
         - advertised-listener-unusable/service-unreachable
         - advertised-listener-unusable/host-unknown
-        - advertised-listener-unusable/private-name
         - advertised-listener-unusable/container-id-changes
         - advertised-listener-unusable/hostname-command-fails
         - advertised-listener-unusable/not-advertised

@@ -36,12 +36,12 @@ def test_copies(number: int, many: bool) -> None:
     assert has_many_copies(copied).data is many
 
 
-def test_a_global_service_runs_on_every_machine() -> None:
+def test_a_global_service_may_have_one_replica() -> None:
     everywhere = broker(
         replicas=unknown("one on every machine", HERE), deploy_mode=known("global", HERE)
     )
     deployed(everywhere, platform="swarm")
-    assert has_many_copies(everywhere).data is True
+    assert has_many_copies(everywhere).is_unknown
 
 
 def test_an_open_number_of_copies() -> None:
@@ -73,7 +73,8 @@ def test_detects_values_shared_by_replicas(
     ("platform", "options", "shares"),
     [
         ("compose", {}, True),
-        ("swarm", {}, True),
+        ("swarm", {}, False),
+        ("swarm", {"constraints": (known("node.hostname == one", HERE),)}, True),
         ("swarm", {"max_replicas_per_node": known(1, HERE)}, False),
         ("swarm", {"deploy_mode": known("global", HERE)}, False),
         ("compose", {"max_replicas_per_node": known(1, HERE)}, True),

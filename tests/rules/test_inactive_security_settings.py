@@ -24,7 +24,10 @@ AUTHORIZER = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer"
         ),
         (
             "inter-broker-principal-unauthorized",
-            f"{AUTHORIZER}\nallow.everyone.if.no.acl.found=true",
+            "process.roles=broker,controller\ncontroller.listener.names=CONTROLLER\n"
+            "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n"
+            "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n"
+            "allow.everyone.if.no.acl.found=true",
             "allow.everyone.if.no.acl.found=false",
         ),
     ],

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.values import Value, all_origins
+from kafkalint.core.values import Value, all_origins, unknown
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts import once
 from kafkalint.model.facts.authorization import (
@@ -65,7 +65,8 @@ def _has_only_certificates(cluster: Cluster) -> bool:
 def broker_access(node: Node) -> Problems:
     """Yield the principals of a broker that are not super users.
 
-    An ACL may allow them as well, but a KRaft broker cannot register before that ACL exists.
+    An ACL may allow them as well, except on a controller listener, which must work before the
+    ACLs are loaded.
     """
     if node.cluster.platform != "helm" and runs(node):
         return  # It could not have registered otherwise.
@@ -82,7 +83,11 @@ def broker_access(node: Node) -> Problems:
     for listener, principal in rejected:
         code = "anonymous" if principal.data == ANONYMOUS else "not-listed"
         origins = all_origins((setting, principal))
-        yield Problem(code, origins, principal.data, listener=listener, repaired=repaired)
+        if listener.is_controller.or_else(False):
+            yield Problem(code, origins, principal.data, listener=listener, repaired=repaired)
+        else:
+            reason = f"{principal.data} needs an ACL for ClusterAction; use `kafkalint live`"
+            yield unknown(reason, *origins)
     if not rejected and not inter_broker.is_known:
         if users or not is_kraft(node).or_else(False):
             yield inter_broker

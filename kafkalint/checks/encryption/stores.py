@@ -6,7 +6,6 @@ Kafka: DefaultSslEngineFactory.createKeystore and createTruststore. Java opens P
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins, unknown
 from kafkalint.model import Listener, Node
 from kafkalint.model.facts.encryption import client_auth, has_truststore
@@ -14,7 +13,6 @@ from kafkalint.model.facts.nodes import runs
 from kafkalint.model.facts.settings.resolution import effective_for
 from kafkalint.model.facts.storage.container_paths import is_within
 
-_NO_KEYSTORE = regex(r"(?i)(?:\A|/)(?:(?!key)[^/])*trust(?:(?!key)[^/])*\Z")
 _TRUSTSTORE = "javax.net.ssl.trustStore"
 _PEM = "PEM"
 _FORMATS = {
@@ -45,8 +43,6 @@ def _keystore_location(listener: Listener) -> Problems:
     elif path.data:
         if not path.is_default and _lacks_mount(listener.node, str(path.data)):
             yield Problem("keystore-not-mounted", path.origins, path=path)
-        if _NO_KEYSTORE.search(str(path.data)):
-            yield Problem("keystore-is-truststore", path.origins, path=path)
     elif _lacks_keystore(listener):
         yield Problem("keystore-missing", listener.protocol.origins)
 

@@ -9,7 +9,6 @@ from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.kubernetes.strimzi import (
     DescribedKafka,
-    KafkaListeners,
     KafkaSuperUsers,
     StrimziClient,
     StrimziConnector,
@@ -39,9 +38,7 @@ _DEFAULT_STORAGE_REPLICAS = 3  # DistributedConfig
 @check
 def without_effect(resource: DeclaredResource) -> Problems:
     """Yield the reasons why a resource, or a part of a `Kafka`, has no effect."""
-    if isinstance(resource, KafkaListeners):
-        yield from _anonymous_listeners(resource.kafka)
-    elif isinstance(resource, KafkaSuperUsers):
+    if isinstance(resource, KafkaSuperUsers):
         for user in resource.users.items():
             if (name := user.word.removeprefix("User:")) != user.word:
                 yield Problem("super-user-prefixed", [user.place], name)
@@ -54,19 +51,6 @@ def without_effect(resource: DeclaredResource) -> Problems:
         yield from _client(resource)
     elif isinstance(resource, StrimziResource) and resource.kafka:
         yield from _topic_or_user(resource, resource.kafka)
-
-
-def _anonymous_listeners(cluster: DescribedKafka) -> Problems:
-    """Yield the listeners whose clients are User:ANONYMOUS, for which there is no KafkaUser."""
-    authorization = cluster.kafka.get("authorization")
-    users = [user.word for user in authorization.get("superUsers").items()]
-    everyone = cluster.kafka.get("config", "allow.everyone.if.no.acl.found").text()
-    denies = everyone.is_absent or everyone.or_else("true").lower() == "false"
-    if authorization.get("type").word != "simple" or not denies or "ANONYMOUS" in users:
-        return
-    for listener in cluster.listeners:
-        if listener.authentication.is_absent and listener.name.is_known:
-            yield Problem("anonymous-clients-denied", listener.name.origins, listener.name.data)
 
 
 def _wrong_label(resource: KubernetesResource, kind: str, name: str) -> Problem:

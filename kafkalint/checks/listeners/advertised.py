@@ -12,9 +12,9 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.advertised_ports import advertised_port
 from kafkalint.checks.listeners.local_addresses import is_only_local, local_addresses
 from kafkalint.checks.listeners.precedence import first_per_item
-from kafkalint.core.hosts import DOCKER_HOST, is_loopback, is_private
+from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.regex import regex
-from kafkalint.core.values import absent, all_origins, any_of
+from kafkalint.core.values import absent, all_origins, any_of, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Listener, Node
 from kafkalint.model.addresses import Address
@@ -34,10 +34,10 @@ from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.listeners.repairs import written_text
 from kafkalint.model.facts.listeners.resolution import endpoints, listeners
 from kafkalint.model.facts.nodes import brokers, copies, may_run_together, runs
+from kafkalint.model.facts.swarm import share_host
 
 _WILDCARDS = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
 _HOST_AND_PORT = regex(r"[^:]+:\d+")
-_NAME_WITH_DOMAIN = regex(r"[\w-]+\.[\w.-]*[a-z]")
 
 
 @check
@@ -75,7 +75,6 @@ def _unusable_addresses(node: Node) -> Problems:
             _unreachable_address,
             _bound_to_loopback,
             _unknown_name,
-            _private_name,
             _container_id,
         ):
             yield from inspect(listener)
@@ -103,7 +102,7 @@ def _shared_address(listener: Listener) -> Problems:
         if theirs is None or other is node or not may_run_together(node, other):
             continue
         is_owner = _publishes(node, listener) and not _publishes(other, theirs)
-        if not is_loopback(address[0]) or (_share_machine(node, other) and not is_owner):
+        if not is_loopback(address[0]) or (share_host(node, other) and not is_owner):
             yield Problem(
                 "address-shared",
                 all_origins((host, theirs.advertised_host)),
@@ -134,11 +133,6 @@ def _publishes(node: Node, listener: Listener) -> bool:
     wanted = (listener.advertised_port.data, listener.port.data)
     ports = node.container.ports if node.container else ()
     return any((port.published.data, port.target.data) == wanted for port in ports)
-
-
-def _share_machine(one: Node, other: Node) -> bool:
-    both = one.container is not None and other.container is not None
-    return both and one.cluster.platform == "compose"
 
 
 def _loopback_in_container(listener: Listener) -> Problems:
@@ -192,22 +186,11 @@ def _unknown_name(listener: Listener) -> Problems:
         return
     names, service = container.resolves, container.service_ports.get(host)
     is_unknown = names is not None and host not in names and regex(r"[a-z][\w-]*").fullmatch(host)
-    if is_unknown or (service is not None and service.is_absent):
+    if is_unknown and is_published(listener):
+        reason = f"{host} is not a container, but may be the Docker host; use `kafkalint live`"
+        yield unknown(reason, *listener.advertised_host.origins)
+    elif is_unknown or (service is not None and service.is_absent):
         yield Problem("host-unknown", listener.advertised_host.origins, listener.name)
-
-
-def _private_name(listener: Listener) -> Problems:
-    host = listener.advertised_host
-    if not (_NAME_WITH_DOMAIN.fullmatch(host.or_else("") or "") and is_private(host.data)):
-        return
-    others = [
-        str(other.advertised_host.or_else("") or "localhost")
-        for broker in brokers(listener.node.cluster)
-        for other in advertised_listeners(broker)
-        if other.name == listener.name and broker is not listener.node
-    ]
-    if len(others) > 1 and not any(map(is_private, others)):
-        yield Problem("private-name", host.origins, listener.name)
 
 
 def _container_id(listener: Listener) -> Problems:

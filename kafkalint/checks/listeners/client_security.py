@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem
-from kafkalint.core.hosts import is_private
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins
 from kafkalint.knowledge import jaas
@@ -65,11 +64,8 @@ def provider_settings(provider: RelatedService) -> Iterator[Problem]:
     listed, tls = settings.get("bootstrap.servers", absent()), settings["tls_enabled"]
     if not listed.is_known or tls.or_else("") not in ("true", "false"):
         return
-    has_only_defaults = tls.is_default and len(settings) == 2
     for host, port, _ in servers(listed.data)[0]:
         address, needs_tls = f"{host}:{port}", port != "9092"
-        if has_only_defaults and not needs_tls and is_private(host):
-            yield Problem("provider-tls", listed.origins, address=address, tls=tls, required=False)
         if not _OF_MSK.search(host):
             continue
         mechanism, required = settings.get("sasl_mechanism"), _MECHANISMS.get(port[-2:], "")

@@ -22,7 +22,6 @@ _TOOL = regex(
 _HEAP_OF_TOOL = 256 << 20
 """-Xmx256M of kafka-run-class.sh, if KAFKA_HEAP_OPTS does not give it the broker's own."""
 _PRODUCTION_HEAP = 4 << 30
-_MIN_FREE_HEAP_BYTES = 32 << 20
 _MIN_REQUESTS_IN_HEAP = 5
 _DEFAULT_IO_THREADS = 8
 
@@ -57,7 +56,8 @@ def _heap_problems(node: Node, heap: Value[int]) -> Problems:
     request = effective(node, "socket.request.max.bytes")
     threads = _raised_io_threads(node)
     is_launch_known = heap.origins != (node.anchor,)
-    if buffer.is_known and heap.data < buffer.data + _MIN_FREE_HEAP_BYTES:
+    has_cleaner = effective(node, "log.cleaner.enable").or_else(False)
+    if has_cleaner and buffer.is_known and heap.data <= buffer.data:
         yield _problem("heap-below-cleaner-buffer", node, heap, buffer, buffer=_size(buffer.data))
     elif heap.data < SMALLEST_HEAP:
         yield _problem("heap-too-small", node, heap)

@@ -11,7 +11,7 @@ from kafkalint.model import Mount, Node
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.model.facts.quorum import node_id
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
-from kafkalint.model.facts.swarm import is_pinned
+from kafkalint.model.facts.swarm import is_pinned, share_host
 from kafkalint.syntax.placeholders import placeholder
 
 _ON_THE_NETWORK = regex(
@@ -30,7 +30,7 @@ def identical_replicas(node: Node) -> Problems:
             yield Problem("same-address", host.origins, host=host.data)
     if not _has_one_replica_per_host(node):
         for mount in _data_mounts(node):
-            if mount.source.is_known:
+            if mount.source.is_known and (mount.shared_storage or share_host(node, node)):
                 yield Problem("same-volume", (mount.origin,), volume=mount.source.data)
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, all_origins
 from kafkalint.model import Cluster, Mirror, RelatedService
 from kafkalint.model.facts.storage.amounts import format_bytes
@@ -11,7 +10,6 @@ from kafkalint.model.facts.topics.record_sizes import RecordFlow, largest
 
 _KEEPS_NAMES = "IdentityReplicationPolicy"
 """With any other policy, MirrorMaker 2 tells copies by the source in their names."""
-_NAMES = regex(r"[\w.-]+(?:\s*[,|]\s*[\w.-]+)*")
 _BATCH = 16384
 """batch.size of producers (ProducerConfig): one full batch uses up such a quota for a second."""
 _OF_CONNECT = ("config.storage.topic", "offset.storage.topic", "status.storage.topic")
@@ -63,13 +61,12 @@ def shared_connect_topics(service: RelatedService) -> Problems:
 @check
 def mirror_loops(cluster: Cluster) -> Problems:
     """Yield the mirrors that copy records back to their source."""
-    for mirror in cluster.mirrors:
-        if mirror.source.id == cluster.id:
+    for mirror in filter(_keeps_names, cluster.mirrors):
+        if mirror.source.id == cluster.id and _overlap(mirror, mirror):
             yield Problem("same-cluster", (mirror.anchor,), mirror.name)
             continue
         for other in mirror.reverse:
-            pair = (mirror, other)
-            if all(map(_keeps_names, pair)) and _may_overlap(*pair):
+            if _keeps_names(other) and _overlap(mirror, other):
                 # Both clusters report the loop under the same item, which merges their findings.
                 item = ", ".join(sorted({mirror.name, other.name}))
                 yield Problem("identity-policy", all_origins((mirror.policy, other.policy)), item)
@@ -79,10 +76,12 @@ def _keeps_names(mirror: Mirror) -> bool:
     return _KEEPS_NAMES in str(mirror.policy.or_else(""))
 
 
-def _may_overlap(one: Mirror, other: Mirror) -> bool:
-    """Whether both may copy the same topic: they do not where each names others."""
-    texts = [str(mirror.topics.or_else(".*")) for mirror in (one, other)]
-    if not all(map(_NAMES.fullmatch, texts)):
-        return True
-    first, second = ({name.strip() for name in text.replace("|", ",").split(",")} for text in texts)
-    return not first.isdisjoint(second)
+def _overlap(one: Mirror, other: Mirror) -> bool:
+    """Return whether both select the same topic. Raises Undecided for unknown patterns."""
+    texts = [mirror.topics.get() for mirror in (one, other)]
+    first, second = (
+        {name.strip() for name in (".*" if text is None else text).replace("|", ",").split(",")}
+        - {""}
+        for text in texts
+    )
+    return bool(first and second) and (".*" in first | second or not first.isdisjoint(second))

@@ -25,10 +25,23 @@ _HARMLESS = frozenset({"container_name", "depends_on", "domainname", "restart"})
 @fact
 def has_many_copies(node: Node) -> Value[bool]:
     """Return whether the service has more than one replica."""
-    mode = node.container.deploy_mode if node.container else absent()
-    if mode.data == "global":
-        return known(True, *mode.origins)
     return copies(node).map(lambda number: number > 1)
+
+
+def share_host(one: Node, other: Node) -> bool:
+    """Return whether the files prove that two containers, or two replicas, run on one host.
+
+    Separate Compose files may be started on different hosts.
+    """
+    if one.container is None or other.container is None:
+        return False
+    if one.cluster.platform == "compose":
+        return one.anchor.path == other.anchor.path
+    mine, theirs = (
+        {_SPACE.sub("", value.data) for value in container.constraints if value.is_known}
+        for container in (one.container, other.container)
+    )
+    return any(map(_MACHINE.match, mine & theirs))
 
 
 @fact

@@ -147,12 +147,6 @@ class UnownedResource(KubernetesResource):
     index: StrimziIndex
 
 
-class KafkaListeners(DeclaredResource):
-    """The listeners of a `Kafka`, as a subject of their own."""
-
-    kafka: DescribedKafka
-
-
 class KafkaSuperUsers(DeclaredResource):
     """The super users of a `Kafka`, as a subject of their own."""
 

@@ -6,11 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
-from kafkalint.core.values import absent
+from kafkalint.core.values import absent, unknown
 from kafkalint.model import Cluster, Mirror, RelatedService
 from kafkalint.readers.assembly.identity import listener_addresses
 
 _FLOW = regex(r"(.+)->(.+)\.enabled")
+_FILTERS = ("transforms", "topics.exclude", "topics.blacklist")
 _END_OF_NAME = regex(r"[.:]")
 
 
@@ -64,6 +65,8 @@ def _mirrors(
             service.settings.get(f"{name}.{key}", service.settings.get(key, nothing))
             for key in ("replication.policy.class", "topics")
         )
+        if filters := [key for key in service.settings if key.endswith(_FILTERS)]:
+            topics = unknown(f"{filters[0]} may rename or exclude topics", *topics.origins)
         yield Mirror(
             name,
             service.anchor,

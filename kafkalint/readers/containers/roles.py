@@ -74,6 +74,13 @@ def assign(
     """
     if start.runs == "nothing":
         return Role("", family, start)
+    is_job = start.runs in ("tool", "one_off") or (
+        start.runs == "unknown"
+        and family is None
+        and not _SERVER_NAME.search(image.repository if image else service)
+    )
+    if is_job and not _SERVER_SERVICE.match(service):
+        environment = _without_shared_broker_variables(environment)
     is_configured = _is_configured(environment)
     if is_configured and start.runs in ("tool", "one_off") and not starts_no_server(start):
         start = start._replace(runs="unknown")
@@ -102,6 +109,19 @@ def assign(
     if start.runs in ("image", "unknown"):
         return Role("kafka" if family.role == "broker" else "zookeeper", family, start)
     return Role(start.runs, family, start)
+
+
+def _without_shared_broker_variables(
+    environment: Mapping[str, Value[str]],
+) -> Mapping[str, Value[str]]:
+    """Return only a job's own variables if it also loads the env file of a broker."""
+    if not _is_server(environment, "broker"):
+        return environment
+    return {
+        name: value
+        for name, value in environment.items()
+        if not any(".env_file." in origin.logical for origin in value.origins[:1])
+    }
 
 
 def may_concern_kafka(

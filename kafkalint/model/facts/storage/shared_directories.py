@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 
-from kafkalint.core.values import Value, all_origins, known
+from kafkalint.core.values import Value, all_origins, known, unknown
 from kafkalint.model import Directory, Node
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import may_run_together
@@ -15,6 +15,7 @@ from kafkalint.model.facts.storage.data_directories import (
     directories,
     mount_of,
 )
+from kafkalint.model.facts.swarm import share_host
 
 
 @fact
@@ -24,25 +25,28 @@ def shared_with(directory: Directory) -> Value[str]:
     mine = storage_identity(directory)
     if mine is None:
         return known("", directory.node.anchor)
-    for other_node in directory.node.cluster.nodes:
+    result = known("", node.anchor)
+    for other_node in node.cluster.nodes:
         if other_node is node or not may_run_together(node, other_node):
             continue
         for other in directories(other_node):
-            theirs = storage_identity(other)
-            if theirs == mine and not _has_own_machine(directory, other_node):
-                origins = all_origins([_place_value(directory), _place_value(other)])
+            if storage_identity(other) != mine:
+                continue
+            origins = all_origins([_place_value(directory), _place_value(other)])
+            if not _is_host_mount(directory) or share_host(node, other_node):
                 return known(other_node.name, *origins)
-    return known("", directory.node.anchor)
+            is_apart = node.separation.or_else("") == "required"
+            if not is_apart and _constraints(node) == _constraints(other_node):
+                result = unknown("the nodes share this path if they run on one host", *origins)
+    return result
 
 
-def _has_own_machine(directory: Directory, other: Node) -> bool:
-    """Return whether the files place the volume on a host where `other` does not run."""
+def _is_host_mount(directory: Directory) -> bool:
+    """Return whether the directory is on a mount that has different data on each host."""
     mount = mount_of(directory)
-    is_claim = mount is not None and mount.kind == "volume" and directory.node.pod is not None
-    if is_claim or (mount is not None and mount.shared_storage):
+    if mount is None or mount.shared_storage:
         return False
-    is_apart = directory.node.separation.or_else("") == "required"
-    return is_apart or _constraints(directory.node) != _constraints(other)
+    return mount.kind != "volume" or directory.node.pod is None
 
 
 def _constraints(node: Node) -> set[str]:

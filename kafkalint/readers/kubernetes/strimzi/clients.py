@@ -111,5 +111,6 @@ def _flows(
         name = source.get("alias").word
         yield f"{name}.bootstrap.servers", source.get("bootstrapServers").text()
         yield f"{name}->{alias}.enabled", known("true", mirror.place)
-        if (topics := mirror.get("topicsPattern").text()).is_known:
-            yield f"{name}->{alias}.topics", topics
+        for key, field in (("topics", "topicsPattern"), ("topics.exclude", "topicsExcludePattern")):
+            if not (topics := mirror.get(field).text()).is_absent:
+                yield f"{name}->{alias}.{key}", topics

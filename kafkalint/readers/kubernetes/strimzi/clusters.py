@@ -14,7 +14,6 @@ from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource, used_storage_classes
 from kafkalint.model.kubernetes.strimzi import (
     DescribedKafka,
-    KafkaListeners,
     KafkaSuperUsers,
     Pool,
     StrimziClient,
@@ -95,7 +94,6 @@ def _cluster_resources(
     yield resource
     if (authorization := kafka.kafka.get("authorization")).is_known:
         users = authorization.get("superUsers")
-        yield KafkaListeners(f"a listener of {resource.name}", resource.anchor, kafka)
         yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
     for member in members:
         yield StrimziResource.of(member, kafka=kafka, index=index, operator=operator)

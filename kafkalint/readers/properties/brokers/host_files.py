@@ -69,7 +69,7 @@ _PATTERN = regex(r"appender\.([\w-]+)\.filePattern")
 _KEYS = regex(
     r"LimitNOFILE|TimeoutStopSec|StandardOutput|ExecStart|ExecStop|KillSignal|TimeoutStartSec|Type|RemainAfterExit|log4j\..+"
     r"|.+->.+\.enabled|.+\.bootstrap\.servers|.+\.max\.request\.size"
-    r"|(?:.+->.+\.)?(?:replication\.policy\.class|topics)"
+    r"|(?:.+->.+\.)?(?:replication\.policy\.class|topics(?:\.exclude|\.blacklist)?|transforms)"
 )
 _JVM_OPTIONS = regex(r"KAFKA_\w*OPTS=")
 _MAY_SET_HEAP = regex(
