@@ -129,7 +129,7 @@ problems:
             sender's password instead.
   own-user-missing:
     title: Listener does not list the broker's own user
-    severity: {production: high, test: high, development: high}
+    severity: {production: medium, test: medium, development: medium}
     message: Listener {listener.name} on {listener.node.name} does not list the broker's own user {user}.
     why: >-
       Clients cannot authenticate as this user, and transactions never complete because the broker
@@ -137,6 +137,7 @@ problems:
     fix: *add-user
   client-user-rejected:
     title: Listener rejects the credentials of a client
+    severity: {production: medium, test: medium, development: medium}
     message: >-
       Listener {listener.name} on {listener.node.name} rejects the PLAIN credentials of the client
       user {user}.

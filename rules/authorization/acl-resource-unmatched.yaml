@@ -1,7 +1,7 @@
 id: acl-resource-unmatched
 title: ACL resource name matches nothing
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: acl
 check: authorization.acls.resource_name
 references:

@@ -27,6 +27,8 @@ problems:
     message: The authorizer {authorizer} of {node.name} does not work in {mode} mode.
   missing-on-node:
     title: Only some nodes have an authorizer
+    impact: exposure
+    severity: {production: critical, test: medium, development: low}
     message: "{node.name} has no authorizer, although {other.name} has one."
     why: A node without an authorizer gives every client full access, whatever the ACLs allow.
     fix:

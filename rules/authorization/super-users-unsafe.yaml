@@ -31,13 +31,13 @@ problems:
   comma-separated:
     title: Super users are separated by commas
     impact: broken
-    severity: {production: high, test: high, development: high}
+    severity: {production: medium, test: medium, development: medium}
     message: super.users on {node.name} uses commas instead of semicolons in {entries}.
     why: Kafka reads the entries as one name, and none of these users is a super user.
   not-a-subject:
     title: Super user matches no certificate
     impact: broken
-    severity: {production: high, test: high, development: high}
+    severity: {production: medium, test: medium, development: medium}
     message: >-
       super.users on {node.name} lists {entries}, but principals on SSL listeners are certificate
       subjects.

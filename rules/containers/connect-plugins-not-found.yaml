@@ -1,7 +1,7 @@
 id: connect-plugins-not-found
 title: Kafka Connect cannot find its plugins
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: related-service
 when: related_service.role == "connect"
 check: containers.connect_plugins.plugin_path

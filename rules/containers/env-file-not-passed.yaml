@@ -1,7 +1,7 @@
 id: env-file-not-passed
 title: Settings in .env do not reach the container
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: node
 when: node.is_containerised
 require: size(node.unpassed_settings) == 0

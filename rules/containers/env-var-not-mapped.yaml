@@ -1,7 +1,7 @@
 id: env-var-not-mapped
 title: Variable does not become a Kafka setting
 impact: broken
-severity: {production: high, test: high, development: high}
+severity: {production: medium, test: medium, development: medium}
 escalate:
   - when: variable.is_harmless
     severity: {production: low, test: low, development: low}

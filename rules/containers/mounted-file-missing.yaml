@@ -1,7 +1,7 @@
 id: mounted-file-missing
 title: Mount source does not exist
-impact: broken
-severity: {production: high, test: high, development: high}
+impact: outage
+severity: {production: medium, test: medium, development: medium}
 for: mount
 require: size(mount.intended_source) == 0
 message: >-

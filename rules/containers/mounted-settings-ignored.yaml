@@ -1,7 +1,7 @@
 id: mounted-settings-ignored
 title: Image ignores a mounted configuration file
 impact: broken
-severity: {production: high, test: medium, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: mount
 check: containers.mounts.mounted_settings
 references:

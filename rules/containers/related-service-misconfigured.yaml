@@ -12,6 +12,7 @@ why: The service cannot connect to Kafka with this configuration.
 problems:
   rest-port-ignored:
     title: Kafka Connect ignores CONNECT_REST_PORT
+    severity: {production: medium, test: medium, development: medium}
     message: "{related_service.name} sets CONNECT_REST_PORT={port} but listens on port 8083."
     why: Kafka Connect 3.0 removed rest.port, so requests to the configured port fail.
     fix:
@@ -20,6 +21,7 @@ problems:
       note: Update any clients that use port 8083 today.
   client-prefix-missing:
     title: Worker setting does not reach the connectors
+    severity: {production: medium, test: medium, development: medium}
     message: "{related_service.name} sets {item}, but its connectors read {client}.{item}."
     why: >-
       The producers and consumers of connectors inherit only prefixed worker settings.

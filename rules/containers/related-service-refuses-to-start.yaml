@@ -65,6 +65,8 @@ problems:
                     fieldPath: status.podIP
   exporter-not-restarted:
     title: Exporter exits before the brokers are ready
+    impact: outage
+    severity: {production: medium, test: medium, development: medium}
     message: >-
       {related_service.name} neither waits for a healthy broker nor has a restart policy.
     why: >-

@@ -54,6 +54,7 @@ problems:
       effect: restart
   truststore-ignored:
     title: Image ignores the truststore
+    severity: {production: medium, test: medium, development: medium}
     message: >-
       The image of {listener.node.name} ignores KAFKA_SSL_TRUSTSTORE_FILENAME unless
       KAFKA_SSL_CLIENT_AUTH is "requested" or "required".
@@ -66,6 +67,8 @@ problems:
       effect: restart
   truststore-missing:
     title: Listener requires certificates but has no truststore
+    impact: outage
+    severity: {production: medium, test: medium, development: low}
     message: >-
       Client certificates are required on listener {listener.name} on {listener.node.name}, but
       ssl.truststore.location is not set.

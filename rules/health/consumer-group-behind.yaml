@@ -1,7 +1,7 @@
 id: consumer-group-behind
 title: Consumer group is lagging
 impact: broken
-severity: {production: high, test: medium, development: off}
+severity: {production: medium, test: medium, development: off}
 for: group
 when: "!group.is_empty"
 require: "!group.is_far_behind"

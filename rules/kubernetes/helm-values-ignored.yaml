@@ -1,7 +1,7 @@
 id: helm-values-ignored
 title: Helm chart ignores a value
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: resource
 when: cluster.reader == "helm"
 check: kubernetes.helm_values.ignored

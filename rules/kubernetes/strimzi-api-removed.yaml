@@ -23,6 +23,7 @@ problems:
         convert-file` for v1. Both are on Strimzi's release page.
   field-removed:
     title: Field does not exist in the v1 API
+    severity: {production: medium, test: medium, development: medium}
     message: "{resource.name} sets {item}, which the v1 API does not have."
     fix:
       summary: Convert {item} to the v1 API
@@ -39,6 +40,7 @@ problems:
           text: Use one KafkaNodePool for each storage class.
   field-not-in-operator:
     title: Installed operator does not support a field
+    severity: {production: medium, test: medium, development: medium}
     message: "{resource.name} sets {item}, which Strimzi {releases} does not have."
     fix: Install a Strimzi release that supports {item} together with its CRDs, or remove the field.
 ko:

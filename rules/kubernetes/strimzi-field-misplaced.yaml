@@ -1,7 +1,7 @@
 id: strimzi-field-misplaced
 title: Strimzi resource has an unknown field
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: resource
 when: cluster.platform == "strimzi"
 check: kubernetes.strimzi_api.unknown_fields

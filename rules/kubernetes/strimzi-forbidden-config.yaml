@@ -1,7 +1,7 @@
 id: strimzi-forbidden-config
 title: Strimzi ignores a setting in spec.kafka.config
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: resource
 when: cluster.platform == "strimzi"
 check: kubernetes.strimzi_validation.ignored_settings

@@ -17,14 +17,17 @@ problems:
     fix: "Set the label strimzi.io/cluster: {expected}."
   cluster-label-unknown:
     title: Cluster label matches no cluster
+    severity: {production: medium, test: medium, development: medium}
     message: "{resource.name} has the label strimzi.io/cluster: {label}, but no {kind} has that name."
     fix: "Set the label strimzi.io/cluster: {expected}."
   namespace-not-watched:
     title: Resource is in another namespace than its cluster
+    severity: {production: medium, test: medium, development: medium}
     message: "{resource.name} is in namespace {actual}, but Kafka {cluster.name} is in {expected}."
     fix: Move the resource to namespace {expected}.
   entity-operator-missing:
     title: Topic Operator or User Operator is not enabled
+    severity: {production: medium, test: medium, development: medium}
     message: Kafka {cluster.name} has no entityOperator.{operator} to apply {resource.name}.
     fix:
       summary: Enable the operator in the Kafka resource
@@ -39,6 +42,7 @@ problems:
             existing users first.
   authentication-not-offered:
     title: No listener accepts the user's authentication type
+    severity: {production: medium, test: medium, development: medium}
     message: "{resource.name} needs authentication of type {kind}, which no listener has."
     why: Clients cannot authenticate with this user's credentials.
     fix: >-
@@ -60,6 +64,7 @@ problems:
         are applied.
   super-user-prefixed:
     title: Super user has a duplicate prefix
+    severity: {production: medium, test: medium, development: medium}
     message: The operator turns User:{item} in superUsers of Kafka {cluster.name} into User:User:{item}.
     why: No client has that principal, so the intended user is not a super user.
     fix: Write {item} without the prefix.

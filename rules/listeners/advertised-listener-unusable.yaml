@@ -224,7 +224,8 @@ problems:
       effect: rolling-restart
   container-id-changes:
     title: Advertised container ID changes at each restart
-    severity: {production: high, test: medium, development: low}
+    impact: outage
+    severity: {production: medium, test: medium, development: low}
     escalate: []
     message: Listener {item} on {broker.name} advertises the container ID.
     why: When Swarm replaces the container, clients keep trying the old ID and lose their only broker.

@@ -98,6 +98,7 @@ problems:
       effect: restart
   docker-host-unmapped:
     title: Name of the Docker host does not resolve on Linux
+    impact: outage
     severity: {production: low, test: low, development: low}
     message: "{related_service.name} connects to {address} without an extra_hosts entry for {item}."
     why: Docker Desktop defines this name, but Docker Engine on Linux does not.
@@ -221,6 +222,7 @@ problems:
       effect: restart
   variable-ignored:
     title: Address is in a variable that the program ignores
+    severity: {production: medium, test: medium, development: medium}
     message: "{related_service.name} ignores {item} and reads {variable} instead."
     why: &variable-ignored-why Without this variable, the program uses its default address or disables the feature.
     fix:

@@ -18,7 +18,7 @@ problems:
     fix: Remove ports, or remove network_mode so that Docker publishes them.
   remapped:
     title: Remapped port is closed on the host network
-    severity: {production: high, test: high, development: high}
+    severity: {production: medium, test: medium, development: medium}
     message: >-
       {host_container.name} is on the host network, where nothing listens on its published port
       {ports}.

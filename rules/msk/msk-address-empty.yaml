@@ -1,7 +1,7 @@
 id: msk-address-empty
 title: MSK bootstrap address is empty
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: cluster
 when: cluster.platform.startsWith("msk")
 check: msk.connections.bootstrap_address

@@ -22,6 +22,7 @@ problems:
     message: The configuration sets {setting.key}, which MSK manages itself.
   key-undocumented:
     title: MSK does not document support for a setting
+    impact: outage
     severity: {production: medium, test: medium, development: low}
     message: "{setting.key} is not in MSK's list of supported settings as of {date}."
   key-unknown:

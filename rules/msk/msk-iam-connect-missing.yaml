@@ -1,7 +1,7 @@
 id: msk-iam-connect-missing
 title: IAM policies do not allow connecting to MSK
-impact: broken
-severity: {production: high, test: high, development: medium}
+impact: outage
+severity: {production: medium, test: medium, development: medium}
 for: cluster
 when: cluster.platform.startsWith("msk")
 check: msk.access.connect_permission
@@ -13,7 +13,8 @@ why: >-
   permissions on topics and groups.
 problems:
   connect-missing:
-    message: IAM policies allow {action}, but none allows kafka-cluster:Connect.
+    message: >-
+      The IAM policies in these files allow {action}, but none allows kafka-cluster:Connect.
     fix:
       summary: Allow kafka-cluster:Connect on the cluster's ARN in the same policy
       effect: now
@@ -22,7 +23,7 @@ ko:
   why: kafka-cluster:Connect가 없으면 토픽과 그룹 권한에 관계없이 IAM 클라이언트의 인증이 "Access denied"로 실패합니다.
   problems:
     connect-missing:
-      message: IAM 정책이 {action} 작업은 허용하지만 kafka-cluster:Connect는 허용하지 않습니다.
+      message: 이 파일들의 IAM 정책이 {action} 작업은 허용하지만 kafka-cluster:Connect는 허용하지 않습니다.
       fix: 같은 정책에서 클러스터 ARN에 kafka-cluster:Connect를 허용합니다
 examples:
   - bad: main.tf

@@ -1,7 +1,7 @@
 id: msk-iam-permission-missing
 title: IAM policies lack a permission that MSK clients need
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 for: cluster
 when: cluster.platform.startsWith("msk")
 check: msk.access.permissions
@@ -14,14 +14,17 @@ why: >-
 problems:
   resource-type-missing:
     title: IAM action is allowed on the wrong type of resource
-    message: IAM policies allow {action}, but not on any {item}.
+    message: >-
+      The IAM policies in these files allow {action}, but not on any {item}.
     fix:
       summary: Add the ARN of the {item} to the statement's resources
       code: 'arn:aws:kafka:REGION:ACCOUNT:{item}/CLUSTER/*{item == "cluster" ? "" : "/NAME"}'
       effect: now
   group-action-missing:
     title: IAM policies do not let consumers join a group
-    message: IAM policies allow kafka-cluster:ReadData, but none allows kafka-cluster:AlterGroup.
+    impact: outage
+    message: >-
+      The IAM policies in these files allow kafka-cluster:ReadData, but none allows kafka-cluster:AlterGroup.
     why: Consumers fail with GroupAuthorizationException when they subscribe.
     fix:
       summary: Allow kafka-cluster:DescribeGroup and kafka-cluster:AlterGroup on the consumer group
@@ -35,11 +38,11 @@ ko:
   problems:
     resource-type-missing:
       title: IAM 작업이 잘못된 유형의 리소스에 허용되어 있습니다
-      message: IAM 정책이 {action} 작업을 허용하지만 대상에 {item} 리소스가 없습니다.
+      message: 이 파일들의 IAM 정책이 {action} 작업을 허용하지만 대상에 {item} 리소스가 없습니다.
       fix: 정책 문의 리소스에 {item} ARN을 추가합니다
     group-action-missing:
       title: IAM 정책이 컨슈머의 그룹 참여를 허용하지 않습니다
-      message: IAM 정책이 kafka-cluster:ReadData는 허용하지만 kafka-cluster:AlterGroup은 허용하지 않습니다.
+      message: 이 파일들의 IAM 정책이 kafka-cluster:ReadData는 허용하지만 kafka-cluster:AlterGroup은 허용하지 않습니다.
       why: 컨슈머가 구독할 때 GroupAuthorizationException으로 실패합니다.
       fix: 컨슈머 그룹에 kafka-cluster:DescribeGroup과 kafka-cluster:AlterGroup을 허용합니다
 examples:

@@ -59,8 +59,6 @@ problems:
     why: Kubernetes reserves no memory for the pod, and evicts it first when the node runs out of memory.
   heap-exceeds-limit:
     title: Heap does not fit in the memory limit
-    impact: broken
-    severity: {production: critical, test: critical, development: high}
     message: &heap-exceeds-limit-message "{broker.name} has a heap of {heap} and a memory limit of only {limit}."
   limit-close-to-heap:
     title: Memory limit leaves too little room beside the heap

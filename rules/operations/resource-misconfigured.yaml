@@ -12,6 +12,8 @@ why: The file is valid YAML, so the problem only appears when the resource is ap
 problems:
   kubernetes-api-removed:
     title: Kubernetes no longer serves this API version
+    impact: upkeep
+    severity: {production: medium, test: medium, development: low}
     message: "{resource.name} uses apiVersion {api}, which Kubernetes {release} and later reject."
     why: The resource cannot be created or updated on any supported Kubernetes version.
     fix: Set apiVersion to {replacement}, and make sure that spec.selector lists the labels of the pods.

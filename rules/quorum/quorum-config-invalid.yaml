@@ -99,7 +99,7 @@ problems:
         meta.properties.
   voter-repeated:
     title: Voter ID is listed more than once
-    severity: {production: high, test: medium, development: low}
+    severity: {production: medium, test: medium, development: low}
     message: "{node.name} lists voter {item} more than once in controller.quorum.voters."
     why: Only the last entry of an ID counts, so the quorum has fewer voters than the list suggests.
   address-shared:

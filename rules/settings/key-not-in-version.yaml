@@ -1,7 +1,7 @@
 id: key-not-in-version
 title: Setting does not exist in this Kafka version
 impact: broken
-severity: {production: high, test: high, development: medium}
+severity: {production: medium, test: medium, development: medium}
 escalate:
   - when: invalid_setting.is_harmless_leftover
     severity: {production: low, test: low, development: low}

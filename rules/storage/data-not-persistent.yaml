@@ -4,10 +4,8 @@ impact: data-loss
 severity: {production: critical, test: medium, development: low}
 escalate:
   - when: directory.node.gets_id_from_zookeeper && directory.storage_kind != "cleared"
-    impact: broken
     severity: {production: critical, test: high, development: medium}
   - when: directory.locked_out_broker != ""
-    impact: broken
     severity: {production: critical, test: high, development: medium}
   - when: directory.storage_kind == "cleared"
     severity: {production: medium, test: low}

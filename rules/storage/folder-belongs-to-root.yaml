@@ -1,6 +1,6 @@
 id: folder-belongs-to-root
 title: Data directory is owned by root
-impact: broken
+impact: outage
 severity: {production: medium, test: medium, development: medium}
 for: directory
 when: directory.node.is_containerised && cluster.platform in ["compose", "kubernetes"]

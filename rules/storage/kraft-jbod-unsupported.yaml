@@ -1,7 +1,7 @@
 id: kraft-jbod-unsupported
 title: Several log directories in KRaft need Kafka 3.8
-impact: broken
-severity: {production: high, test: high, development: medium}
+impact: outage
+severity: {production: medium, test: medium, development: low}
 for: broker
 when: broker.is_kraft
 require: broker.log_directory_count == 1 || at_least(broker.version, "3.8")

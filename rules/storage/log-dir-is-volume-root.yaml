@@ -1,6 +1,6 @@
 id: log-dir-is-volume-root
 title: Log directory is the root of a volume
-impact: broken
+impact: outage
 severity: {production: medium, test: medium, development: low}
 for: directory
 require: "!directory.is_volume_root"

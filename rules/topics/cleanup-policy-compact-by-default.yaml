@@ -1,7 +1,7 @@
 id: cleanup-policy-compact-by-default
 title: Topics are compacted by default
-impact: broken
-severity: {production: high, test: medium, development: low}
+impact: outage
+severity: {production: medium, test: medium, development: low}
 for: broker
 when: is_set(broker["log.cleanup.policy"])
 require: '!("compact" in broker["log.cleanup.policy"])'

@@ -2,10 +2,6 @@ id: record-size-mismatch
 title: Record size limits do not match
 impact: outage
 severity: {production: medium, test: low, development: low}
-escalate:
-  - when: environment == "development" && !record_flow.is_likely
-    impact: broken
-    severity: {development: low}
 for: record-flow
 when: record_flow.sent > 1048588
 check: topics.clients.record_sizes

@@ -5,9 +5,6 @@ severity: {production: medium, test: low, development: low}
 escalate:
   - when: is_minor
     severity: {production: low, test: low, development: low}
-  - when: environment == "development"
-    severity: {development: low}
-    impact: broken
 for: topic
 when: topic.kind != "internal"
 check: topics.retention.delayed_deletion
@@ -42,10 +39,7 @@ problems:
       unsafe: true
   check-interval-long:
     title: Retention is checked too rarely
-    escalate:
-      - when: environment == "development"
-        severity: {development: low}
-        impact: broken
+    escalate: []
     message: >-
       The retention of {topic.name} is {topic.retention_time}, but brokers check for expired records
       only every {interval}.

@@ -26,14 +26,12 @@ problems:
     why: Consumers that need longer to read a compacted topic miss deletions.
   segment-below-batch:
     title: Segment is smaller than the largest batch
-    impact: broken
-    severity: {production: high, test: medium, development: low}
+    severity: {production: medium, test: medium, development: low}
     message: "{item}={value} on topic {topic.name} is lower than the maximum message size."
     why: Brokers reject batches that are larger than one segment.
   record-limit-low:
     title: Record size limit is too low
-    impact: broken
-    severity: {production: high, test: medium, development: low}
+    severity: {production: medium, test: medium, development: low}
     message: "{item}={value} on topic {topic.name} rejects batches of ordinary size."
     why: The limit is in bytes. Producers that exceed it fail with RecordTooLargeException.
   segments-small:

@@ -41,9 +41,13 @@ problems:
         join with its existing data.
   server-unreachable:
     title: zookeeper.connect lists an unreachable server
+    impact: outage
+    severity: {production: medium, test: medium, development: low}
     message: "{broker.name} cannot reach {addresses} in zookeeper.connect."
   single-server:
     title: zookeeper.connect lists only one server
+    impact: outage
+    severity: {production: medium, test: medium, development: low}
     message: >-
       zookeeper.connect of {broker.name} lists only one of {count} ZooKeeper servers.
 ko:

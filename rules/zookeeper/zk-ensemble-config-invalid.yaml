@@ -29,7 +29,7 @@ problems:
       effect: restart
   servers-not-separated:
     title: ZooKeeper server list has the wrong separator
-    message: "{zookeeper.name} has several servers in one server.N entry."
+    message: "{zookeeper.name} has a comma or another server.N= inside a server entry."
     fix:
       summary: Give each server its own entry
       service: *server-list
@@ -81,6 +81,8 @@ problems:
           code: "hostname: {host}"
   wildcard-blocks-rejoin:
     title: ZooKeeper servers cannot rejoin after a restart
+    impact: outage
+    severity: {production: medium, test: medium, development: low}
     message: "{zookeeper.name} lists itself as 0.0.0.0, so other servers cannot rejoin it after a restart."
     why: >-
       Before 3.5.8 and 3.6.1, servers reply to the address that a peer gives for itself, even if it
@@ -121,7 +123,7 @@ ko:
       fix: ZOO_SERVERS의 각 항목 끝에 ";2181"을 붙입니다
     servers-not-separated:
       title: ZooKeeper 서버 목록의 구분자가 잘못되었습니다
-      message: "{zookeeper.name}의 server.N 항목 하나에 여러 서버가 들어 있습니다."
+      message: "{zookeeper.name}의 서버 항목 안에 쉼표나 다른 server.N= 접두사가 들어 있습니다."
       fix:
         summary: 서버마다 항목을 따로 적습니다
         note:

@@ -36,7 +36,6 @@ OTHER_FACTS = {
     "bitnami": {  # another image; the chart prefers different machines
         *(*OF_PODS, "pods-not-spread", "image-unmaintained", "image-withdrawn"),
         "kafka-version-unsupported",
-        "memory-misconfigured",  # its preset is too small
         "retention-exceeds-capacity",  # its volumes have 8 GiB
     },
 }
