@@ -57,6 +57,7 @@ class ScrapeTarget(Part):
     address: Value[str] = absent()
     monitor: str = ""
     labels: dict[str, str] = field(default_factory=dict)
+    namespaces: tuple[str, ...] = ()  # those that a monitor searches; none if it may be any
     ports: tuple[str, ...] = ()
     is_shared: bool = False  # several clusters have something with this name
 

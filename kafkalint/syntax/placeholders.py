@@ -18,6 +18,8 @@ RELEASE_NAME = "release-name"
 """The name of a Helm release that nothing names, as in the output of `helm template`."""
 FROM_RELEASE = "${unresolved.release}"
 """A value that is computed from the unknown name, namespace or state of a Helm release."""
+REASON = "REASON"
+"""Stands for the user's reason in the declarations and suppressions that kafkalint suggests."""
 
 _HINT = regex(r"[{$<%@#]|__")
 _DELIMITERS = (
@@ -65,6 +67,18 @@ def placeholder(text: str) -> str | None:
     if (word := _WORDS.search(text, 0, start + _LONGEST_WORD)) and word.start() <= start:
         return word[0]
     return text[start:end] or None
+
+
+def blank_to_fill_in(text: str) -> str | None:
+    """Return the first placeholder if it is meant for a person, like `<group>`, not for a tool."""
+    first = placeholder(text) or ""
+    return first if first[:1] == "<" and first[1].isalpha() else None
+
+
+def is_filled_in(reason: str) -> bool:
+    """Return whether a user's reason has any words besides a placeholder."""
+    words = reason.replace(placeholder(reason) or "", "").replace(REASON, "")
+    return any(map(str.isalnum, words))
 
 
 def may_be_same_name(one: str, other: str) -> bool:

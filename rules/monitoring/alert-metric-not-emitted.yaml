@@ -72,6 +72,21 @@ problems:
       Alert {alert.name} uses {alert.metric} from the JMX exporter, which does not run in the
       brokers.
     fix: Enable the JMX exporter in the brokers, or use a metric that is already collected.
+  exporter-disconnected:
+    title: Metric comes from an exporter that reaches no broker
+    message: Alert {alert.name} uses {alert.metric} from {exporter}, which cannot connect to Kafka.
+    fix: Give {exporter} the address of a listener that it can reach.
+  pods-not-selected:
+    title: No monitor scrapes the pods that report the metric
+    message: >-
+      Alert {alert.name} uses {alert.metric}, but no monitor in these files scrapes the pods of
+      {cluster.name}.
+    fix: Select the namespace, the labels and the port tcp-prometheus of the pods in a PodMonitor.
+  brokers-unwatched:
+    title: Alerts watch only some of the brokers
+    message: The alerts on {alert.metric} watch {watched} of {total} brokers.
+    why: Each broker reports only the partitions that it leads.
+    fix: Collect this metric from every broker, and alert on each of them.
 ko:
   title: 알림이 보고되지 않는 지표를 사용합니다
   why: 모니터링 시스템은 없는 지표에 대한 알림도 받아들입니다. 이런 알림은 데이터를 받지 못해 장애 중에도 발생하지 않습니다.
@@ -128,6 +143,21 @@ ko:
       title: 지표에 JMX 익스포터가 필요합니다
       message: "{alert.name} 알림이 JMX 익스포터의 {alert.metric} 지표를 사용하지만 브로커에 이 익스포터가 없습니다."
       fix: 브로커에서 JMX 익스포터를 활성화하거나 이미 수집 중인 지표를 사용합니다.
+    exporter-disconnected:
+      title: 브로커에 연결하지 못하는 익스포터의 지표입니다
+      message: "{alert.name} 알림이 Kafka에 연결할 수 없는 {exporter}의 {alert.metric} 지표를 사용합니다."
+      fix: "{exporter}에 연결할 수 있는 리스너의 주소를 지정합니다."
+    pods-not-selected:
+      title: 지표를 보고하는 파드를 수집하는 모니터가 없습니다
+      message: >-
+        {alert.name} 알림이 {alert.metric} 지표를 사용하지만 {cluster.name}의 파드를 수집하는 모니터가
+        이 파일들에 없습니다.
+      fix: PodMonitor에서 파드의 네임스페이스, 레이블, tcp-prometheus 포트를 선택합니다.
+    brokers-unwatched:
+      title: 알림이 일부 브로커만 감시합니다
+      message: "{alert.metric} 알림이 브로커 {total}대 중 {watched}대만 감시합니다."
+      why: 각 브로커는 자신이 리더인 파티션만 보고합니다.
+      fix: 모든 브로커에서 이 지표를 수집하고 브로커마다 알림을 설정합니다.
 examples:
   - bad: main.tf
     name: a metric that does not exist
@@ -246,10 +276,11 @@ examples:
         }
       }
       resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        count               = 3
         alarm_name          = "UnderReplicatedPartitions"
         namespace           = "AWS/Kafka"
         metric_name         = "UnderReplicatedPartitions"
-        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = count.index + 1 }
         statistic           = "Maximum"
         comparison_operator = "GreaterThanThreshold"
         threshold           = 0
@@ -319,10 +350,11 @@ examples:
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
       }
       resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        count               = 3
         alarm_name          = "UnderReplicatedPartitions"
         namespace           = "AWS/Kafka"
         metric_name         = "UnderReplicatedPartitions"
-        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = count.index + 1 }
         statistic           = "Maximum"
         comparison_operator = "GreaterThanThreshold"
         threshold           = 0
@@ -433,3 +465,51 @@ examples:
               - alert: ConsumerLag
                 # finding: exporter-not-scraped
                 expr: kafka_consumergroup_lag > 10000
+  - bad: compose.yml
+    name: an exporter with the wrong port
+    files:
+      compose.yml: |
+        services:
+          kafka:
+            image: confluentinc/cp-kafka:7.9.0
+            environment:
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+          lag:
+            image: danielqsj/kafka-exporter:v1.8.0
+            command: --kafka.server=kafka:9094
+      alerts.yml: |
+        groups:
+          - name: kafka
+            rules:
+              - alert: ConsumerLag
+                # finding: exporter-disconnected
+                expr: kafka_consumergroup_lag > 10000
+  - bad: kafka.yaml
+    name: an alert on one pod, and a monitor that searches its own namespace
+    files:
+      kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, namespace: kafka}
+        spec:
+          kafka:
+            replicas: 3
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            metricsConfig: {type: jmxPrometheusExporter}
+          zookeeper: {replicas: 3}
+      monitor.yaml: |
+        apiVersion: monitoring.coreos.com/v1
+        kind: PodMonitor
+        metadata: {name: orders, namespace: prometheus}
+        spec:
+          selector: {matchLabels: {strimzi.io/cluster: orders}}
+          podMetricsEndpoints: [{port: tcp-prometheus}]
+      alerts.yml: |
+        groups:
+          - name: kafka
+            rules:
+              - alert: UnderReplicated
+                # finding: brokers-unwatched
+                # finding: pods-not-selected
+                expr: kafka_server_replicamanager_underreplicatedpartitions{pod="orders-kafka-0"} > 0

@@ -144,10 +144,11 @@ examples:
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
       }
       resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        count               = 3
         alarm_name          = "UnderReplicatedPartitions"
         namespace           = "AWS/Kafka"
         metric_name         = "UnderReplicatedPartitions"
-        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = count.index + 1 }
         statistic           = "Maximum"
         comparison_operator = "GreaterThanThreshold"
         threshold           = 0

@@ -23,8 +23,8 @@ fix:
   note: Set a delay that is longer than a broker restart.
   platforms:
     msk: >-
-      Add an alarm that fires when the maximum of UnderReplicatedPartitions exceeds 0, with the
-      dimensions Cluster Name and Broker ID
+      Add an alarm for each broker that fires when the maximum of UnderReplicatedPartitions exceeds
+      0, with the dimensions Cluster Name and Broker ID
 ko:
   title: 복제 부족 파티션 알림이 없습니다
   message: "클러스터에 복제 부족 파티션 알림이 없습니다."
@@ -35,7 +35,7 @@ ko:
     platforms:
       msk: >-
         Cluster Name과 Broker ID 차원으로 UnderReplicatedPartitions의 최댓값이 0을 넘으면
-        발생하는 경보를 추가합니다
+        발생하는 경보를 브로커마다 추가합니다
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify
@@ -88,10 +88,11 @@ examples:
         }
       }
       resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        count               = 3
         alarm_name          = "UnderReplicatedPartitions"
         namespace           = "AWS/Kafka"
         metric_name         = "UnderReplicatedPartitions"
-        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = count.index + 1 }
         statistic           = "Maximum"
         comparison_operator = "GreaterThanThreshold"
         threshold           = 0

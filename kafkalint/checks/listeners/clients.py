@@ -85,6 +85,21 @@ def _with_used_variables(job: Container) -> Container:
     return replace(job, variables=tuple(item for item in job.variables if item.name in used))
 
 
+def bootstrap_failure(client: RelatedService) -> Problem | None:
+    """Return a problem if none of the client's bootstrap addresses works."""
+    container = client.container
+    if container is None or any(node.unread for node in client.cluster.nodes):
+        return None
+    problems = client_connections(client).problems
+    failed = {
+        problem.values.get("address"): problem
+        for problem in problems
+        if problem.code != "docker-host-unmapped"
+    }
+    results = [failed.get(match["servers"]) for _, _, match, _ in named_addresses(container)]
+    return results[0] if results and all(results) else None
+
+
 def _has_known_network(client: RelatedService, container: Container) -> bool:
     is_known = has_own_network(container) or is_on_host_network(container)
     return is_known and client.cluster.platform in ("compose", "swarm")

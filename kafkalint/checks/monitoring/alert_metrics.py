@@ -7,6 +7,7 @@ MSK's metrics by monitoring level are in schemas/data/platforms, from the develo
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.monitoring.metric_sources import broker_coverage, metric_delivery
 from kafkalint.core.values import Undecided, all_origins, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.platforms import Platform
@@ -23,6 +24,7 @@ def alert_metric(alert: Alert) -> Problems:
     """Yield the reasons why an alert gets no data. Unrecognised metrics are accepted."""
     if alert.system != "cloudwatch":
         yield from _prometheus_metric(alert)
+        yield from broker_coverage(alert)
         return
     managed, platform = alert.cluster.managed, platform_of(alert.cluster)
     if managed is None or not alert.metric.get() or not platform.metrics:
@@ -37,6 +39,7 @@ def alert_metric(alert: Alert) -> Problems:
     else:
         yield from _monitoring_level(alert, platform, managed)
         yield from _dimensions(alert, platform)
+        yield from broker_coverage(alert)
 
 
 def _prometheus_metric(alert: Alert) -> Problems:
@@ -52,7 +55,9 @@ def _prometheus_metric(alert: Alert) -> Problems:
         exposed = any_of([exposes_metrics(node) for node in alert.cluster.nodes])
         if not exposed.or_else(True):
             yield Problem("jmx-exporter-missing", (*origins, *exposed.origins))
-    elif exporter not in (scraped := scraped_exporters(alert.cluster)).or_else({exporter}):
+            return
+    yield from metric_delivery(alert, exporter)
+    if exporter not in (scraped := scraped_exporters(alert.cluster)).or_else({exporter}):
         yield Problem("exporter-not-scraped", (*origins, *scraped.origins), exporter=exporter)
 
 

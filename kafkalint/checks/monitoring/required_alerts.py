@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from kafkalint.checks.monitoring.alert_conditions import alert_condition
 from kafkalint.checks.monitoring.alert_metrics import alert_metric
+from kafkalint.checks.monitoring.metric_sources import REPLICA_SIGNALS
 from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.model import Alert, Cluster
 from kafkalint.model.facts.monitoring import may_have_replicas, notifies, watches
+from kafkalint.syntax.placeholders import blank_to_fill_in
 
 
 def working_alerts(cluster: Cluster) -> dict[str, Value[bool]]:
@@ -19,8 +21,7 @@ def working_alerts(cluster: Cluster) -> dict[str, Value[bool]]:
     if cluster.managed is None or cluster.managed.service == "msk":
         required = {"offline partitions": ["offline partitions"], **required}
         if may_have_replicas(cluster):
-            replicas = ["under-replicated partitions", "partitions below min.insync.replicas"]
-            required = {replicas[0]: replicas, **required}
+            required = {REPLICA_SIGNALS[0]: [*REPLICA_SIGNALS], **required}
     reason = cluster.unknown_alerts_reason
     elsewhere = [unknown(reason, cluster.anchor)] if reason else []
     return {
@@ -38,4 +39,10 @@ def _works(alert: Alert, signal: str) -> Value[bool]:
     results = (alert_condition(alert), alert_metric(alert))
     if problems := [problem for result in results for problem in result.problems]:
         return known(False, *problems[0].origins)
+    texts = (
+        *(value.or_else("") for value in alert.dimensions.values()),
+        *alert.actions.or_else(()),
+    )
+    if blank := next(filter(None, map(blank_to_fill_in, texts)), None):
+        return unknown(f"{alert.name} still has the placeholder {blank}", alert.anchor)
     return all_of([notifies(alert), *(result.unknown for result in results if result.unknown)])

@@ -18,7 +18,8 @@ def claims(path: str, content: bytes) -> bool:
         return b'"query"' in content and b' alert"' in content and b"kafka" in content
     if not path.lower().endswith(_ENDINGS):
         return False
-    is_monitor = b"Monitor" in content and b"ndpoints:" in content and b"strimzi.io/" in content
+    is_monitor = b"Monitor" in content and b"ndpoints:" in content
+    is_monitor = is_monitor and (b"strimzi" in content or b"kafka" in content)
     if is_monitor or (b"job_name:" in content and b"_configs:" in content):
         return True
     if b"expr:" in content:

@@ -37,8 +37,21 @@ def _monitor_targets(kind: str, node: Mapping) -> Iterator[ScrapeTarget]:
         address=unknown(f"a {kind} finds the targets", name.origin),
         monitor=kind,
         labels={key: value.text for key, value in labels.items() if isinstance(value, Scalar)},
+        namespaces=_namespaces(node),
         ports=tuple([port.text for port in ports]),
     )
+
+
+def _namespaces(monitor: Mapping) -> tuple[str, ...]:
+    """Return the namespaces that a monitor searches, by default its own; none if unknown."""
+    selector = monitor.get("spec", "namespaceSelector")
+    listed = monitor.sequence("spec", "namespaceSelector", "matchNames") or ()
+    names = [item.text if isinstance(item, Scalar) else "" for item in listed]
+    if selector is None:
+        names = [monitor.word("metadata", "namespace")]
+    elif selector.word("any") not in ("", "false"):
+        return ()
+    return tuple(names) if all(name and not placeholder(name) for name in names) else ()
 
 
 def _job_targets(job: Mapping) -> Iterator[ScrapeTarget]:

@@ -88,7 +88,7 @@ def alarm(metric: str, dimensions: Mapping[str, str], threshold: float = 0.0) ->
 BROKER = {"Cluster Name": "orders", "Broker ID": "1"}
 GROUP = {"Cluster Name": "orders", "Consumer Group": "billing", "Topic": "orders"}
 ALARMS = [
-    alarm("UnderReplicatedPartitions", BROKER),
+    *(alarm("UnderReplicatedPartitions", {**BROKER, "Broker ID": id_}) for id_ in "123"),
     alarm("OfflinePartitionsCount", {"Cluster Name": "orders"}),
     alarm("MaxOffsetLag", GROUP, 10_000),
     alarm("KafkaDataLogsDiskUsed", BROKER, 85),
