@@ -11,9 +11,9 @@ from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.suppression import invalid_reason
+from kafkalint.syntax.placeholders import REASON
 
 _KEY = "Kafkalint-Accept"
-_PLACEHOLDER = "REASON"
 _TRAILER = regex(rf"(?im)^[ \t*-]*+{_KEY}:(.*)")  # squashing indents messages or lists them
 
 
@@ -34,10 +34,10 @@ def with_trailers(report: Report, messages: str, mandatory: Container[str]) -> R
         for trailer in trailers:
             if label := next(filter(f"{trailer} ".startswith, labels), None):
                 text = trailer[len(label) :]
-                is_valid = text != _PLACEHOLDER and not invalid_reason(text)
+                is_valid = not invalid_reason(text)
                 ignored[trailer] = refusal or ("" if is_valid else "it has no valid reason")
                 reason = reason if ignored[trailer] else reason or text
-        line = shell_words.quote(f"{_KEY}: {labels[is_ambiguous]}{_PLACEHOLDER}")
+        line = shell_words.quote(f"{_KEY}: {labels[is_ambiguous]}{REASON}")
         command = f"git commit --allow-empty -m 'Accept the effect' --trailer {line}"
         acceptance = "" if reason or refusal else command
         return report.hide_finding(change._replace(suppressed=reason, acceptance=acceptance))

@@ -14,7 +14,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Problem
 from kafkalint.core.sentences import joined_reasons
 from kafkalint.core.values import Origin, Value, absent, unknown
-from kafkalint.engine import causes, environments, subject_names
+from kafkalint.engine import causes, environments, readiness, subject_names
 from kafkalint.engine.expression.errors import ExpressionError
 from kafkalint.engine.expression.evidence import Evidence
 from kafkalint.engine.expression.expression import Expression, environment, reset_budget
@@ -24,6 +24,7 @@ from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Entity, Node, Topic, Transition, facts
 from kafkalint.model.data_coverage import uncovered_program
+from kafkalint.model.facts.topics.resolution import broker_variants
 from kafkalint.model.unread import UnreadInput
 
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
@@ -84,18 +85,18 @@ class _Outcome(NamedTuple):
     item: str = ""
     reason: str = ""
     accepted: str | None = None  # why the configuration accepts it
-    is_proven: bool = True  # if not, an escalation to "broken" does not apply
+    escalates: bool = True  # whether the escalations of its rule apply
 
     @property
     def impact(self) -> str:
         """The impact of a failure."""
         problem = self.rule.problem(self.code)
-        return problem.impact_on(self.scope) if self.is_proven else problem.impact
+        return problem.impact_on(self.scope) if self.escalates else problem.impact
 
     def severity_in(self, environment_name: str) -> Severity | None:
         """Return the severity of a failure, or None if it is off in the environment."""
         problem = self.rule.problem(self.code)
-        if self.is_proven:
+        if self.escalates:
             return problem.severity_on(self.scope, environment_name)
         return problem.severity.get(environment_name)
 
@@ -254,12 +255,19 @@ class _ClusterEvaluator:
         scope = environment(cluster=self._cluster, environment=self._name)
         scope[rules[0].variable] = entity
         subject = _Subject(rules[0].kind, entity, scope)
+        variants = [
+            _Subject(subject.kind, entity, {**scope, rules[0].variable: variant})
+            for variant in (broker_variants(entity) if isinstance(entity, Topic) else ())
+        ]
         for rule in rules:
             reset_budget(scope)
             try:
-                applies = True if rule.when is None else rule.when.run(scope)
+                chosen = _first_failing(rule, (subject, *variants)) if variants else subject
+                applies = _applies(rule, chosen.environment)
+                if chosen is not subject and rule.impact == "broken":
+                    applies = unknown("it fails only with the defaults of some brokers")
                 if applies is not False:
-                    self._apply(rule, subject, applies)
+                    self._apply(rule, chosen, applies)
             except UsageError:
                 raise
             except Exception as error:
@@ -271,15 +279,8 @@ class _ClusterEvaluator:
 
     def _apply(self, rule: Rule, subject: _Subject, applies: object) -> None:
         """Record the verdict of a rule whose condition gave `applies`: True or an unknown."""
-        scope = subject.environment
-        problems: Sequence[Problem] = ()
-        if rule.check is None:
-            holds = rule.require.run(scope)
-        else:
-            result = rule.check(subject.entity)
-            problems = result.problems
-            holds = False if problems else result.unknown or True
-        if holds is True and self._cluster.running and (reason := _unread(rule, subject.entity)):
+        holds, problems = _verdict(rule, subject.environment)
+        if holds is True and (reason := _unproven_pass(rule, subject.entity, self._cluster)):
             self._leave_undecided(rule, subject, None, unknown(reason))
         elif holds is True:
             if rule.check is None or self._is_expected(rule):
@@ -310,18 +311,27 @@ class _ClusterEvaluator:
         outcome = _Outcome(
             rule, subject, evidence, locations, severity, scope, problem.code, problem.item
         )
-        if outcome.impact == "broken" and (
-            reason := self._missing_proof(subject.entity, problem, locations)
+        replaced = self._replaced_default(subject.entity, locations[0])
+        if reason := replaced or (
+            outcome.impact == "broken" and self._missing_proof(subject.entity, problem, locations)
         ):
-            if problem_type.impact == "broken":
+            if replaced or problem_type.impact == "broken":
                 if severity:
                     self._undecided.append(
                         outcome._replace(severity=None, code="", item="", reason=reason)
                     )
                 return
-            outcome = outcome._replace(is_proven=False)
+            outcome = outcome._replace(escalates=False)
+        if rule.kind == "alert" and rule.built_in and readiness.is_monitored(self._cluster):
+            outcome = outcome._replace(escalates=False)  # Other alerts meet the requirement.
+        if not outcome.escalates:
             outcome = outcome._replace(severity=outcome.severity_in(self._name))
         (self._failed if outcome.severity else self._unreported).append(outcome)
+
+    def _replaced_default(self, entity: Entity, location: Origin) -> str:
+        """Return why the value at a location may not be deployed, or "" if it is."""
+        unread = None if isinstance(entity, Transition) else self._cluster.unread_values
+        return str(unread) if unread and location.path in unread.default_files else ""
 
     def _missing_proof(self, entity: Entity, problem: Problem, locations: Sequence[Origin]) -> str:
         """Return why the files do not prove a problem and how to decide it; "" if they do."""
@@ -336,7 +346,7 @@ class _ClusterEvaluator:
         )
         overriding = filter(None, map(self._overridable.get, locations))
         unread = next(chain(unresolved, overriding, self._cluster.unread), None)
-        return f"{unread.reason}; {unread.hint}" if unread else ""
+        return str(unread or "")
 
     @cached_property
     def _overridable(self) -> dict[Origin, UnreadInput]:
@@ -425,8 +435,32 @@ class _ClusterEvaluator:
         )
 
 
-def _unread(rule: Rule, entity: Entity) -> str:
-    """Return why finding no problem in this part of a running cluster proves nothing, or ""."""
+def _applies(rule: Rule, scope: ExpressionScope) -> object:
+    return True if rule.when is None else rule.when.run(scope)
+
+
+def _verdict(rule: Rule, scope: ExpressionScope) -> tuple[object, Sequence[Problem]]:
+    """Return True, False or an unknown value, and the problems that the rule's check found."""
+    if rule.check is None:
+        return rule.require.run(scope), ()
+    result = rule.check(scope[rule.variable])
+    return False if result.problems else result.unknown or True, result.problems
+
+
+def _first_failing(rule: Rule, variants: Sequence[_Subject]) -> _Subject:
+    """Return the first variant of a subject for which the rule fails, or else the first."""
+    for variant in variants:
+        scope = variant.environment
+        reset_budget(scope)
+        if _applies(rule, scope) is True and _verdict(rule, scope)[0] is False:
+            return variant
+    return variants[0]
+
+
+def _unproven_pass(rule: Rule, entity: Entity, cluster: Cluster) -> str:
+    """Return why finding no problem in this part of a cluster proves nothing, or ""."""
+    if cluster.running is None:
+        return str(cluster.unread_values or "") if cluster.unread else ""
     if isinstance(entity, Topic) and entity.kind == "internal" and entity.placement.is_absent:
         return entity.cluster.unknown_topics_reason  # It may exist, with other settings.
     return entity.partial if isinstance(entity, Node) and rule.group in _SETTINGS_GROUPS else ""

@@ -17,21 +17,30 @@ from kafkalint.core.values import Undecided, Value, all_of, any_of, derive, nega
 from kafkalint.engine.checklist import Assessment, Checklist, EvidenceValue, Status
 from kafkalint.knowledge.platforms import UndocumentedDefault
 from kafkalint.model import Cluster, Listener, Topic
-from kafkalint.model.facts import authorization, nodes
+from kafkalint.model.facts import authorization, nodes, once
 from kafkalint.model.facts.authentication.clients import requires_authentication
 from kafkalint.model.facts.authorization import grants_everything_to_all
 from kafkalint.model.facts.availability import failure_outcomes, racks
-from kafkalint.model.facts.durability import two_zones_suffice
-from kafkalint.model.facts.encryption import unencrypted_controller_listeners, uses_tls
+from kafkalint.model.facts.durability import mirrored_topics, two_zones_suffice
+from kafkalint.model.facts.encryption import (
+    unencrypted_controller_listeners,
+    uses_tls,
+)
 from kafkalint.model.facts.listeners.published_ports import is_bound_to_loopback
 from kafkalint.model.facts.listeners.resolution import all_listeners, listeners
 from kafkalint.model.facts.managed import platform_of
 from kafkalint.model.facts.monitoring import has_metrics_pipeline
 from kafkalint.model.facts.msk import authenticates_only_by_iam
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.quorum import quorum, serves_only_its_node
 from kafkalint.model.facts.storage import data_directories
-from kafkalint.model.facts.topics.resolution import min_isr, replication_factor, used_topics
+from kafkalint.model.facts.topics.resolution import (
+    broker_variants,
+    min_isr,
+    replication_factor,
+    used_topics,
+)
+from kafkalint.syntax.placeholders import is_filled_in
 
 _KUBERNETES = ("kubernetes", *nodes.OPERATORS)
 _NEED_NO_BROKERS = ("quorum", "replication", "min-isr")
@@ -59,7 +68,7 @@ def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notic
         assessment = _unknown("crashed", "bug")
         with crashes.contained(notices, f"evaluating the requirement {name}", cluster.anchor.path):
             assessment = _assess(name, cluster)
-            if assessment.status is Status.UNKNOWN and name in declared:
+            if assessment.status is Status.UNKNOWN and is_filled_in(declared.get(name, "")):
                 assessment = _met("declared", reason=declared[name])
         assessments[name] = assessment
     return assessments
@@ -68,6 +77,8 @@ def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notic
 def _assess(name: str, cluster: Cluster) -> Assessment:
     if not brokers(cluster) and name not in _NEED_NO_BROKERS:
         return _unknown("no-brokers", _general_hint(cluster))
+    if unread := cluster.unread_values:
+        return _unknown("unresolved", _general_hint(cluster), reason=unread.reason)
     platform = platform_of(cluster)
     if name in platform.provides and brokers(cluster):
         return _met("provided", platform=platform.title)
@@ -166,7 +177,8 @@ def _topics(cluster: Cluster) -> list[Topic]:
     """Return the topics that count, without internal ones that a platform replicates by itself."""
     return [
         topic
-        for topic in used_topics(cluster)
+        for shared in (*used_topics(cluster), *mirrored_topics(cluster))
+        for topic in (shared, *broker_variants(shared))
         if topic.kind != "internal"
         or not isinstance(replication_factor(topic).reason, UndocumentedDefault)
     ]
@@ -209,7 +221,9 @@ def _min_isr(cluster: Cluster) -> Assessment:
 
 
 def _tls(cluster: Cluster) -> Assessment:
-    reachable = _reachable(all_listeners(cluster))
+    reachable = _reachable(
+        listener for listener in all_listeners(cluster) if not serves_only_its_node(listener)
+    )
     remote = [unencrypted_controller_listeners(node) for node in brokers(cluster)]
     names = [listener.name for listener in _failing(reachable, uses_tls)]
     names += [name for value in remote for name in value.or_else(())]
@@ -318,6 +332,12 @@ def _monitoring(cluster: Cluster) -> Assessment:
     return _met("alerts", signals=tuple(coverage))
 
 
+@once
+def is_monitored(cluster: Cluster) -> bool:
+    """Return whether the requirement `monitoring` is met."""
+    return _assess("monitoring", cluster).status is Status.MET
+
+
 def _from_files(name: str, cluster: Cluster, otherwise: str) -> Assessment:
     """Return the status that the files of a running cluster give to what it does not show."""
     if cluster.described is None:
@@ -343,7 +363,8 @@ def _need(values: Iterable[Value[Any]]) -> None:
 
 
 def _topic_names(topics: Iterable[Topic]) -> tuple[str, ...]:
-    return tuple("new topics" if topic.kind == "default" else topic.name for topic in topics)
+    names = ("new topics" if topic.kind == "default" else topic.name for topic in topics)
+    return tuple(dict.fromkeys(names))
 
 
 def _met(evidence: str, **values: EvidenceValue) -> Assessment:

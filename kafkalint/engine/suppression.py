@@ -10,6 +10,7 @@ from kafkalint.core.errors import did_you_mean
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.engine.suppression_comments import Comment, comments
+from kafkalint.syntax.placeholders import is_filled_in
 from kafkalint.syntax.text import split_lines
 from kafkalint.workspace.exclusion import PathPatterns
 
@@ -162,7 +163,7 @@ def _misplacement(comment: Comment, path: str, text: str) -> str:
 def invalid_reason(reason: str) -> str:
     """Return why a suppression's reason is invalid (missing or expired), or "" if it is valid."""
     until = _UNTIL.search(reason)
-    if not any(map(str.isalnum, _UNTIL.sub("", reason))):
+    if not is_filled_in(_UNTIL.sub("", reason)):
         return "it has no reason; write one after the bracket"
     try:
         is_over = until is not None and date.fromisoformat(until[1]) < date.today()

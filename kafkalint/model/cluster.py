@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from copy import copy
 from typing import NamedTuple
 
 from kafkalint.core.record import field, replace
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.startup import StartupError
@@ -20,6 +22,8 @@ from kafkalint.model.provisioning import Provisioned, StackState
 from kafkalint.model.running import ConsumerGroup, Partition, Running
 from kafkalint.model.unit import Unit
 from kafkalint.model.unread import UnreadInput
+
+_FLOW = regex(r"(.+)->(.+)\.enabled")
 
 
 class Topic(Part):
@@ -72,6 +76,12 @@ class RelatedService(Part):
     routes: Routes = field(default_factory=Routes)
     group_peers: dict[str, Value[str]] = field(default_factory=dict)
     """Other Connect clusters that are deployed with it and have its group.id, with that ID."""
+
+    @property
+    def flows(self) -> list[tuple[str, str]]:
+        """The source and target aliases of each enabled flow of MirrorMaker 2."""
+        matches = ((_FLOW.fullmatch(key), value) for key, value in self.settings.items())
+        return [(match[1], match[2]) for match, value in matches if match and value.data == "true"]
 
 
 class Mirror(Entity):
@@ -183,6 +193,7 @@ class Cluster(Entity):
     is_sample: bool = False  # the unchanged files of a Kafka release, whose nodes are left out
     zones: Mapping[str, str] = field(default_factory=dict)
     """User-supplied zones by host name, in which * is a wildcard."""
+    defaults_from: Node | None = None  # only set by `with_defaults_of`
     required_min_isr: int = 2  # the lowest acceptable min.insync.replicas; the user can lower it
     metadata: dict[str, Value[str]] = field(default_factory=dict)
     """Not settings: "cluster.id" (the first one) and "cluster.id@kafka1" (a node's own)."""
@@ -218,6 +229,18 @@ class Cluster(Entity):
         values = (value for node in self.nodes for value in node.settings.values())
         origins = (origin.path for value in values for origin in value.origins)
         return {*self.files, *origins}
+
+    @property
+    def unread_values(self) -> UnreadInput | None:
+        """An input that can replace any part of the cluster, such as a missing values file."""
+        return next((unread for unread in self.unread if unread.default_files), None)
+
+    def with_defaults_of(self, broker: Node) -> Cluster:
+        """Return a view in which topics inherit their settings from one broker alone."""
+        view = copy(self)  # `replace` would attach the nodes and topics to the view
+        object.__setattr__(view, "memo", {})
+        object.__setattr__(view, "defaults_from", broker)
+        return view
 
     def in_unit(self, unit: Unit) -> Cluster:
         """Return the cluster as a unit deploys it: identified by its path, and with its files."""

@@ -64,7 +64,7 @@ class Node(Part):
     settings: dict[str, Value[str]] = field(default_factory=dict)
     partial: str = ""
     open_keys: Keys[str] | None = None  # what `partial` is about; None: any key at all
-    unread: tuple[UnreadInput, ...] = ()  # what can override its settings
+    unread: tuple[UnreadInput, ...] = ()  # each makes all its defaults unknown
     supplied: frozenset[str] = frozenset()  # keys that a platform sets, possibly to unknown values
     version: Value[str] = absent()  # Kafka's "3.9"
     patch_release: Value[str] = absent()  # with its patch level, "3.9.1", where no image has it
@@ -111,6 +111,11 @@ class Node(Part):
         }
         if endless:
             object.__setattr__(self, "settings", {**self.settings, **endless})
+        for unread in self.unread:
+            if not self.partial or self.open_keys is not None:
+                object.__setattr__(self, "partial", unread.reason)
+                object.__setattr__(self, "open_keys", None)
+            object.__setattr__(self, "settings", unread.applied_to(self.settings))
         # A copy of a node gets its own listeners and directories, which refer back to it.
         for name in ("explicit_listeners", "explicit_directories"):
             if parts := getattr(self, name):

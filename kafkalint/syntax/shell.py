@@ -52,6 +52,11 @@ class Command:
     is_substituted: bool = False
 
     @property
+    def is_conditional(self) -> bool:
+        """Whether the script may run without it."""
+        return self.in_block or self.is_guarded
+
+    @property
     def program(self) -> str:
         """The first word, or "" for an assignment."""
         return self.words[0] if self.words else ""

@@ -27,6 +27,14 @@ problems:
     message: >-
       {auxiliary_topic.key}={replicas} on {auxiliary_topic.owner} is below the recommended
       {auxiliary_topic.needed} replicas.
+  mirrored-replicas-low:
+    title: Mirrored topics have too few replicas
+    message: >-
+      {auxiliary_topic.owner} creates mirrored topics with {auxiliary_topic.key}={replicas}, but
+      they need {auxiliary_topic.needed} replicas.
+    why: >-
+      MirrorMaker does not use the brokers' default replication factor. With too few replicas, one
+      broker failure stops the mirror or loses its records.
   writes-rejected:
     title: Application cannot write to its state topic
     impact: broken
@@ -54,6 +62,14 @@ ko:
       message: >-
         {auxiliary_topic.owner}의 {auxiliary_topic.key}={replicas} 값이 권장
         복제본 수({auxiliary_topic.needed})보다 작습니다.
+    mirrored-replicas-low:
+      title: 미러링된 토픽의 복제본이 너무 적습니다
+      message: >-
+        {auxiliary_topic.owner}에서 {auxiliary_topic.key}={replicas} 설정으로 토픽을 만들지만
+        복제본이 {auxiliary_topic.needed}개 필요합니다.
+      why: >-
+        MirrorMaker는 브로커의 기본 복제 계수를 사용하지 않습니다. 복제본이 너무 적으면 브로커 한 대의 장애로
+        미러링이 멈추거나 레코드가 유실됩니다.
     writes-rejected:
       title: 애플리케이션이 상태 토픽에 쓸 수 없습니다
       message: >-
@@ -135,6 +151,34 @@ examples:
               config:
                 # finding: writes-rejected
                 replication.factor: 1
+  - bad: strimzi
+    name: mirrored topics with two replicas
+    text: |
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: central}
+      spec:
+        kafka:
+          version: 3.9.0
+          replicas: 3
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+        zookeeper: {replicas: 3}
+      ---
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: KafkaMirrorMaker2
+      metadata: {name: copy}
+      spec:
+        connectCluster: central
+        clusters:
+          - {alias: plant, bootstrapServers: "kafka.example.com:9093"}
+          - {alias: central, bootstrapServers: "central-kafka-bootstrap:9093", tls: {}}
+        mirrors:
+          - sourceCluster: plant
+            targetCluster: central
+            sourceConnector:
+              config:
+                # finding: mirrored-replicas-low
+                replication.factor: 2
   - undecided: compose
     text: |
       services:

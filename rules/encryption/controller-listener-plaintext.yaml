@@ -5,8 +5,8 @@ severity: {production: high, test: medium, development: off}
 escalate:
   - when: listener.is_bound_to_loopback
     severity: {production: low, test: off, development: off}
-  - when: cluster.is_single_node
-    severity: {test: off}
+  - when: listener.serves_only_its_node
+    severity: {production: medium, test: off}
 for: listener
 when: listener.is_controller
 require: listener.uses_tls

@@ -49,12 +49,13 @@ requirements:
     guide: ["6"]
     why: A partition with one replica is offline whenever its broker is, and is lost with its disk.
     met: >-
-      The brokers' defaults, every declared or existing topic, and __consumer_offsets have a
-      replication factor of at least 2. The topics of transactions and share groups count if
+      The brokers' defaults, every declared, mirrored or existing topic (not those of a Helm test),
+      and __consumer_offsets have a replication factor of at least 2.
+      The topics of transactions and share groups count if
       something uses them.
     not-met: One of them has a replication factor of 1.
     rules: [replication-factor-below-two, internal-topic-durability]
-    also: [broker-count-below-three]
+    also: [broker-count-below-three, auxiliary-topic-rf-low]
 
   min-isr:
     title: Min ISR
@@ -72,6 +73,7 @@ requirements:
     also:
       - replication-factor-below-two
       - internal-topic-durability
+      - auxiliary-topic-rf-low
       - rf-exceeds-brokers
       - broker-count-below-three
 
@@ -82,7 +84,8 @@ requirements:
     why: Without TLS, any host on the network path can read and modify records and credentials.
     met: Every client, inter-broker and controller listener is encrypted.
     not-met: >-
-      One is not. Listeners bound to loopback and the connection to ZooKeeper do not count.
+      One is not. Listeners bound to loopback, a single node's controller listener and the
+      connection to ZooKeeper do not count.
     rules:
       - client-listener-plaintext
       - sasl-over-plaintext
@@ -148,7 +151,7 @@ requirements:
       outside the repository must also be among the paths to check.
     not-met: >-
       The brokers expose no metrics, or the cluster's alerts are in the files and one of the three
-      is missing or does not work.
+      is missing, covers only some brokers or cannot fire.
     rules:
       - no-metrics-pipeline
       - alert-missing-under-replicated

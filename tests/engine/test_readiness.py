@@ -85,6 +85,21 @@ def pinned_to(zones: str) -> Edit:
     return ("kafka.yaml", "      topologySpreadConstraints:", affinity)
 
 
+def mirror(config: str) -> Edit:
+    resource = f"""\
+kind: KafkaMirrorMaker2
+metadata: {{name: copy, namespace: kafka}}
+spec:
+  target: {{alias: home, bootstrapServers: "events-kafka-bootstrap:9093"}}
+  mirrors:
+    - source: {{alias: plant, bootstrapServers: "plant.example.com:9093"}}
+      sourceConnector: {{config: {config}}}
+---
+apiVersion: kafka.strimzi.io/v1
+"""
+    return ("kafka.yaml", "kind: Kafka\n", f"{resource}kind: Kafka\n")
+
+
 RF_2 = everywhere("default.replication.factor=3", "default.replication.factor=2")
 MIN_ISR_1 = everywhere("min.insync.replicas=2", "min.insync.replicas=1")
 PLAINTEXT_CONTROLLERS = everywhere("CONTROLLER:SSL", "CONTROLLER:PLAINTEXT")
@@ -97,6 +112,32 @@ VIOLATIONS: dict[str, tuple[str, list[Edit], list[str]]] = {
     "one replica": ("vms", [everywhere("factor=3", "factor=1")], ["replication", "min-isr"]),
     "two replicas": ("vms", [RF_2], ["min-isr"]),
     "min ISR 1": ("vms", [MIN_ISR_1], ["min-isr"]),
+    "min ISR 3 on one broker": (
+        "vms",
+        [("kafka-3/*", "insync.replicas=2", "insync.replicas=3")],
+        ["min-isr"],
+    ),
+    "alarms on one broker": (
+        "msk",
+        [("alarms.tf", '"Broker ID" = id', '"Broker ID" = 2')],
+        ["monitoring"],
+    ),
+    "monitor in another namespace": (
+        "strimzi",
+        [("monitoring.yaml", "events\n  namespace: kafka", "events\n  namespace: web")],
+        ["monitoring"],
+    ),
+    "monitor of another cluster": (
+        "strimzi",
+        [("monitoring.yaml", "cluster: events", "cluster: logs")],
+        ["monitoring"],
+    ),
+    "mirror with its default replicas": ("strimzi", [mirror("{}")], ["min-isr"]),
+    "mirror with one replica": (
+        "strimzi",
+        [mirror("{replication.factor: 1}")],
+        ["replication", "min-isr"],
+    ),
     "plaintext controllers": ("vms", [PLAINTEXT_CONTROLLERS], ["tls"]),
     "Kerberos without TLS": (
         "vms",
@@ -107,7 +148,11 @@ VIOLATIONS: dict[str, tuple[str, list[Edit], list[str]]] = {
     "no authorizer": ("vms", [everywhere("authorizer.class", "# authorizer.class")], ["acls"]),
     "data in /tmp": ("vms", [everywhere("/var/lib/kafka", "/tmp")], ["storage"]),
     "alert that cannot fire": ("vms", [("alerts.yml", "count > 0", "count < 0")], ["monitoring"]),
-    "MSK in two zones": ("msk", [TWO_SUBNETS, FOUR_BROKERS], ["zones"]),
+    "MSK in two zones": (
+        "msk",
+        [TWO_SUBNETS, FOUR_BROKERS, ("alarms.tf", '"3"]', '"3", "4"]')],
+        ["zones"],
+    ),
     "MSK with two brokers": (
         "msk",
         [TWO_SUBNETS, ("main.tf", "broker_nodes = 3", "broker_nodes = 2")],
@@ -135,6 +180,7 @@ def test_violation_is_not_met_and_has_a_serious_finding(name: str, check: Check)
 
 UNKNOWNS: dict[str, tuple[str, Edit, str]] = {
     "preferred spread": ("strimzi", ("kafka.yaml", "DoNotSchedule", "ScheduleAnyway"), "zones"),
+    "placeholder in an alarm": ("msk", ("alarms.tf", '"billing"', '"<group>"'), "monitoring"),
     "loose spread": ("strimzi", ("kafka.yaml", "maxSkew: 1", "maxSkew: 2"), "zones"),
     "spread over machines": (
         "strimzi",
@@ -304,3 +350,18 @@ def test_explain_describes_a_requirement(capsys: pytest.CaptureFixture[str]) -> 
     page = capsys.readouterr().out
     assert page.startswith("zones  readiness requirement, guide §4, §6\n")
     assert "broker-rack-missing" in page
+
+
+@pytest.mark.parametrize("reason", ["REASON", "<your reason>"])
+def test_placeholder_is_not_a_declaration(reason: str, check: Check) -> None:
+    Path(".kafkalint.yaml").write_text(f"declared: {{monitoring: {reason}}}")
+
+    assert check("vms", remove=["alerts.yml"]).deviations() == {"monitoring": "unknown"}
+
+
+def test_useless_alert_beside_a_working_one_does_not_fail_the_check(check: Check) -> None:
+    result = check(
+        "vms", ("alerts.yml", "underminisrpartitioncount > 0", "underminisrpartitioncount < 0")
+    )
+
+    assert (result.deviations(), result.severities("alert-ineffective")) == ({}, {"medium"})

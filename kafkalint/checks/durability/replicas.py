@@ -36,5 +36,6 @@ def internal_topic(topic: Topic) -> Problems:
 def auxiliary_replicas(topic: AuxiliaryTopic) -> Problems:
     """Yield a problem if an application's topic has too few replicas; -1 is the broker default."""
     if -1 != topic.replicas.need() < topic.needed:
-        code = "replicas-low" if takes_all_writes(topic).or_else(True) else "writes-rejected"
+        code = "mirrored-replicas-low" if topic.is_mirrored else "replicas-low"
+        code = code if takes_all_writes(topic).or_else(True) else "writes-rejected"
         yield Problem(code, topic.replicas.origins, replicas=topic.replicas)

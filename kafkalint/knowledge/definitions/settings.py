@@ -229,6 +229,11 @@ def _synonyms() -> dict[str, dict[str, int]]:
     return json_table("kafka", "synonyms.json")
 
 
+def topic_default_keys() -> set[str]:
+    """Return the broker keys that supply the default of any topic key."""
+    return {key for keys in _synonyms().values() for key in keys}
+
+
 def synonyms(topic_key: str) -> tuple[str, ...]:
     """Return the broker keys that supply a topic key's default, in order of precedence."""
     return tuple(_synonyms().get(topic_key, ()))

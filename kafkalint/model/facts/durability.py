@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
@@ -20,7 +20,7 @@ from kafkalint.model.facts.listeners.client_connections import is_address_of
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers, is_broker
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.settings.resolution import effective, is_set
-from kafkalint.model.facts.topics.resolution import min_isr, used_topics
+from kafkalint.model.facts.topics.resolution import common_broker_value, min_isr, used_topics
 
 CONTROLLER_KEYS = (
     "default.replication.factor",
@@ -83,6 +83,7 @@ class AuxiliaryTopic(Part):
     needed: int = 3
     replicas: Value[int] = absent()
     brokers: Value[int] = absent()  # of its cluster
+    is_mirrored: bool = False  # it stands for the topics that MirrorMaker copies
 
 
 @subject("auxiliary-topic")
@@ -94,13 +95,15 @@ def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
         (service.name, service.settings, _brokers_of(service, count))
         for service in cluster.related_services
     ]
+    mirrored = {topic.anchor: topic for topic in _mirrored(cluster)}
+    yield from mirrored.values()
     for owner, settings, members in holders:
         is_mirror = any("->" in key for key in settings)
         for key, needed in AUXILIARY_KEYS.items():
             needed = max(needed, 2 * is_mirror)
             needed = min(needed, cluster.required_min_isr + 1)
             written = settings.get(key)
-            if written is not None and written.origins:
+            if written is not None and written.origins and written.origins[0] not in mirrored:
                 topic = AuxiliaryTopic(
                     key,
                     written.origins[0],
@@ -111,6 +114,58 @@ def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
                     brokers=members,
                 )
                 yield topic.attach(cluster)
+
+
+def mirrored_topics(cluster: Cluster) -> list[Topic]:
+    """Return a stand-in for the topics that each flow of MirrorMaker 2 creates in the cluster."""
+    return [
+        Topic("mirrored topics", flow.anchor, replicas=flow.replicas).attach(cluster)
+        for flow in _mirrored(cluster)
+    ]
+
+
+def _mirrored(cluster: Cluster) -> Iterator[AuxiliaryTopic]:
+    """Yield the replication of each flow into the cluster.
+
+    The default is that of MirrorSourceConfig. DefaultConfigPropertyFilter does not copy
+    min.insync.replicas, so the brokers' value applies.
+    """
+    key = "replication.factor"
+    for service in cluster.related_services:
+        settings, unset = service.settings, absent(service.anchor)
+        for source, target in service.flows:
+            flow, servers = (
+                f"{source}->{target}",
+                settings.get(f"{target}.bootstrap.servers", unset),
+            )
+            if settings.get(f"{flow}.topics", unset).data == "" or not _reaches(servers, cluster):
+                continue
+            written = settings.get(f"{flow}.{key}", settings.get(key, unset))
+            if written.is_absent and service.partial:
+                written = unknown(service.partial, *written.origins)
+            elif written.is_absent:
+                reason = f"MirrorMaker defaults to {key}=2"
+                written = Value("2", written.origins, Provenance.KAFKA, reason)
+            least = common_broker_value(cluster, "min.insync.replicas").or_else(1)
+            yield AuxiliaryTopic(
+                key,
+                written.origins[0],
+                key=key,
+                owner=service.name,
+                needed=max(least, cluster.required_min_isr) + 1,
+                replicas=_number(written),
+                brokers=broker_count(cluster),
+                is_mirrored=True,
+            ).attach(cluster)
+
+
+def _reaches(servers: Value[str], cluster: Cluster) -> bool:
+    return any(
+        address.host.partition(".")[0] == f"{cluster.name}-kafka-bootstrap"
+        or is_address_of(address, node)
+        for address in find_addresses(servers.or_else(""))
+        for node in brokers(cluster)
+    )
 
 
 def _with_reporter(settings: Mapping[str, Value[str]]) -> Mapping[str, Value[str]]:

@@ -10,7 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
-from kafkalint.model import Cluster, Node, Quorum, Voter
+from kafkalint.model import Cluster, Listener, Node, Quorum, Voter
 from kafkalint.model.addresses import QUORUM_KEYS, servers
 from kafkalint.model.addresses import voters as voters_in
 from kafkalint.model.facts import fact, once, subject
@@ -20,6 +20,7 @@ from kafkalint.model.facts.nodes import (
     brokers,
     controllers,
     copies,
+    described_brokers,
     is_controller,
     is_fully_described,
     is_kraft,
@@ -325,3 +326,13 @@ def repaired_voters(node: Node) -> str:
     values = (node.settings[key] for key in QUORUM_KEYS if key in node.settings)
     is_configured = node.partial or any(value.or_else("?") for value in values)
     return "" if is_configured or not is_kraft(node).or_else(True) else reachable_voters(node)
+
+
+@fact
+def serves_only_its_node(listener: Listener) -> bool:
+    """Return whether it is the controller listener of a cluster that consists of one node."""
+    cluster = listener.node.cluster
+    if not listener.is_controller.or_else(False) or described_brokers(cluster) != 1:
+        return False
+    votes = quorum(cluster)
+    return listener.node in brokers(cluster) and votes is not None and votes.size.data == 1

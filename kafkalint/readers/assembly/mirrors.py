@@ -10,14 +10,13 @@ from kafkalint.core.values import absent, unknown
 from kafkalint.model import Cluster, Mirror, RelatedService
 from kafkalint.readers.assembly.identity import listener_addresses
 
-_FLOW = regex(r"(.+)->(.+)\.enabled")
 _FILTERS = ("transforms", "topics.exclude", "topics.blacklist")
 _END_OF_NAME = regex(r"[.:]")
 
 
 def connect(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
     """Return the clusters, each with the mirrors that copy records to it."""
-    if not any(_flows(service) for cluster in clusters for service in cluster.related_services):
+    if not any(service.flows for cluster in clusters for service in cluster.related_services):
         return tuple(clusters)
     strimzi = (cluster for cluster in clusters if cluster.platform == "strimzi")
     by_address = {f"{cluster.name}-kafka-bootstrap": cluster for cluster in strimzi}
@@ -43,16 +42,10 @@ def connect(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
     )
 
 
-def _flows(service: RelatedService) -> list[tuple[str, str]]:
-    """Return the source and target aliases of each enabled flow."""
-    matches = ((_FLOW.fullmatch(key), value) for key, value in service.settings.items())
-    return [(match[1], match[2]) for match, value in matches if match and value.data == "true"]
-
-
 def _mirrors(
     cluster: Cluster, service: RelatedService, by_address: Mapping[str, Cluster]
 ) -> Iterator[Mirror]:
-    for source, target in _flows(service):
+    for source, target in service.flows:
         copied, home = (
             _cluster_for_alias(service, alias, by_address) for alias in (source, target)
         )

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
+from functools import lru_cache
 from typing import NamedTuple
 
 from kafkalint.core.regex import regex
@@ -200,6 +201,14 @@ def sourced_files(start: Start) -> Iterator[str]:
             yield from (path for path in command.words[1:2] if not path.startswith(_LIBRARIES))
 
 
+def custom_scripts(start: Start) -> Iterator[str]:
+    """Yield the shell scripts that the command runs, except those of Kafka and ZooKeeper."""
+    for command in shell.commands(start.text.or_else("")):
+        path = next((word for word in command.words if not _SHELL.match(word)), "")
+        if path.endswith((".sh", ".bash")) and not (_program(path) or _TOOL.search(path)):
+            yield path
+
+
 def properties_file(text: str) -> str:
     """Return the path of the properties file passed to a server's start script, or ""."""
     match = _PROPERTIES.search(text)
@@ -213,14 +222,14 @@ def overrides(start: Start) -> Iterator[tuple[str, Value[str]]]:
         written = next(group for group in match.groups() if group is not None)
         key, equals, text = written.partition("=")
         if equals:
-            yield key.strip(), Value(text.strip().strip("\"'"), start.text.origins)
+            yield key.strip(), _assigned(start, match, key, text.strip().strip("\"'"))
 
 
 def exports(start: Start) -> dict[str, Value[str]]:
     """Return the environment variables that the start command sets."""
     return {
-        name: Value(text.strip("\"'"), start.text.origins)
-        for name, text in _EXPORT.findall(start.text.or_else(""))
+        match[1]: _assigned(start, match, match[1], match[2].strip("\"'"))
+        for match in _EXPORT.finditer(start.text.or_else(""))
     }
 
 
@@ -230,8 +239,27 @@ def appended(start: Start) -> dict[str, Value[str]]:
     for match in _APPEND.finditer(start.text.or_else("")):
         key, equals, text = next(g for g in match.groups() if g is not None).partition("=")
         if equals:
-            lines[key.strip()] = Value(text.strip(), start.text.origins)
+            lines[key.strip()] = _assigned(start, match, key, text.strip())
     return lines
+
+
+def _assigned(start: Start, match: re.Match[str], name: str, text: str) -> Value[str]:
+    """Return the text that `match` assigns; unknown if the server may start without it."""
+    if any(match.end() - 1 in span for span in _optional_spans(start.text.data)):
+        return unknown(f"the start command sets {name} under a condition", *start.text.origins)
+    return Value(text, start.text.origins)
+
+
+@lru_cache(maxsize=8)
+def _optional_spans(script: str) -> tuple[range, ...]:
+    """Return the offsets of the conditional commands, except the only one that starts Kafka."""
+    commands = shell.commands(script)
+    servers = [command for command in commands if _SERVER.search(command.text)]
+    return tuple(
+        range(command.start, command.start + len(command.text))
+        for command in commands
+        if command.is_conditional and [command] != servers
+    )
 
 
 def edits_configuration(start: Start) -> bool:

@@ -21,6 +21,7 @@ _BEGINNING = regex(r"\^?(?P<text>(?:[\w@%:/ -]|\\[.=/-]){4,})")
 """The literal prefix of a sed pattern."""
 _SED_SCRIPT_FILE = regex(r"\bsed\s+(?:-\w+\s+)*-f\s")
 _ASSIGNED = regex(r"(?<![\w.-])([a-z]+(?:\.[a-z0-9]+)+)=")
+_APPENDED = regex(r"(?:>>|\btee\s+-a)\s*[\"']?([\w./${}-]+)")
 _LINKED = regex(r"\bln\s+-\w+\s+([\w./-]+)\s+([\w./-]+)")
 _MOVED = regex(r"\bmv\s+([\w./-]+)\s+([\w./-]+)")
 _PLACEHOLDER = "${filled in when the container starts}"
@@ -53,6 +54,12 @@ def copied(script: str, target: str, text_at: Callable[[str], Text | None]) -> T
         if text is not None:
             return _edited(text, script)
     return None
+
+
+def is_appended_to(script: str, target: str) -> bool:
+    """Return whether a script may append lines to the file at `target`."""
+    name = posixpath.basename(target)
+    return any("$" in path or path.endswith(name) for path in _APPENDED.findall(script))
 
 
 def targets(script: str, present: Collection[str]) -> Iterator[str]:

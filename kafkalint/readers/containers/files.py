@@ -142,7 +142,7 @@ def deleted_directories(start: Start) -> Iterator[Value[str]]:
     """Yield the directories that the start command unconditionally deletes with `rm -r`."""
     script = start.text.or_else("") or ""
     for command in shell.commands(script) if "rm" in script else ():
-        if command.program == "rm" and not command.in_block and not command.is_guarded:
+        if command.program == "rm" and not command.is_conditional:
             yield from (Value(path, start.text.origins) for path in _removed(command.words[1:]))
 
 

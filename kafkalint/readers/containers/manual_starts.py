@@ -29,11 +29,17 @@ def apply(
         entries = _copied(described, path)
     if entries is not None:
         draft.copy(entries)
+    elif any(_is_below(path, mount.target.or_else("")) for mount in described.mounts):
+        draft.partial = f"its configuration {path} is not in these files"
     else:
         uses_zookeeper = "zookeeper.connect" in dict(command_lines.overrides(described.start))
         draft.partial = _load_distribution_file(draft, path, uses_zookeeper)
     jvm.read(draft)
     return draft.finish()
+
+
+def _is_below(path: str, target: str) -> bool:
+    return bool(target) and f"{path}/".startswith(f"{target.rstrip('/')}/")
 
 
 def _copied(described: DescribedContainer, path: str) -> list[Property] | None:

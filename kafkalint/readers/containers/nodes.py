@@ -79,7 +79,7 @@ def build(
     if place := _random_id(described):
         applied.metadata.setdefault("cluster.id", unknown(RANDOM_ID, *place))
     login = _jaas(described, applied)
-    partial, open_keys = described.missing or applied.partial or _edited(described), None
+    partial, open_keys = described.missing or applied.partial, None
     if not partial and not _shows_dockerfile(described) and _is_guessed(described.family):
         partial = f"{described.written_image or 'its image'} is unknown and may set it"
         open_keys = _NEEDED_AT_START
@@ -110,15 +110,21 @@ def build(
 
 
 def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
-    start = described.start
+    start, files = described.start, described.files
     sourced = command_lines.sourced_files(start)
-    for script in (start.script, *(path for path in sourced if not described.files.has(path))):
+    for script in (start.script, *(path for path in sourced if not files.has(path))):
         if script:
             yield UnreadInput(_UNREAD_SCRIPT.format(script))
-    if reason := _edited(described):
-        yield UnreadInput(reason)
-    if described.missing == UNRENDERED_VARIABLES:
-        yield UnreadInput(described.missing, "check the rendered manifest")
+    is_manual = start.runs in ("kafka", "zookeeper")
+    # An image's own start script writes the configuration after these have run.
+    for script in command_lines.custom_scripts(start) if is_manual else ():
+        if files.script(script) is None:
+            yield UnreadInput(_UNREAD_SCRIPT.format(script))
+    if command_lines.edits_configuration(start):
+        yield UnreadInput("the container's command edits the configuration before Kafka starts")
+    if described.missing:
+        keys = None if described.missing == UNRENDERED_VARIABLES else frozenset[str]()
+        yield UnreadInput(described.missing, "check the rendered manifest", keys)
 
 
 def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
@@ -281,7 +287,7 @@ def _exported(start: Start) -> dict[str, Value[str]]:
 
 
 def _shell_text(value: Value[str], name: str) -> Value[str]:
-    if "$" in value.data or "`" in value.data:
+    if value.is_known and ("$" in value.data or "`" in value.data):
         return unknown(f"{name} is computed when the container starts", *value.origins)
     return value
 
@@ -290,17 +296,13 @@ def _resolved(
     described: DescribedContainer, written: Iterable[tuple[str, Value[str]]]
 ) -> dict[str, Value[str]]:
     """Expand the container's environment variables in command-line settings."""
-    resolved = {key: described.expand(value) for key, value in written}
+    resolved = {key: described.expand(value) if value.is_known else value for key, value in written}
     return {
-        key: conceal(key, _shell_text(value, key) if placeholder(value.data) is None else value)
+        key: conceal(
+            key, _shell_text(value, key) if placeholder(value.or_else("")) is None else value
+        )
         for key, value in resolved.items()
     }
-
-
-def _edited(described: DescribedContainer) -> str:
-    if command_lines.edits_configuration(described.start):
-        return "the container's command edits the configuration before Kafka starts"
-    return ""
 
 
 def _generic_family(described: DescribedContainer) -> Family:

@@ -9,7 +9,18 @@ from typing import Any, NamedTuple
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
 from kafkalint.core.record import replace
-from kafkalint.core.values import Origin, Provenance, Value, absent, any_of, derive, known, unknown
+from kafkalint.core.values import (
+    Origin,
+    Provenance,
+    Value,
+    absent,
+    all_of,
+    any_of,
+    derive,
+    known,
+    negate,
+    unknown,
+)
 from kafkalint.knowledge import images
 from kafkalint.knowledge.images.property_lines import conceal
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
@@ -19,6 +30,7 @@ from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.node_selection import allowed_zones
 from kafkalint.syntax import properties
 from kafkalint.syntax.numbers import whole_number
+from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.tree_node import Scalar
 
 
@@ -227,15 +239,19 @@ def separation(pod: Field, labels: Mapping[str, str]) -> Value[str]:
 
     Constraints that do not select these pods are ignored.
     """
-    by_strength: dict[str, Field] = {}
+    by_strength: dict[str, list[Value[bool]]] = {}
     for strength, field, selector in _constraints(pod):
         if field.reason:
             return unknown(field.reason, field.place)
-        if _selects(selector, labels):
-            by_strength.setdefault(strength, field)
+        selects = _selects(selector, labels)
+        if selects.or_else(True):
+            by_strength.setdefault(strength, []).append(selects.at((field.place,)))
     for strength in ("required", "preferred"):
         if strength in by_strength:
-            return known(strength, by_strength[strength].place)
+            selects = any_of(by_strength[strength])
+            return (
+                known(strength, selects.origins[0]) if selects.is_known else selects.with_data(None)
+            )
     for part in (pod.get("affinity", "podAntiAffinity"), pod.get("topologySpreadConstraints")):
         if part.reason:
             return unknown(part.reason, part.place)
@@ -254,7 +270,7 @@ def zone_placement(
         for strength, constraint, selector in _constraints(pod)
         if strength == "required"
         and is_zone_label(constraint.get("topologyKey").word)
-        and _selects(selector, labels)
+        and _selects(selector, labels).or_else(False)
     ]
     return ZonePlacement(any_of(spreading), allowed_zones(pod), rack_label)
 
@@ -273,22 +289,32 @@ def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
         yield "preferred", item, item.get("podAffinityTerm", "labelSelector")
 
 
-def _selects(selector: Field, labels: Mapping[str, str]) -> bool:
+def _selects(selector: Field, labels: Mapping[str, str]) -> Value[bool]:
     """Return whether a selector matches the labels. An absent selector matches nothing."""
     if selector.is_absent:
-        return False
+        return known(False)
     wanted = selector.get("matchLabels").entries()
-    if any(labels.get(key) != field.text().or_else(labels.get(key)) for key, field in wanted):
-        return False
-    return all(_holds(item, labels) for item in selector.get("matchExpressions").items())
+    return all_of(
+        [
+            *(_has_label(labels, key, field) for key, field in wanted),
+            *(_holds(item, labels) for item in selector.get("matchExpressions").items()),
+        ]
+    )
 
 
-def _holds(expression: Field, labels: Mapping[str, str]) -> bool:
-    key = expression.get("key").word
-    values: list[str] = [item.word for item in expression.get("values").items()]
+def _has_label(labels: Mapping[str, str], key: str, wanted: Field) -> Value[bool]:
+    if isinstance(wanted.node, Scalar) and wanted.node.text == labels.get(key):
+        return known(True)  # The same placeholder has the same value.
+    texts = (Value(key), Value(labels.get(key, "")), wanted.text())
+    return derive(lambda _, actual, text: actual == text, *map(literal, texts))
+
+
+def _holds(expression: Field, labels: Mapping[str, str]) -> Value[bool]:
+    key, values = expression.get("key"), expression.get("values")
+    if reason := key.reason or values.reason:
+        return unknown(reason, expression.place)
     operator: str = expression.get("operator").text().or_else("In")
-    if operator == "Exists":
-        return key in labels
-    if operator == "DoesNotExist":
-        return key not in labels
-    return (labels.get(key) in values) == (operator == "In")
+    if operator in ("Exists", "DoesNotExist"):
+        return known((key.word in labels) == (operator == "Exists"))
+    is_listed = any_of(_has_label(labels, key.word, item) for item in values.items())
+    return is_listed if operator == "In" else negate(is_listed)

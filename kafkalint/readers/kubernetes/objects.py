@@ -117,8 +117,14 @@ def _add(
         kind, items = root.word("kind"), root.sequence("items")
         if kind.endswith("List") and items is not None:
             pending.extend(reversed(items.items))
-        elif kind and "apiVersion" in root:
+        elif kind and "apiVersion" in root and not _is_helm_test(root):
             manifest.objects.append(_object(root, kind, conditional))
+
+
+def _is_helm_test(root: Mapping) -> bool:
+    """Return whether only `helm test` creates the resource, so that it is not deployed."""
+    hooks = root.word("metadata", "annotations", "helm.sh/hook").split(",")
+    return all(hook.strip() in ("test", "test-success", "test-failure") for hook in hooks)
 
 
 def _without_else(text: Text) -> Text:

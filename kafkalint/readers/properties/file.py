@@ -53,11 +53,11 @@ class PropertyFile:
         self._texts[key] = {value.data}
         self.settings[key] = value
 
-    def set_conditionally(self, key: str, value: Value[str], is_alternative: bool) -> None:
+    def set_conditionally(self, key: str, value: Value[str]) -> None:
         """Record a conditional assignment of `value` to `key`.
 
-        A secret is always kept, because it is exposed either way. A sole optional assignment
-        counts as set. Alternative branches count only if they agree.
+        A secret is always kept, because it is exposed either way. Other values count only if
+        several assignments agree.
         """
         before = self.settings.get(key)
         texts = self._texts.setdefault(key, set())
@@ -65,7 +65,7 @@ class PropertyFile:
         if value.sensitive and value.is_known:
             origins = (*(before.origins if before else ()), *value.origins)[:_MAX_ORIGINS]
             self.settings[key] = value.at(origins)
-        elif (before is None and not is_alternative) or (before and texts == {value.data}):
+        elif before and texts == {value.data}:
             self.settings[key] = value
         else:
             reason = f"{key} depends on conditions of the template"

@@ -46,21 +46,18 @@ class _State(Enum):
     WRITTEN = "written once"
     LEFT_OUT = "left out"
     OPTIONAL = "depends on a condition or loop of the template"
-    ALTERNATIVE = "depends on a condition of the template"
 
 
 class _Block:
     """An open block: the state around it, and whether one of its branches was written."""
 
-    def __init__(self, around: _State, has_branches: bool, index: int) -> None:
+    def __init__(self, around: _State, index: int) -> None:
         self.index = index  # of the opening statement
         self.outer: Locals | None = None  # the variables around a loop
         self.passes: list[Locals] = []  # those that remain
         self.is_decided = True
         self.around = around
         self.taken: bool | None = False
-        branching = has_branches or around is _State.ALTERNATIVE
-        self.uncertain = _State.ALTERNATIVE if branching else _State.OPTIONAL
 
     def enter(self, holds: bool | None) -> _State:
         """Enter the next branch, whose condition evaluates to `holds`, and return its state."""
@@ -69,7 +66,7 @@ class _Block:
         self.is_decided &= holds is not None
         certain = holds is True and self.taken is False
         self.taken = True if certain else None
-        return self.around if certain else self.uncertain
+        return self.around if certain else _State.OPTIONAL
 
 
 class _Piece(NamedTuple):
@@ -95,7 +92,6 @@ class _Template:
         self._mutated = {name: unresolved(name) for name in _MUTATED.findall(text.content)}
         self._local: Locals = dict(self._mutated)
         self._blocks: list[_Block] = []
-        self._branching = _branching(control)
         self._passes = 0
         index = 0
         while index < len(control):
@@ -116,7 +112,7 @@ class _Template:
             self._assign(statement, state)
             is_decided = True
         if statement.kind == "open":
-            self._blocks.append(block := _Block(state, index in self._branching, index))
+            self._blocks.append(block := _Block(state, index))
             state = self._open(statement, block)
         elif statement.kind == "middle" and block:
             state = block.enter(self._holds(statement))
@@ -262,20 +258,6 @@ class _Template:
         return piece.source + (0 if piece.source_end else offset - piece.start)
 
 
-def _branching(control: list[Statement]) -> set[int]:
-    """Return the indexes of the statements that open a block with several branches."""
-    openers: set[int] = set()
-    opened: list[int] = []
-    for index, statement in enumerate(control):
-        if statement.kind == "open":
-            opened.append(index)
-        elif statement.kind == "middle" and opened:
-            openers.add(opened[-1])
-        elif statement.kind == "close" and opened:
-            opened.pop()
-    return openers
-
-
 def read_template(
     text: Text, workspace: Workspace, file: PropertyFile, variables: Variables | None
 ) -> list[Property]:
@@ -309,10 +291,8 @@ def read_template(
             file.doubt(entry.key, "template statements generate the value", entry)
         elif state is _State.WRITTEN:
             file.write(entry.key, value)
-        elif variables.is_complete and not value.sensitive:
-            file.set_conditionally(entry.key, value, is_alternative=True)
         else:
-            file.set_conditionally(entry.key, value, state is _State.ALTERNATIVE)
+            file.set_conditionally(entry.key, value)
     return entries
 
 

@@ -307,7 +307,7 @@ class TestImagesOfTheSameNameAsAFolder:
         }
         (node,) = read_one(self.TEXT, files).nodes
         assert data(node, "min.insync.replicas") == "2"
-        assert data(node, "log.dirs") == "/var/lib/kafka/data"
+        assert "log.dirs" not in node.settings
         assert node.container.image.repository == "example/kafka-broker"
         assert (
             node.partial == "the image is only assumed to come from the Dockerfile of the same name"

@@ -9,10 +9,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model import Cluster, Topic
+from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts import fact, once, once_per_key, subject
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers, is_broker
 from kafkalint.model.facts.settings.resolution import effective, is_set
@@ -30,6 +31,7 @@ INTERNAL = {
 }
 _MIN_ISR = "min.insync.replicas"
 _COUNTS = ("replication.factor", "min.isr", "insync.replicas")  # none of them is below 1
+_CREATION_KEYS = ("default.replication.factor", "num.partitions")
 _DISKLESS = ("diskless.enable", "inkless.enable")  # of Aiven's Kafka, after KIP-1150
 _UNCLEAN = "unclean.leader.election.enable"
 _TRANSACTION_KEYS = ("transactional.id", "transaction.timeout.ms", "exactly.once.source.support")
@@ -85,6 +87,31 @@ def is_used(topic: Topic) -> bool:
 def used_topics(cluster: Cluster) -> tuple[Topic, ...]:
     """Return the topics without those internal ones that nothing uses."""
     return tuple(filter(is_used, topics(cluster)))
+
+
+@once
+def broker_variants(topic: Topic) -> tuple[Topic, ...]:
+    """Return the topic as each broker configures it; nothing if the brokers agree.
+
+    Any broker may create or lead a topic, so a harmful default on one of them is enough. An
+    existing topic reports its own settings.
+    """
+    views = _differing_views(topic.cluster) if topic.placement.is_absent else ()
+    return tuple(replace(topic).attach(view) for view in views)
+
+
+@once
+def _differing_views(cluster: Cluster) -> tuple[Cluster, ...]:
+    keys = kafka_settings.topic_default_keys().union(_CREATION_KEYS, *INTERNAL.values())
+    distinct: dict[object, Node] = {}
+    for node in brokers(cluster):
+        written = frozenset((key, node.settings[key].data) for key in keys & node.settings.keys())
+        distinct.setdefault(written, node)
+    return tuple(map(cluster.with_defaults_of, distinct.values())) if len(distinct) > 1 else ()
+
+
+def _defining_brokers(cluster: Cluster) -> tuple[Node, ...]:
+    return (cluster.defaults_from,) if cluster.defaults_from else brokers(cluster)
 
 
 def _implicit_topic(cluster: Cluster, name: str, kind: str) -> Topic:
@@ -241,7 +268,7 @@ def _inherited(cluster: Cluster, key: str) -> Value[Any]:
 @once_per_key
 def is_set_on_any_broker(cluster: Cluster, key: str) -> bool:
     """Return whether a user set the key on at least one broker."""
-    return any(is_set(node, key) for node in brokers(cluster))
+    return any(is_set(node, key) for node in _defining_brokers(cluster))
 
 
 @once_per_key
@@ -294,7 +321,7 @@ def common_broker_value(cluster: Cluster, key: str) -> Value[Any]:
     Replica counts cannot be lower than 1, so a known 1 decides even if others are unknown.
     False counts as lower than true; different texts give an unknown value.
     """
-    values = [effective(node, key) for node in brokers(cluster)]
+    values = [effective(node, key) for node in _defining_brokers(cluster)]
     if not values:
         reason = cluster.unknown_nodes_reason
         return unknown(reason, cluster.anchor) if reason else absent(cluster.anchor)

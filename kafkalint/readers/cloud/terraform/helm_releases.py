@@ -37,28 +37,36 @@ def clusters(stack: Stack, notices: list[Notice]) -> Iterator[Cluster]:
                 notices.append(installations.unknown_chart(release.anchor))
             continue
         values = Mapping(release.anchor.path, release.anchor.span or _ANYWHERE)
+        unseen = ""
         for layer in _layers(release):
-            values = merged(values, layer)
+            if layer is None:
+                unseen = f"values of {release.address} that cannot be resolved may set it"
+            else:
+                values = merged(values, layer)
         place = release.anchor
         if bundle:
             chart, (values, place) = bundle.chart, bundle.complete(values, place)
         for chosen in installations.values_for(chart, values, place):
-            cluster = chart_clusters.cluster(chosen)
+            cluster = chart_clusters.cluster(chosen._replace(unseen=unseen))
             if cluster is not None:
                 yield cluster
 
 
-def _layers(release: Resource) -> Iterator[Mapping]:
-    """Yield the release's values in increasing precedence: `values`, then each `set`."""
+def _layers(release: Resource) -> Iterator[Mapping | None]:
+    """Yield the release's values in increasing precedence: `values`, then each `set`.
+
+    None stands for values that cannot be resolved.
+    """
     texts = release.value("values")
+    if texts.is_unknown:
+        yield None
     for text in texts.data if isinstance(texts.data, tuple) else ():
         node = _document(text)
-        if isinstance(node, Mapping):
-            yield node
+        if text.data != "":
+            yield node if isinstance(node, Mapping) else None
     for block in release.blocks("set"):
-        if block.is_known:
-            name, value = (block.data.get(key, Value(None)) for key in ("name", "value"))
-            yield nested(str(name.data).split("."), _node(value, release.anchor))
+        name, value = (block.or_else({}).get(key, Value(None)) for key in ("name", "value"))
+        yield nested(str(name.data).split("."), _node(value, release.anchor)) if name.data else None
 
 
 def _document(text: Value[Any]) -> Node | None:

@@ -59,7 +59,11 @@ def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Clust
         environment=next((value.text for value in declared if not value.is_doubtful), ""),
     )
     reason = f"COMPOSE_FILE in {stack.env_file} lists a file that could not be loaded"
-    unread = (UnreadInput(reason, "add that file"),) if stack.is_incomplete else ()
+    unread = (
+        (UnreadInput(reason, "add that file", default_files=frozenset(unit.files)),)
+        if stack.is_incomplete
+        else ()
+    )
     return replace(cluster, unit=unit, unread=unread, files=(*cluster.files, *env_files))
 
 

@@ -93,9 +93,8 @@ def _node(values: ChartValues, role: str, is_kraft: Value[bool]) -> Node:
         _SECRETS,
         names_listeners=bool(names_listeners or configured.keys() & set(_AS_SETTINGS.values())),
         settings=settings,
-        partial=values.elsewhere(
-            *_paths(values, role, "existingConfigmap", "existingSecretConfig")
-        ),
+        partial=values.unseen,
+        unread=values.elsewhere(*_paths(values, role, "existingConfigmap", "existingSecretConfig")),
         supplied=_SUPPLIED - configured.keys(),
         settings_anchor=next((field.place for field in fields if field.is_known), values.place),
     )

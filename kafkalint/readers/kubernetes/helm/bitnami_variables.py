@@ -52,7 +52,8 @@ def nodes(values: ChartValues) -> Iterator[Node]:
         names_listeners=bool(names_listeners),
         settings=config
         or {**_settings(values, is_kraft), **variables},  # `config` replaces all others
-        partial=values.elsewhere("existingConfigmap", "extraEnvVarsCM", "extraEnvVarsSecret"),
+        partial=values.unseen,
+        unread=values.elsewhere("existingConfigmap", "extraEnvVarsCM", "extraEnvVarsSecret"),
         supplied=_SUPPLIED - written - variables.keys() - config.keys(),
         settings_anchor=values.place,
     )

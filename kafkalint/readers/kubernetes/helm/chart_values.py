@@ -11,6 +11,7 @@ from kafkalint.knowledge import charts
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import Image, Unit
 from kafkalint.model.kubernetes.fields import Field, in_bytes
+from kafkalint.model.unread import UnreadInput
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec
@@ -107,10 +108,10 @@ class ChartValues(NamedTuple):
         parts = self.text(repository), self.text(tag)
         return parse_image(derive(lambda *texts: ":".join(texts), *parts))
 
-    def elsewhere(self, *paths: str) -> str:
-        """Return why settings may be defined outside these files, or an empty string."""
-        named = next((path for path in paths if self.written(path)), "")
-        return f"{named} names settings that are not in these files" if named else self.unseen
+    def elsewhere(self, *paths: str) -> tuple[UnreadInput, ...]:
+        """Return the ConfigMaps and Secrets with settings that the values at `paths` name."""
+        reason = "{} names settings that are not in these files"
+        return tuple(UnreadInput(reason.format(path)) for path in paths if self.written(path))
 
     def directory(self, role: str, path: str) -> DirectorySpec:
         """Return the data directory of a role, given as a prefix such as "broker." or ""."""

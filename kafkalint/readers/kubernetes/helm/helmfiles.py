@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterator
+from fnmatch import fnmatchcase
 from typing import Any
 
 from kafkalint.core.budget import Budget, BudgetExceeded
@@ -20,6 +21,7 @@ from kafkalint.readers.kubernetes.helm.releases import ChartReference, Layer, Re
 from kafkalint.syntax.go_templates.data import WrittenText, from_node
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.syntax import TemplateError, parse
+from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.source_map import Kind, Marks, without_marks
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
@@ -29,6 +31,7 @@ _MAX_DEPTH = 8
 _PART_START = regex(r"(?m)^(?=---[ \t\r]*$)")
 _ENVIRONMENTS = regex(r"(?m)^(?:environments|bases):.*\n(?:[ \t#-].*\n?|\r?\n)*+")
 _KAFKA_CHART = regex(r"(?m)^[ {-]{0,20}(?:chart|name):.{0,200}kafka(?:-cluster)?(?![\w-])")
+_CHART = regex(r"(?m)^[ -]{0,20}chart: *[\"']?([^\s\"'{]*)(\{\{)?")
 _EXTERNAL = ("requiredEnv", "exec", "envExec", "fetchSecretValue")
 _PATCHES = ("jsonPatches", "strategicMergePatches", "transformers", "postRenderer")
 _ERRORS = (TemplateError, InputError, BudgetExceeded, RecursionError)
@@ -43,6 +46,8 @@ class Helmfile:
         failures: The environments that could not be rendered.
         missing: The first base or nested helmfile that does not exist, or "".
         names_kafka: Whether its source has a release or chart that is named after Kafka.
+        is_incomplete: Whether unavailable input may add releases.
+        chart_patterns: The directories of the charts in its source, with * for computed parts.
     """
 
     def __init__(
@@ -52,6 +57,8 @@ class Helmfile:
         self.workspace = workspace
         self.is_wanted = is_wanted
         self.names_kafka = False
+        self.is_incomplete = False
+        self.chart_patterns: set[str] = set()
         self.missing = ""
         self.budget = Budget()
         self.included: set[str] = set()
@@ -63,6 +70,12 @@ class Helmfile:
         self.failures = [name for name in names or results if results.get(name) is None]
         defined = [release for result in results.values() for release in result or ()]
         self.releases = list(releases.with_distinct_paths(defined))
+
+    def may_release(self, folder: str) -> bool:
+        """Return whether a part that was not evaluated may install the chart in `folder`."""
+        return bool(self.failures or self.is_incomplete) and any(
+            fnmatchcase(folder, pattern) for pattern in self.chart_patterns
+        )
 
     def _evaluate(self, environment: str) -> list[Release] | None:
         try:
@@ -122,6 +135,8 @@ class _State:
         self._parts: list[Mapping] = []
         self._values: dict[str, Any] = {}
         self._files: tuple[str, ...] = ()
+        self._unavailable: list[Layer] = []  # the state values that could not be loaded
+        self._uses_values = False
 
     def releases(self) -> Iterator[Release]:
         self._load_values()
@@ -152,6 +167,10 @@ class _State:
         if text is None or depth > _MAX_DEPTH:
             raise TemplateError(f"{path} is missing or includes itself")
         self._helmfile.names_kafka |= _KAFKA_CHART.search(text.content) is not None
+        self._helmfile.chart_patterns.update(
+            resolve(self._folder, f"{start}*" if tag else start)
+            for start, tag in _CHART.findall(text.content)
+        )
         line = 1
         for content in _PART_START.split(text.content):
             # Before version 1, a part could use the values of the environments that it defines.
@@ -182,6 +201,8 @@ class _State:
         values = releases.empty_values(self._path)
         for layer in (*layers, *self._overrides):
             values = merged(values, layer.values) if layer.values else values
+        self._unavailable = [layer for layer in (*layers, *self._overrides) if layer.values is None]
+        self._helmfile.is_incomplete |= bool(self._unavailable)
         self._values = from_node(values, self._marks)
         self._files = releases.layer_files(layers, self._helmfile.path, self._path)
 
@@ -189,6 +210,7 @@ class _State:
         self._helmfile.budget.write(len(text.content))
         if "{{" not in text.content:
             return text
+        self._uses_values |= "Values" in text.content
         lines = Lines(text)
 
         def mark(kind: Kind, start: int, end: int) -> str:
@@ -245,6 +267,9 @@ class _State:
         labels = from_node(item.get("labels"), self._marks) or {}
         data = {"Name": name, "Namespace": namespace, "Labels": labels}
         chart = self._chart(*(self._word(item.word(key), data) for key in ("chart", "version")))
+        self._helmfile.is_incomplete |= chart.folder is None and (
+            not chart.name or placeholder(chart.repository + chart.name) is not None
+        )
         installed = self._word(item.word("installedTemplate") or item.word("installed"), data)
         is_enabled = _get(self._values, item.word("condition"), True)
         if installed == "false" or not is_enabled or not self._helmfile.is_wanted(chart):
@@ -255,6 +280,7 @@ class _State:
                 if value := parameter.get("value") or parameter.get("values"):
                     layers.append(releases.parameter(parameter.word("name"), value, key != "set"))
         layers += [Layer(key, None) for key in _PATCHES if key in item]
+        layers += self._unavailable if self._uses_values else ()
         environment = "" if self._environment == _DEFAULT else self._environment
         title = f"{self._path}:{posixpath.join(environment, name)}"
         unit = Unit(title, self._path, releases.layer_files(layers, *self._files), environment)

@@ -83,6 +83,8 @@ class Units:
         self._values_files = values_files.ValuesFiles(files)
         self._has_server = cache(lambda at: local_charts.has_server(at, files.read, files.below))
         self._installed: set[str] = set()
+        self._helmfiles: list[Helmfile] = []
+        self._unevaluated: dict[str, str] = {}  # the file of such a release, by its chart
 
     def evaluate(
         self, discovered: Discovery, folders: set[str], built: Sequence[SourceFile]
@@ -154,6 +156,8 @@ class Units:
                             self._output.values_files.update(release.unit.files[1:])
                     elif UNRESOLVED not in dict(release.layers) and "/templates/" not in f"/{path}":
                         yield release
+                    elif release.layers:
+                        self._unevaluated[release.chart.folder] = path
 
     def _of_overlays(self, built: Sequence[SourceFile]) -> Iterator[Release]:
         for file in built:
@@ -180,7 +184,8 @@ class Units:
                 helmfiles.append(Helmfile(path, self._files, self._is_wanted))
         included = {path for file in helmfiles if not file.failures for path in file.included}
         self._output.values_files.update(paths, included)
-        for helmfile in (file for file in helmfiles if file.path not in included):
+        self._helmfiles = [file for file in helmfiles if file.path not in included]
+        for helmfile in self._helmfiles:
             if (
                 helmfile.failures
                 and helmfile.names_kafka
@@ -218,6 +223,19 @@ class Units:
             unit = Unit(f"{chart} + {path.removeprefix(posixpath.join(folder, ''))}", path, files)
         origin = self._known.defaults(folder).origin
         return Release(ChartReference(folder=folder), origin, tuple(stack), unit)
+
+    def _unread_release(self, release: Release) -> tuple[str, str, str] | None:
+        """Return the file, the reason and the hint if the deployed values are not all known."""
+        if release.missing:
+            reason = f"the values of {release.missing} are unavailable"
+            return release.origin.path, reason, "pass them with --values"
+        folder = release.chart.folder
+        if folder is None or not release.unit.uses_defaults:
+            return None
+        path = next((file.path for file in self._helmfiles if file.may_release(folder)), "")
+        hint = f"check the output of `{'helmfile' if path else 'helm'} template`"
+        path = path or self._unevaluated.get(folder, "")
+        return (path, f"the releases of {path} could not be evaluated", hint) if path else None
 
     def _add_chart(self, folder: str, declared: Sequence[Release]) -> None:
         room = MAX_RELEASES
@@ -320,12 +338,16 @@ class Units:
             self._output.unread[release.unit] = UnreadInput(
                 f"{path} is not fully rendered", "check the output of `helm template`"
             )
-        if release.missing and not known and result.fingerprint():
-            reason = f"the values of {release.missing} are unavailable"
-            unread = self._output.unread[release.unit] = UnreadInput(
-                reason, "pass them with --values"
+        # Known charts make each value unknown that a missing layer may set.
+        unread = None if known and release.missing else self._unread_release(release)
+        if unread and result.fingerprint():
+            path, reason, hint = unread
+            defaults = {*self._index.below(chart.folder), *chart.templates}
+            defaults.difference_update(releases.layer_files(release.layers))
+            self._output.unread[release.unit] = UnreadInput(
+                reason, hint, default_files=frozenset(defaults)
             )
-            self._report(release.origin.path, f"{reason}; {unread.hint}")
+            self._report(path, f"{reason}; {hint}")
         self._files.charts.append(chart)
         self._output.charts.append(chart)
         self._installed.update(chart.texts)

@@ -114,3 +114,9 @@ def _flows(
         for key, field in (("topics", "topicsPattern"), ("topics.exclude", "topicsExcludePattern")):
             if not (topics := mirror.get(field).text()).is_absent:
                 yield f"{name}->{alias}.{key}", topics
+        connector = mirror.get("sourceConnector")
+        if connector.is_absent:
+            yield f"{name}->{alias}.topics", known("", mirror.place)
+            continue
+        replicas = connector.get("config", "replication.factor").text()
+        yield f"{name}->{alias}.replication.factor", replicas

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Provenance, Value, absent, known, unknown
+from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Container, Image, Node
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.definition import Definition
@@ -67,7 +67,7 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
         member = members.member(described, run, files, host)
         if member.node is not None:
             node = replace(
-                _as_on_kubernetes(member.node, described),
+                _as_on_kubernetes(member.node),
                 pod=pod_lifecycle.read(item, pod, environment, resources, run.names),
                 definition=lambda: _definition(pod, resources),
                 separation=node_parts.separation(workload.pod, workload.labels),
@@ -99,20 +99,13 @@ def _definition(pod: Pod, resources: Resources) -> Definition:
     return node_parts.definition(kind, workload.resource, parts)
 
 
-def _as_on_kubernetes(node: Node, described: DescribedContainer) -> Node:
-    """Return the node with only those image volumes that shadow part of a mount.
-
-    Image defaults are dropped if configuration outside these files may override them.
-    """
+def _as_on_kubernetes(node: Node) -> Node:
+    """Return the node with only those image volumes that shadow part of a mount."""
     assert node.container is not None
-    settings = node.settings
-    if described.missing:
-        by_image = Provenance.IMAGE
-        settings = {key: x for key, x in settings.items() if x.provenance != by_image}
     above = tuple(f"{mount.target.or_else('?').rstrip('/')}/" for mount in node.container.mounts)
     hiding = tuple(x for x in node.container.volumes_from_image if x.startswith(above))
     container = replace(node.container, volumes_from_image=hiding)
-    return replace(node, container=container, settings=settings)
+    return replace(node, container=container)
 
 
 def _describe(

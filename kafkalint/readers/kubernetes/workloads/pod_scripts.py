@@ -66,8 +66,8 @@ class Shell:
     def _step(self, command: shell.Command) -> str:
         text = self._expand(command.text)
         if assignment := _ASSIGNMENT.match(text):
-            self._assign(assignment, command.in_block)
-        elif command.program == "unset" and not command.in_block:
+            self._assign(assignment, command.is_conditional)
+        elif command.program == "unset" and not command.is_conditional:
             self.unset.update(filter(str.isidentifier, text.split()[1:]))
         return text
 

@@ -111,7 +111,11 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
             kind, source, server = _kind(volume, name, pod)
             is_fixed = is_fixed or kind in _READ_ONLY_KINDS
             is_empty = kind in ("pod", "tmpfs")
-            copies = _copies(name, inside, container, pod, resources) if is_empty else {}
+            copies, is_extended = (
+                _copies(name, inside, container, pod, resources) if is_empty else ({}, False)
+            )
+            if is_extended and target.is_known:
+                missing[target.data] = f"an init container adds settings in {target.data}"
             if copies:
                 kind, source = "config", known(name, item.place)
                 files.entries.update(copies)
@@ -132,11 +136,13 @@ def _other_containers(container: Field, pod: Pod) -> list[Field]:
 
 def _copies(
     volume: str, path: str, owner: Field, pod: Pod, resources: Resources
-) -> dict[str, DataEntry]:
+) -> tuple[dict[str, DataEntry], bool]:
     """Return the ConfigMap files that other containers copy to an empty volume.
 
     A non-empty `path` selects one file. Settings that a script fills in become placeholders.
+    The second result is whether a script appends further settings.
     """
+    is_extended = False
     spec, copies = pod.workload.pod, dict[str, DataEntry]()
     volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
     for container in _other_containers(owner, pod):
@@ -154,7 +160,7 @@ def _copies(
             script = "\n".join([script, *(entry.text.content for entry in at.values())])
             for source, entry in at.items():
                 if posixpath.basename(source) == path and f"cp {source}" in script:
-                    return {f"{volume}/{path}": _completed(entry, script)}
+                    return {f"{volume}/{path}": _completed(entry, script)}, False
             continue
         texts = {source: entry.text for source, entry in at.items()}
         called = [text.content for source, text in texts.items() if source in script]
@@ -165,10 +171,11 @@ def _copies(
             if text is not None and target.startswith(f"{folders[volume]}/"):
                 relative = target.removeprefix(folders[volume])
                 copies[volume + relative] = DataEntry(text, Value(text.content))
+                is_extended |= copied_files.is_appended_to(script, target)
         for present, other in copied_files.links(script):
             if copy := copies.get(present.replace(folders[volume], volume, 1)):
                 copies[other.replace(folders[volume], volume, 1)] = copy
-    return copies
+    return copies, is_extended
 
 
 def _literals(container: Field, pod: Pod) -> dict[str, str]:

@@ -6,7 +6,6 @@ import re
 from posixpath import basename, dirname, join, normpath
 
 from kafkalint.core.regex import regex
-from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.model.unread import UnreadInput
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.properties.file import PropertyFile
@@ -21,16 +20,14 @@ _MAX_ALIASES = 10
 
 
 def record_edits(file: PropertyFile, workspace: Workspace) -> None:
-    """Record that a nearby script can override the settings and add those that it spells out."""
+    """Record that a nearby script can set any setting, and changes those that it spells out."""
     script = _editing_script(file.path, workspace)
     if script is None:
         return
     reason = f"{script.path} changes the settings before Kafka starts"
-    file.script = UnreadInput(reason, "check the resulting file or use `kafkalint live`")
-    keys = sorted({*_KEY.findall(script.content)} - file.settings.keys())
-    if added := [key for key in keys if exists_in_any_version(key)]:
-        file.partial = file.partial or reason
-        file.prefixes += added
+    edited = frozenset(_KEY.findall(script.content))
+    hint = "check the resulting file or use `kafkalint live`"
+    file.script = UnreadInput(reason, hint, edited=edited)
 
 
 def _editing_script(path: str, workspace: Workspace) -> Text | None:

@@ -51,7 +51,7 @@ def test_positions_survive_the_statements(read):
 
 def test_a_setting_on_one_line_with_its_condition(read):
     found = settings(read, "{% if x %}num.partitions=3{% endif %}\n")
-    assert found["num.partitions"].data == "3"
+    assert found["num.partitions"].reason == "num.partitions depends on conditions of the template"
 
 
 def test_a_setting_with_a_value_for_each_branch_is_unknown(read):
@@ -143,7 +143,7 @@ def test_ansible_drops_the_line_end_behind_a_statement(read):
 
 def test_whitespace_control_between_statements_glues_nothing(read):
     found = settings(read, "{% for a in b -%}\n{% if c -%}\nport=1\n{% endif -%}\n{% endfor -%}\n")
-    assert found["port"].data == "1"
+    assert found["port"].reason == "port depends on conditions of the template"
 
 
 def test_continued_value_with_statements_is_unknown(read):
@@ -445,7 +445,7 @@ class TestConditions:
 
     def test_undefined_variable_may_be_defined_elsewhere(self, read):
         found = settings(read, "{% if rack is defined %}\nbroker.rack=a\n{% endif %}\n")
-        assert found["broker.rack"].data == "a"
+        assert found["broker.rack"].is_unknown
 
 
 def test_settings_of_listeners_that_are_filled_in_leave_all_others_known(read):
