@@ -91,7 +91,7 @@ def test_medium_finding_gets_a_line_only_if_something_does_not_work(cli: Cli) ->
         "alerts.yml": f"groups:\n  - name: kafka\n    rules:\n      - {alert}\n",
     }
     text = cli.check(files)
-    assert "medium[unknown-key/misspelled]" in text.partition("NOT READY")[0]
+    assert re.search(r"medium\[unknown-key/misspelled\].*\n  -->", text.partition("NOT READY")[0])
     assert "medium[alert-ineffective/never-negative]" in text
     assert "retention-too-short" not in text
     assert "medium[retention-too-short]" in cli.check({}, "--full")

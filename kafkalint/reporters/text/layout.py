@@ -65,10 +65,11 @@ class Layout:
 
     @cached_property
     def _detailed(self) -> list[Entry]:
-        """The entries that show their location and fix; serious ones take precedence."""
+        """The entries that show their location and fix: the most serious ones, and the first."""
         broken = sum(entry.is_broken and entry.is_serious for entry in self._problems)
         ordered = sorted(self._problems, key=lambda entry: not entry.is_serious)
-        return ordered[: _DETAILED_ENTRIES + (broken > _DETAILED_ENTRIES)]
+        detailed = ordered[: _DETAILED_ENTRIES + (broken > _DETAILED_ENTRIES)]
+        return detailed + [entry for entry in self._problems[:1] if entry not in detailed]
 
     def _effects(self) -> Iterator[_Block]:
         paint, lines = self._paint, []
