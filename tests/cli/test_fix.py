@@ -198,7 +198,7 @@ def test_secret_on_a_changed_line_is_hidden(
     monkeypatch.chdir(tmp_path)
     variables = "KAFKA_ZOOKEEPER_CONNECT: zk:2181, KAFKA_SSL_KEY_PASSWORD: hunter2-is-no-password"
     text = f"services:\n  kafka: {{image: apache/kafka:3.9.1, environment: {{{variables}}}}}\n"
-    (tmp_path / "compose.yml").write_text(text)
+    (tmp_path / "compose.prod.yml").write_text(text)
 
     run(["fix", "--unsafe", "--select", "auto-create-topics-enabled"])
 
@@ -214,7 +214,7 @@ def test_rest_of_a_secret_from_the_line_above_is_hidden(
     secret = 'KAFKA_SSL_KEY_PASSWORD: "hunter2\n      is-no-password-x7"'
     variables = f"KAFKA_ZOOKEEPER_CONNECT: zk:2181, {secret}, KAFKA_NUM_PARTITIONS: 3"
     text = f"services:\n  kafka: {{image: apache/kafka:3.9.1, environment: {{{variables}}}}}\n"
-    (tmp_path / "compose.yml").write_text(text)
+    (tmp_path / "compose.prod.yml").write_text(text)
 
     for command in ("fix", "--unsafe"), ("check", "--full"):
         run([*command, "--select", "auto-create-topics-enabled"])

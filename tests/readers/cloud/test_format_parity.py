@@ -51,10 +51,10 @@ EXPECTED: dict[str, set[tuple[str, str]]] = {
     "defaults": {
         ("broker-logs-not-retained", "medium"),
         ("data-at-rest-unencrypted", "low"),
-        ("msk-burstable-instance", "high"),
+        ("msk-burstable-instance", "medium"),
         ("msk-implicit-default-config", "high"),
         ("msk-monitoring-level-default", "low"),
-        ("msk-storage-autoscaling-missing", "high"),
+        ("msk-storage-autoscaling-missing", "medium"),
         ("no-deletion-protection", "medium"),
         ("tls-listener-without-client-auth", "high"),
     },
@@ -134,7 +134,8 @@ def test_secured_deployment_only_lacks_a_policy_for_its_scaling_target() -> None
     found = findings("secured", "terraform")
 
     serious = {rule for rule, severity, _ in found if severity in ("high", "critical")}
-    assert serious == {"msk-storage-autoscaling-missing"}
+    assert not serious
+    assert "msk-storage-autoscaling-missing" in {rule for rule, _, _ in found}
 
 
 @pytest.mark.parametrize("form", [form for form in FORMS if form != "terraform"])

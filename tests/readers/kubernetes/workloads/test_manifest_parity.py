@@ -33,8 +33,8 @@ OTHER_FACTS = {
         *(*OF_PODS, "controller-listener-plaintext", "inter-broker-plaintext"),
         "future-timestamps-accepted",
     },
-    "bitnami": {  # another image; the chart prefers different machines
-        *(*OF_PODS, "pods-not-spread", "image-unmaintained", "image-withdrawn"),
+    "bitnami": {  # another image
+        *(*OF_PODS, "kafka-version-vulnerable", "image-unmaintained", "image-withdrawn"),
         "kafka-version-unsupported",
         "retention-exceeds-capacity",  # its volumes have 8 GiB
     },
