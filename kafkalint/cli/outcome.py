@@ -107,8 +107,8 @@ def style(output: Output, args: Arguments) -> Style:
 
 def _reusable_paths(args: Arguments) -> tuple[str, ...]:
     """Return the paths of `check`, or nothing if its result also depends on other inputs."""
-    given = vars(args)
-    if "paths" not in given or any(map(given.get, _INPUT_OPTIONS)):
+    values = vars(args)
+    if "paths" not in values or any(map(values.get, _INPUT_OPTIONS)):
         return ()
     return tuple(args.paths) or (".",)
 
