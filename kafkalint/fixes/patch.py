@@ -12,6 +12,8 @@ from kafkalint.engine.findings import Report
 from kafkalint.fixes.source_text import SourceText
 
 _MANY_LINES = 1_000
+_CONTEXT_LINES = 1
+"""The least that `git apply` needs. More would reach into other services and their secrets."""
 _MASKED = b"!"
 """Starts a masked line. It is invalid in a unified diff, so no tool writes the mask to a file."""
 
@@ -57,7 +59,7 @@ class _File:
 def _hunks(old: _File, new: _File) -> Iterator[bytes]:
     # `autojunk` takes frequent lines such as "}" for changed ones, but long files need it.
     matcher = SequenceMatcher(None, old.lines, new.lines, autojunk=len(old.lines) > _MANY_LINES)
-    for hunk in matcher.get_grouped_opcodes():
+    for hunk in matcher.get_grouped_opcodes(_CONTEXT_LINES):
         first, last = hunk[0], hunk[-1]
         yield f"@@ -{_range(first[1], last[2])} +{_range(first[3], last[4])} @@\n".encode()
         for kind, start, end, new_start, new_end in hunk:

@@ -15,8 +15,8 @@ BROKER = """\
 broker.id=1
 zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
 log.dirs=/srv/kafka
-ssl.key.password=hunter2-is-no-password
 default.replication.factor=3
+ssl.key.password=hunter2-is-no-password
 min.insync.replicas=1
 """
 SELECT = ("--select", "min-isr-too-low,auto-create-topics-enabled")
@@ -39,10 +39,8 @@ def test_diff_masks_secrets_in_its_context_and_changes_nothing(
     assert out == (
         "--- a/server.properties\n"
         "+++ b/server.properties\n"
-        "@@ -3,4 +3,4 @@\n"
-        " log.dirs=/srv/kafka\n"
+        "@@ -5,2 +5,2 @@\n"
         f"!ssl.key.password={HIDDEN}\n"
-        " default.replication.factor=3\n"
         "-min.insync.replicas=1\n"
         "+min.insync.replicas=2\n"
     )
