@@ -11,6 +11,7 @@ from kafkalint.engine.causes import Cause, cause_of, has_external_listener, prio
 from kafkalint.engine.findings import Finding, Severity, Solution
 from kafkalint.model import Cluster
 from kafkalint.reporters import _language
+from kafkalint.reporters._language import say
 from kafkalint.reporters._prose import first_sentence, parts
 
 _DIGITS = regex(r"\d+")
@@ -177,3 +178,8 @@ def added_assignments(finding: Finding) -> list[str]:
     """Return the new lines that set something, of the edits that fix the finding."""
     new = (line for edit in finding.solution.edits for line in edit.new if line not in edit.old)
     return [line.strip() for line in new if _SETS.search(line)]
+
+
+def broken_title(broken: Iterable[Entry]) -> str:
+    """Return the heading of broken entries. Medium ones may only be settings that are ignored."""
+    return say("Broken now" if any(x.is_serious for x in broken) else "Not working as written")

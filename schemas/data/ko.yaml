@@ -289,6 +289,7 @@ phrases:
   irreversible: 되돌릴 수 없음
   "If this is intended, accept it with your reason:": "의도한 변경이라면 사유를 적어 허용합니다:"
   "If this is intended, add to `suppress` in .kafkalint.yaml:": "의도한 변경이라면 .kafkalint.yaml의 `suppress`에 추가합니다:"
+  Not working as written: 작성한 대로 동작하지 않는 부분
   Broken now: 지금 동작하지 않는 부분
   What a failure does: 장애가 나면
   The cluster: 클러스터 구성

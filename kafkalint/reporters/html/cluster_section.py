@@ -17,7 +17,7 @@ from kafkalint.model.facts.listeners.published_ports import exposure
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import brokers, copies, roles
 from kafkalint.reporters import _canary, _clusters, _losses, _readiness, _state
-from kafkalint.reporters._entries import entries
+from kafkalint.reporters._entries import broken_title, entries
 from kafkalint.reporters._language import listed, say
 from kafkalint.reporters.text import loss_table
 
@@ -59,6 +59,7 @@ def sections(report: Report) -> Iterator[Printed]:
             "checklist": _readiness.rows(part_report, cluster),
             "zones": _zones(cluster, problems),
             "clients": [*_clients(cluster, part_report.active)],
+            "broken_title": broken_title(entry for entry in all_entries if entry.is_broken),
             "canary": [*_canary.lines(cluster)],
             "losses": [*_effects_of_losses(cluster)],
             "broken": [entry for entry in all_entries if entry.is_broken],

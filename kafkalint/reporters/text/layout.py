@@ -9,7 +9,7 @@ from itertools import chain
 from kafkalint.core.crashes import until_crash
 from kafkalint.engine.findings import Report
 from kafkalint.reporters import Style, _changes, _clusters, _history, _readiness
-from kafkalint.reporters._entries import Entry, entries
+from kafkalint.reporters._entries import Entry, broken_title, entries
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text import footer, next_command, overview
 from kafkalint.reporters.text.diagnostics import Diagnostics
@@ -114,7 +114,7 @@ class Layout:
 
     def _broken(self, broken: Sequence[Entry], detailed: Sequence[Entry]) -> Iterator[_Block]:
         if broken:
-            yield [self._paint(say("Broken now").upper(), "not-ready")]
+            yield [self._paint(broken_title(broken).upper(), "not-ready")]
             yield from self._entries(broken, detailed)
 
     def _entries(self, listed: Sequence[Entry], detailed: Sequence[Entry]) -> Iterator[_Block]:
