@@ -63,6 +63,14 @@ class Comparison:
                 pairs[cluster] = match
         return pairs
 
+    @cached_property
+    def _switched_on(self) -> set[Cluster]:
+        """The optional clusters of the base that some unit of the head enables."""
+        added = (x for x in self.head.clusters if x not in self.base_clusters and not x.enabled_by)
+        files = {path for cluster in added for path in _files(cluster, self.changes)}
+        unmatched = {*self.base.clusters} - {*self.base_clusters.values()}
+        return {x for x in unmatched if x.enabled_by and not files.isdisjoint(_files(x, {}))}
+
     def matcher(self, base_findings: Iterable[Finding]) -> Callable[[Finding], bool]:
         """Return a predicate that tells whether a finding of the head is in `base_findings`.
 
@@ -104,7 +112,7 @@ class Comparison:
         head_clusters = {base: head for head, base in self.base_clusters.items()}
         for base in self.base.clusters:
             head = head_clusters.get(base)
-            if {base.id, (head or base).id} & accepted or (base.enabled_by and not head):
+            if {base.id, (head or base).id} & accepted or base in self._switched_on:
                 continue
             if self.base.environment_of(base).is_production and (loss := self._loss(base, head)):
                 message = f"{base.name} is a production cluster in {self.revision}, but {loss}"
@@ -143,7 +151,7 @@ class Comparison:
             if head in new or head.id in with_effects or self.is_edited(head):
                 base = self.base_clusters.get(head)
                 result[head] = self.base.checklist_of(base) if base else None
-        kept = {*self.base_clusters.values(), *(x for x in self.base.clusters if x.enabled_by)}
+        kept = {*self.base_clusters.values(), *self._switched_on}
         return {with_effects.get(x.id, x): {} for x in self.base.clusters if x not in kept} | result
 
     def is_edited(self, head: Cluster) -> bool:
@@ -201,7 +209,7 @@ class Comparison:
         kept = set(self.base_clusters.values())
         removed = ((None, base) for base in self.base.clusters if base not in kept)
         for match, base in (*self._redeployments(), *removed):
-            if base.enabled_by and match is None:
+            if base in self._switched_on:
                 continue
             # Switching a cluster off removes it.
             head = None if match and match.enabled_by and not base.enabled_by else match

@@ -111,7 +111,10 @@ def test_role_template_replaces_the_static_file_and_joins_the_zookeeper_role() -
         "roles/broker/templates/server.properties.j2": BROKER.replace("zk1.corp", "{{ zk }}"),
         "roles/zk/templates/zoo.cfg.j2": ENSEMBLE.replace("zk1.corp", "{{ zk }}"),
     }
-    tasks = {f"roles/{role}/tasks/main.yml": "[]" for role in ("broker", "zk")}
+    tasks = {
+        "roles/broker/tasks/main.yml": "- template: {src: server.properties.j2, dest: /etc/kafka}",
+        "roles/zk/tasks/main.yml": "- template: {src: zoo.cfg.j2, dest: /etc/zookeeper}",
+    }
 
     (cluster,) = check(templates | tasks | {"roles/broker/files/server.properties": BROKER})[
         "clusters"
@@ -197,3 +200,28 @@ def test_changing_the_default_removes_or_adds_the_cluster(
     report = check({"main.tf": MSK.replace("false", after)}, "--since", base)
 
     assert ([change["effect"] for change in report["changes"]], report["status"]) == (effects, 1)
+
+
+def test_deleting_an_optional_cluster_is_an_effect() -> None:
+    Path("main.tf").write_text(MSK)
+    base = commit()
+
+    report = check({"main.tf": ""}, "--since", base)
+
+    assert [change["effect"] for change in report["changes"]] == ["deletes-data"]
+
+
+def test_optional_cluster_is_audited_beside_one_that_is_on() -> None:
+    report = check({"main.tf": MSK + 'resource "aws_msk_cluster" "logs" {}\n'})
+
+    assert [cluster.get("enabled_by") for cluster in report["clusters"]] == [
+        None,
+        ["var.streaming"],
+    ]
+
+
+def test_private_image_with_its_own_broker_env_file_is_a_cluster() -> None:
+    service = "services:\n  bus: {image: corp/bus:1, command: /start.sh, env_file: bus.env}\n"
+    variables = "KAFKA_BROKER_ID=1\nKAFKA_ZOOKEEPER_CONNECT=zk:2181\nKAFKA_LISTENERS=SSL://:9093\n"
+
+    assert check({"compose.yml": service, "bus.env": variables})["clusters"]

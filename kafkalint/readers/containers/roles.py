@@ -66,6 +66,7 @@ def assign(
     family: Family | None,
     is_bare: bool = False,
     is_awaited: bool = False,
+    shares_env_file: bool = False,
 ) -> Role:
     """Determine a service's role from its image, then its command, then its variables.
 
@@ -79,7 +80,7 @@ def assign(
         and family is None
         and not _SERVER_NAME.search(image.repository if image else service)
     )
-    if is_job and not _SERVER_SERVICE.match(service):
+    if is_job and shares_env_file and not _SERVER_SERVICE.match(service):
         environment = _without_shared_broker_variables(environment)
     is_configured = _is_configured(environment)
     if is_configured and start.runs in ("tool", "one_off") and not starts_no_server(start):

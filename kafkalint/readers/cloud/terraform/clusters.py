@@ -77,7 +77,7 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
     declared = [word for prefix, word in root.environments.items() if address.startswith(prefix)]
     environment = declared[-1] if declared else ""
     switches = tuple(name for origin, name in root.switches.items() if origin in root.inverted)
-    new_unit = partial(Unit, enabled_by=switches)
+    new_unit = partial(Unit, enabled_by=() if address in root.always_on else switches)
     if root.unit:
         folder, entry = root.unit.folder or ".", root.unit.files[0]
         unit = new_unit(folder, folder, (entry,), root.unit.environment or environment)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence, Set
 from contextlib import suppress
 from itertools import islice
 
@@ -29,10 +29,8 @@ def resolve(deployments: Sequence[Deployment]) -> Iterator[Deployment]:
     decided = {(root.folder, item.anchor[:2]) for root, item in created if not item.uncertain}
     for root, stack in deployments:
         own = _clusters(stack)
-        if stack and not own:
-            variant = _switched_on(root)
-            is_unused = variant and enabled.isdisjoint(x.anchor[:2] for x in _clusters(variant[1]))
-            yield variant if variant and is_unused else (root, stack)
+        if stack and (variant := _switched_on(root, {item.address for item in own}, enabled)):
+            yield variant
         elif (
             own
             and root.supplied.files
@@ -49,15 +47,18 @@ def _clusters(stack: Stack | None) -> list[Resource]:
     return [*stack.of_type(*CLUSTERS)] if stack else []
 
 
-def _switched_on(root: RootModule) -> Deployment | None:
-    """Return the deployment with the fewest inverted defaults that creates a cluster."""
+def _switched_on(root: RootModule, existing: set[str], enabled: Set[Hashable]) -> Deployment | None:
+    """Return the deployment with the fewest inverted defaults that adds an unused cluster."""
     attempts: list[set[Origin]] = [{switch} for switch in root.deciding_switches]
     for inverted in islice(attempts, _MAX_ATTEMPTS):  # grows while it runs
         variant = RootModule(root.folder, root.loader, root.supplied, root.in_units, root.unit)
-        variant.inverted = inverted
+        variant.inverted, variant.always_on = inverted, existing
         with suppress(BudgetExceeded):
-            if _clusters(stack := build_stack(variant)):
-                return variant, stack
+            stack = build_stack(variant)
+            created = {x.address: x.anchor[:2] for x in _clusters(stack)}
+            if existing < created.keys():
+                is_unused = enabled.isdisjoint(created[key] for key in created.keys() - existing)
+                return (variant, stack) if is_unused else None
         larger = (inverted | {switch} for switch in variant.deciding_switches)
         attempts += [switches for switches in larger if switches not in attempts]
     return None

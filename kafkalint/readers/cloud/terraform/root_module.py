@@ -88,6 +88,7 @@ class RootModule:
         self.switches: dict[Origin, str] = {}  # the defaults in use that mean on or off, with names
         self.deciding_switches: dict[Origin, None] = {}  # those on which `left_out` depends
         self.inverted: set[Origin] = set()  # the switches to evaluate with the opposite value
+        self.always_on: set[str] = set()  # the addresses of clusters that need no inverted switch
         self.partial = "other units of Terragrunt may have more" if in_units else ""
         self.modules = 0
         self.remote_calls: list[Resource] = []  # of Kafka modules whose source is unavailable

@@ -139,7 +139,16 @@ def _described(reader: Reader) -> DescribedContainer | None:
     start = command_lines.read(*_command_line(reader, build), family, files.script)
     finished = project.awaited(reader.name, "service_completed_successfully")
     awaited = start.runs == "unknown" and finished.is_known
-    role = roles.assign(reader.name, image, variables, start, family, _is_bare(reader), awaited)
+    role = roles.assign(
+        reader.name,
+        image,
+        variables,
+        start,
+        family,
+        _is_bare(reader),
+        awaited,
+        project.shares_env_file(reader.name),
+    )
     if is_collector and role.name in ("", "client"):
         role = role._replace(name="collector")
     if not role.name:

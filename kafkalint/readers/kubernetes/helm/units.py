@@ -344,6 +344,8 @@ class Units:
             path, reason, hint = unread
             defaults = {*self._index.below(chart.folder), *chart.templates}
             defaults.difference_update(releases.layer_files(release.layers))
+            sources = filter(None, map(self._index.read, chart.texts))
+            defaults.difference_update(text.path for text in sources if "{{" not in text.content)
             self._output.unread[release.unit] = UnreadInput(
                 reason, hint, default_files=frozenset(defaults)
             )

@@ -10,7 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Node, RelatedService
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties import file_grouping
 from kafkalint.readers.properties.brokers import detection as server_properties_files
 from kafkalint.readers.properties.brokers import start_scripts
@@ -23,6 +23,7 @@ from kafkalint.readers.properties.zookeeper import is_zookeeper
 from kafkalint.readers.properties.zookeeper.server import Server, read_server
 
 _IN_ROLE = regex(r"(?<![^/])(?:files|templates)/")
+_SOURCE = regex(r"""\bsrc(?:=|: +)["']?([\w./-]+)""")
 MAX_NODES = 500
 """Maximum nodes per cluster, since the rules take milliseconds per node."""
 
@@ -57,12 +58,14 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 
 def _replacing_template(path: str, workspace: Workspace) -> str:
-    """Return the template of the same name in the Ansible role of a static file, or ""."""
+    """Return the template that the tasks of a role use instead of its static file, or ""."""
     match = _IN_ROLE.search(path)
-    if match is None or not workspace.list(f"{path[: match.start()]}tasks"):
+    if match is None:
         return ""
-    templates = workspace.list(f"{path[: match.start()]}templates")
-    return next((other for other in templates if basename(other) == f"{basename(path)}.j2"), "")
+    role, name = path[: match.start()], basename(path)
+    tasks = filter(None, (read_or_none(workspace, task) for task in workspace.list(f"{role}tasks")))
+    sources = {basename(source) for task in tasks for source in _SOURCE.findall(task.content)}
+    return f"{name}.j2" if f"{name}.j2" in sources and name not in sources else ""
 
 
 def broker_files(

@@ -20,7 +20,7 @@ from kafkalint.readers.containers.compose.projects.interpolation import (
 from kafkalint.readers.containers.compose.projects.merge import scalars
 from kafkalint.readers.containers.files import join
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 T = TypeVar("T")
 
@@ -124,6 +124,20 @@ class Project:
         except BudgetExceeded as problem:
             self._report(problem, written)
             return VariableValue(text)
+
+    def shares_env_file(self, service: str) -> bool:
+        """Return whether another service loads one of the env files of a service."""
+        return any(service in users and len(users) > 1 for users in self._env_file_users)
+
+    @cached_property
+    def _env_file_users(self) -> list[set[str]]:
+        users: dict[str, set[str]] = {}
+        for name, entry in self.services.items():
+            node = entry.value.get("env_file")
+            for item in node.items if isinstance(node, Sequence) else filter(None, [node]):
+                path = item.text if isinstance(item, Scalar) else item.word("path")
+                users.setdefault(path.removeprefix("./"), set()).add(name)
+        return [*users.values()]
 
     def affords(self, steps: int, written: Node | Origin) -> bool:
         """Spend `steps` of the budget; report at `written` and return False if it is exceeded."""
