@@ -127,7 +127,7 @@ def _with_brokers(form: _Format) -> Iterator[_Format]:
 _COMPOSE_TEMPLATE = _Format(
     "templates of Compose files",
     "",
-    (r"^[\"']?services[\"']?:|^[ \t]{1,9}environment:",),
+    (r"^[\"']?services[\"']?:|^[ \t]{1,9}(?:environment|image):",),
     "render it, and run `kafkalint check` on the result",
 )
 _FORMATS = (

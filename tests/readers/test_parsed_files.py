@@ -101,4 +101,6 @@ def test_overlay_reaches_kafka_in_its_base(tmp_path: Path, base: str, reference:
 def test_top_level_scalar_hides_no_compose_service(tmp_path: Path, content: str) -> None:
     write(tmp_path, {"compose.yml": content})
 
-    assert len(read_clusters(["."], Options())[0]) == 1
+    clusters, notices, _ = read_clusters(["."], Options())
+    is_template = content.startswith(("{{", "{#"))
+    assert len(notices if is_template else clusters) == 1

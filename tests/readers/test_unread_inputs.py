@@ -78,8 +78,8 @@ def test_final_value_is_broken(files: dict[str, str]) -> None:
 
 
 def test_client_fixture_is_only_audited_by_name() -> None:
-    path = "src/test/resources/producer.properties"
-    files = {path: "bootstrap.servers=kafka:9092\nsecurity.protocol=TLS\nlinger.ms=soon\n"}
+    path = "src/test/resources/worker.properties"
+    files = {path: "bootstrap.servers=kafka:9092\nsecurity.protocol=SSL\n"}
     assert not check(files).clusters
     assert check(files, path).findings
 

@@ -80,8 +80,8 @@ def test_the_drawing_shows_who_connects_to_each_listener(checkout: Path) -> None
     text = Page(audit_paths([webshop], Options())).text
 
     assert "INTERNAL 9092 PLAINTEXT · no TLS, no authentication" in text
-    assert "used by brokers, kafka-ui, orders CONTROLLER 9093" in text
-    assert "orders client connects to INTERNAL" in text
+    assert "used by brokers, kafka-ui CONTROLLER 9093" in text
+    assert "kafka-ui web console connects to INTERNAL" in text
 
 
 def test_findings_of_custom_rules_are_shown(checkout: Path, tmp_path: Path) -> None:

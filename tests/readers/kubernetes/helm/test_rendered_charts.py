@@ -57,7 +57,7 @@ def test_fixes_edit_the_values_and_add_only_text_to_a_config_map(report: Report)
     lines = {(edit.path.removeprefix("orders/"), *edit.new) for edit in edits}
 
     assert ("values.yaml", '  KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"') in lines
-    assert ("templates/settings.yaml", '  KAFKA_NUM_PARTITIONS: "3"') in lines
+    assert ("templates/settings.yaml", '  KAFKA_MIN_INSYNC_REPLICAS: "2"') in lines
 
 
 def test_hidden_files_are_not_templates(tmp_path: Path) -> None:
