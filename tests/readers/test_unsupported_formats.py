@@ -107,6 +107,10 @@ JINJA = (
     "services:\n{% for id in ids %}\n  bus{{ id }}:\n"
     "    environment: [KAFKA_ADVERTISED_LISTENERS=a]\n    image: bus\n{% endfor %}\n"
 )
+OPTIONAL = (
+    'variable "on" { default = false }\n'
+    'resource "azurerm_eventhub_namespace" "kafka" { count = var.on ? 1 : 0 }\n'
+)
 WRAPPER = 'module "a" {\n  source = "acme/release/helm"\n  release = { chart = "kafka" }\n}\n'
 RELEASE = 'resource "helm_release" "a" {\n  chart = "oci://example.net/kafka-cluster"\n}\n'
 EVENT_HUBS = 'module "kafka" {\n  source = "acme/eventhub/azurerm"\n}\n'
@@ -138,6 +142,7 @@ BICEP = "resource c 'Microsoft.HDInsight/clusters@2021-06-01' = {\n  kind: 'kafk
         ("bus.yaml", MSK.format("services.k8s.aws"), 2, ("Cluster", "Configuration")),
         ("bus.yaml", MSK.format("aws.upbound.io"), 2, ("Cluster", "ClusterPolicy")),
         ("compose.yml.j2", JINJA, 4, ("ADVERTISED_LISTENERS", "BROKERS")),
+        ("main.tf", OPTIONAL, 2, ("resource", "data")),
         ("main.tf", WRAPPER, 1, ('chart = "kafka', 'chart = "kafka-ui')),
         ("main.tf", RELEASE, 1, ("kafka-cluster", "strimzi-kafka-operator")),
         ("main.tf", EVENT_HUBS, 2, ("kafka", "amqp")),

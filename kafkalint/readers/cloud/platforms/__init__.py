@@ -23,7 +23,7 @@ from kafkalint.readers.cloud.platforms.kafka_provider import merge_provider_topi
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading
 
-_UNREAD = {
+UNREAD_SERVICES = {
     "alicloud_alikafka_instance": "ApsaraMQ for Kafka",
     "azurerm_eventhub_namespace": "Azure Event Hubs",
     "azurerm_hdinsight_kafka_cluster": "Azure HDInsight",
@@ -110,7 +110,9 @@ def _vacated(stack: Stack) -> Iterator[Cluster]:
 
 
 def _unread_services(stack: Stack) -> Iterator[Notice]:
-    services = [(resource, _UNREAD[resource.type]) for resource in stack.of_type(*_UNREAD)]
+    services = [
+        (resource, UNREAD_SERVICES[resource.type]) for resource in stack.of_type(*UNREAD_SERVICES)
+    ]
     for resource in stack.of_type(*_UNREAD_ENGINES):
         argument, title = _UNREAD_ENGINES[resource.type]
         if str(resource.value(argument).or_else("")).partition(":")[0].endswith("kafka"):

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model.provisioning import StackState, without_keys
+from kafkalint.readers.cloud.platforms import UNREAD_SERVICES
 from kafkalint.readers.cloud.resource import PROVIDER_TYPES, Resource, Stack, identities
 from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
@@ -19,12 +20,12 @@ from kafkalint.syntax.hcl.tree import Block, List
 
 CLUSTERS = frozenset(
     {
+        *UNREAD_SERVICES,
         "aiven_kafka",
         "aws_msk_cluster",
         "aws_msk_serverless_cluster",
         "confluent_kafka_cluster",
         "confluentcloud_kafka_cluster",
-        "google_managed_kafka_cluster",
     }
 )
 """The resource types that create a Kafka cluster."""
