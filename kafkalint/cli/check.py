@@ -19,7 +19,7 @@ from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk
 
 if TYPE_CHECKING:
-    from kafkalint.cli.pipeline.audit import Options
+    from kafkalint.audit import Options
     from kafkalint.engine.findings import Report
 
 TERRAFORM = (".tfvars", ".tfvars.json")
@@ -92,7 +92,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     outcome.check_output_directories(args.outputs)
     piped = _stdin(args.paths, args.stdin_filename)
 
-    from kafkalint.cli.pipeline.audit import audit_paths
+    from kafkalint.audit import audit_paths
     from kafkalint.workspace.workspace import report_path
 
     chosen = outcome.audit_options(
@@ -109,7 +109,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     report = audit_paths(args.paths, chosen)
     if not args.since and not args.suppressions_from:
         return outcome.deliver(apply_baseline(report, ctx), args, chosen.progress)
-    from kafkalint.cli.pipeline.pull_requests import PullRequest
+    from kafkalint.audit.pull_requests import PullRequest
 
     pull_request = PullRequest(args.paths, chosen, args.var_files, supply)
     if args.suppressions_from:
@@ -138,7 +138,7 @@ def _label_baseline(report: Report, ctx: click.Context, revision: str) -> Report
 def _with_variables(chosen: Options, var_files: Sequence[str], tf_var_env: bool) -> Options:
     if not var_files and not tf_var_env:
         return replace(chosen, variables={}, var_files=(), env_files=(), private_files=())
-    from kafkalint.cli.var_files import of_environment, read
+    from kafkalint.audit.var_files import of_environment, read
 
     variables = of_environment(chosen.suppressions_from) if tf_var_env else {}
     return replace(

@@ -14,10 +14,10 @@ from click.core import ParameterSource
 from kafkalint.cli.options import combine_options
 
 if TYPE_CHECKING:
-    from kafkalint.cli.config.configuration import Configuration
+    from kafkalint.audit.configuration import Configuration
 
 _FILE, _NONE, _LOADED = (
-    f"kafkalint.cli.config.configuration.{name}" for name in ("file", "none", "loaded")
+    f"kafkalint.audit.configuration.{name}" for name in ("file", "none", "loaded")
 )
 
 
@@ -54,7 +54,7 @@ def configuration_of(ctx: click.Context) -> Configuration:
 
     The parameters that locate the file are eager, so they are parsed before the first call.
     """
-    from kafkalint.cli.config.configuration import Configuration, find, read
+    from kafkalint.audit.configuration import Configuration, find, read
 
     if _LOADED not in ctx.meta:
         revision = ctx.params.get("suppressions_from") or ""
@@ -94,7 +94,7 @@ class _Defaults(Mapping[str, Any]):
         self._ctx = ctx
 
     def __getitem__(self, name: str) -> Any:
-        from kafkalint.cli.config.configuration import OPTIONS
+        from kafkalint.audit.configuration import OPTIONS
 
         if name not in OPTIONS.values():
             raise KeyError(name)

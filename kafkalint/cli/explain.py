@@ -76,8 +76,8 @@ def _show_for_paths(
     rules_dirs: tuple[str, ...],
     color: str,
 ) -> None:
+    from kafkalint.audit import Options, audit_paths
     from kafkalint.cli.pages import deployment_page
-    from kafkalint.cli.pipeline.audit import Options, audit_paths
 
     rule_id, slash, code = name.partition("/")
     if (rule := catalogue.find(rule_id, rules)) is None:

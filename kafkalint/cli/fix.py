@@ -48,7 +48,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
 
     Exit status: that of `kafkalint check` for the files as this command leaves them.
     """
-    from kafkalint.cli.pipeline.audit import audit_paths
+    from kafkalint.audit import audit_paths
     from kafkalint.core.record import replace
     from kafkalint.engine.findings import Report
     from kafkalint.fixes import rounds

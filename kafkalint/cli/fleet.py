@@ -11,9 +11,9 @@ from urllib.parse import quote
 
 import click
 
-from kafkalint.cli.config.configuration import NAME
+from kafkalint.audit import Options
+from kafkalint.audit.configuration import NAME
 from kafkalint.cli.outcome import Arguments
-from kafkalint.cli.pipeline.audit import Options
 from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report
 

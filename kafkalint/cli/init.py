@@ -6,10 +6,10 @@ from collections import Counter
 
 import click
 
+from kafkalint.audit import Options, audit_paths
+from kafkalint.audit.configuration import NAME
 from kafkalint.cli import options
 from kafkalint.cli.config import starter_configuration
-from kafkalint.cli.config.configuration import NAME
-from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.core.errors import UsageError
 from kafkalint.engine.findings import AUTO
 from kafkalint.reporters._language import plural

@@ -9,17 +9,17 @@ from typing import Any
 import click
 from msgspec import structs
 
-from kafkalint.cli import connection_options, fleet, options, outcome, running_cluster
-from kafkalint.cli.baselines import apply_baseline, baseline_options
-from kafkalint.cli.configured import Command, config_options
-from kafkalint.cli.options import Output
-from kafkalint.cli.pipeline.audit import (
+from kafkalint.audit import (
     Options,
     audit_against,
     audit_clusters,
     gc_disabled,
     load_rules,
 )
+from kafkalint.cli import connection_options, fleet, options, outcome, running_cluster
+from kafkalint.cli.baselines import apply_baseline, baseline_options
+from kafkalint.cli.configured import Command, config_options
+from kafkalint.cli.options import Output
 from kafkalint.cli.progress import progress
 from kafkalint.core import crashes
 from kafkalint.core.errors import InputError, KafkalintError, UsageError

@@ -59,7 +59,7 @@ def audit(path: str, texts: Mapping[str, str]) -> Report:
 
     Raises KafkalintError if the configuration is invalid.
     """
-    from kafkalint.cli.pipeline.audit import audit_paths
+    from kafkalint.audit import audit_paths
 
     ctx = check.command.make_context("check", [path])
     contents = {report_path(name): text.encode() for name, text in texts.items()}

@@ -27,7 +27,7 @@ from kafkalint.reporters import Style, _language
 from kafkalint.workspace import disk
 
 if TYPE_CHECKING:
-    from kafkalint.cli.pipeline.audit import Options
+    from kafkalint.audit import Options
 
 TERMINAL_OUTPUT = Output("text", "")
 _AUDIT_OPTIONS = ("environment", "select", "ignore", "rules_dirs", "kafka_version", "exclude")
@@ -41,7 +41,7 @@ Arguments = SimpleNamespace
 
 def audit_options(ctx: click.Context, **others: Any) -> Options:
     """Build the audit options from the command line and the configuration."""
-    from kafkalint.cli.pipeline.audit import Options
+    from kafkalint.audit import Options
 
     return Options(
         **{name: ctx.params[name] for name in _AUDIT_OPTIONS if name in ctx.params},

@@ -7,10 +7,10 @@ from typing import Any
 
 import click
 
+from kafkalint.audit.pipeline import gc_disabled
+from kafkalint.audit.reading import read_clusters
 from kafkalint.cli import BUG, options, outcome, running_cluster
 from kafkalint.cli.configured import Command, configuration_of
-from kafkalint.cli.pipeline.audit import gc_disabled
-from kafkalint.cli.pipeline.reading import read_clusters
 from kafkalint.core.errors import UsageError
 from kafkalint.core.record import replace
 from kafkalint.core.visible import visible

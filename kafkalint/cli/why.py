@@ -7,10 +7,10 @@ from typing import Any
 
 import click
 
+from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import connection_options, options
 from kafkalint.cli.live import audit_snapshot
 from kafkalint.cli.outcome import Arguments
-from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.core.errors import UsageError
 from kafkalint.engine import known_errors

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint import readers
-from kafkalint.cli.pipeline.audit import Options, audit_paths, read_clusters
+from kafkalint.audit import Options, audit_paths, read_clusters
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Value

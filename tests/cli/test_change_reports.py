@@ -11,8 +11,8 @@ import pytest
 from folders import commit, git
 
 from kafkalint import reporters
+from kafkalint.audit.examples import audit_example
 from kafkalint.cli import run
-from kafkalint.cli.pipeline.examples import audit_example
 from kafkalint.engine import catalogue, effects
 
 Check = Callable[..., tuple[int, str]]

@@ -12,9 +12,8 @@ from typing import Any
 
 import pytest
 
-from kafkalint import reporters
+from kafkalint import audit, reporters
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import audit
 
 BROKER = "process.roles=broker,controller\nnode.id=1\nmin.insync.replicas=1\n"
 PROGRAM = [sys.executable, "-m", "kafkalint"]
@@ -205,7 +204,7 @@ class TestLoading:
         assert not loaded & {"kafkalint.reporters.text", "kafkalint.cli.rules"}
 
     def test_version_option_does_not_import_the_audit(self, checkout: Path) -> None:
-        assert "kafkalint.cli.pipeline.audit" not in self.loaded(checkout, "--version")
+        assert "kafkalint.audit.pipeline" not in self.loaded(checkout, "--version")
 
 
 def test_the_module_is_the_program(checkout: Path) -> None:

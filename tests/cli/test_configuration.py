@@ -11,8 +11,8 @@ import pytest
 from folders import commit, git
 from jsonschema import Draft202012Validator
 
+from kafkalint.audit.configuration import Configuration
 from kafkalint.cli import run
-from kafkalint.cli.config.configuration import Configuration
 from kafkalint.engine import catalogue
 from kafkalint.syntax import checked_yaml
 

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 from folders import commit, git, write
 
+from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
-from kafkalint.cli.pipeline.audit import Options, audit_paths
 
 pytestmark = pytest.mark.conformance
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths, load_rules
+from kafkalint.audit import Options, audit_paths, load_rules
 from kafkalint.engine import effects
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.findings import Report

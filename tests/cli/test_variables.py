@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli import var_files
+from kafkalint.audit import var_files
 from kafkalint.core.errors import UsageError
 
 

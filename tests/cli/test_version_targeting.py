@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from kafkalint import audit
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import audit
 from kafkalint.core.values import Provenance, Value, unknown
 from kafkalint.engine.findings import Report
 from kafkalint.knowledge import versions

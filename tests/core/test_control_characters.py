@@ -12,8 +12,8 @@ import pytest
 from runner import commands
 
 from kafkalint import reporters
+from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
-from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin

@@ -15,8 +15,8 @@ from folders import commit, git
 from hypothesis import given
 from hypothesis import strategies as st
 
+from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
-from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.engine import baseline
 from kafkalint.engine.findings import Report
 

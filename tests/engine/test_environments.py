@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options, read_clusters
+from kafkalint.audit import Options, read_clusters
 from kafkalint.core.values import Origin
 from kafkalint.engine import environments
 from kafkalint.model import Cluster, Unit

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 BROKER = "zookeeper.connect=zk1:2181,zk2:2181,zk3:2181\nlisteners=PLAINTEXT://:9092\n"
 CHART = {

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import rule_examples as examples
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.values import known
 from kafkalint.engine.catalogue import built_in
 from kafkalint.engine.findings import Report

@@ -12,9 +12,8 @@ from typing import Any
 
 import pytest
 
-from kafkalint import reporters
+from kafkalint import audit, reporters
 from kafkalint.cli.pages import error_page
-from kafkalint.cli.pipeline import audit
 from kafkalint.core import shell_words
 from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report, Solution

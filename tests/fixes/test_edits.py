@@ -10,8 +10,8 @@ from unittest import mock
 
 import pytest
 
+from kafkalint import audit
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import audit
 from kafkalint.engine.findings import Solution
 from kafkalint.fixes import proof, rounds, solver
 

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from kafkalint import audit
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import audit
 from kafkalint.engine import catalogue, runbook
 from kafkalint.engine.checklist import Status
 from kafkalint.engine.findings import Report

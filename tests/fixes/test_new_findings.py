@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import Report, Severity
 from kafkalint.fixes import rounds
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 
 PLAINTEXT = """\
 process.roles=broker,controller

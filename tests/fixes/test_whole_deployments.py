@@ -8,8 +8,8 @@ from pathlib import Path
 import compose_loader
 import pytest
 
+from kafkalint import audit
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import audit
 from kafkalint.engine.findings import Report, Severity
 from kafkalint.fixes import rounds
 from kafkalint.fixes.rounds import Consent
@@ -83,7 +83,7 @@ def test_clusters_of_one_file_are_fixed_with_few_readings(
     readings = []
     read = audit.read_clusters
     monkeypatch.setattr(
-        audit, "read_clusters", lambda *arguments: readings.append(1) or read(*arguments)
+        audit.pipeline, "read_clusters", lambda *arguments: readings.append(1) or read(*arguments)
     )
 
     fixed = rounds.fix(

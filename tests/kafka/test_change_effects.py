@@ -24,8 +24,9 @@ from harness.installation import Kafka
 from harness.ports import free_port
 from harness.workload import RECORD_BYTES, Workload, workload
 
+from kafkalint import audit
+from kafkalint.audit import examples
 from kafkalint.cli import live
-from kafkalint.cli.pipeline import audit, examples
 from kafkalint.core.effects import Effect
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rule import Example, Rule

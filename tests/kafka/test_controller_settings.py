@@ -22,7 +22,7 @@ from harness.cluster import Cluster, wait_until
 from harness.installation import Kafka
 from harness.shapes import Place, kraft
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.record import replace
 from kafkalint.core.values import known
 from kafkalint.model import Cluster as Model

@@ -23,7 +23,7 @@ from harness.ports import LOOPBACK
 from harness.releases import Release
 from harness.zookeeper import zookeeper
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.secrets.detection import is_sensitive

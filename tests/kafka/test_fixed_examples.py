@@ -18,7 +18,7 @@ from fixes.deployments import EVERYTHING, Deployment, deployments
 from harness.host import Host
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine import catalogue
 from kafkalint.fixes import rounds
 from kafkalint.model import Node

@@ -29,8 +29,8 @@ from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 from harness.shapes import running
 from harness.tools import Tools
 
+from kafkalint import audit
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import audit
 from kafkalint.engine.checklist import Status
 
 DEPLOYMENTS = Path(__file__).parents[1] / "deployments"

@@ -12,7 +12,7 @@ from harness import looking, shapes
 from harness.cluster import Cluster
 from harness.installation import Kafka
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.readers.live import model, notices
 
 BROKER = ConfigResource.Type.BROKER

@@ -31,7 +31,7 @@ from harness.looking import take
 from harness.shapes import Place, kraft
 from msgspec import structs
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster as Model

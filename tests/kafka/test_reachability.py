@@ -24,7 +24,7 @@ from harness.cluster import FAST, Cluster, Node, wait_until
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 
 CONTAINER = "127.0.0.2"  # where the service kafka is; whoever asks is at 127.0.0.1
 PUBLISHED, INSIDE, OUTSIDE, QUORUM = (free_port() for _ in range(4))

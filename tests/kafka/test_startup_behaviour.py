@@ -22,7 +22,7 @@ from harness.installation import Kafka
 from harness.ports import LOOPBACK
 from harness.zookeeper import zookeeper
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 
 SECONDS = 120
 IN_VAIN = 6  # how long a node is waited for that waits itself, and would so for ever

@@ -25,7 +25,7 @@ from harness.ports import free_port
 from harness.releases import ASKED_ALONE, LAST_WITH_ZOOKEEPER, NEWEST, Release
 from startups import PLAIN, Case, cases
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine import catalogue
 from kafkalint.engine.findings import Finding, Report, Severity
 

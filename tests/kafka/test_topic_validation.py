@@ -15,8 +15,8 @@ from harness.installation import Kafka
 from harness.shapes import one_node
 from values import of_topics
 
+from kafkalint import audit
 from kafkalint.checks.topics.definitions import invalid_definition
-from kafkalint.cli.pipeline import audit
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster as Model

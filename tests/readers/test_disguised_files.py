@@ -9,7 +9,7 @@ from effort import effort
 from folders import write
 
 from kafkalint import readers
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 STATEFUL_SET = """\
 apiVersion: apps/v1

@@ -16,7 +16,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from kafkalint import readers
-from kafkalint.cli.pipeline.audit import Options, read_clusters
+from kafkalint.audit import Options, read_clusters
 from kafkalint.model import Cluster
 from kafkalint.workspace import exclusion
 

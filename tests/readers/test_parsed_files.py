@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, read_clusters
+from kafkalint.audit import Options, read_clusters
 from kafkalint.readers.kubernetes.helm import local_charts
 from kafkalint.syntax import dockerfile, dotenv, hcl, json, properties, yaml
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 BROKER = """\
 services:

@@ -8,7 +8,7 @@ import pytest
 import yaml
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 
 BROKER = "broker.id=1\nzookeeper.connect=zk:2181\nlog.dirs=/srv/kafka\nnum.io.threads=many\n"

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 RUN = "docker run -d -e KAFKA_BROKER_ID=1 confluentinc/cp-kafka:7.6.1\n"
 UNITS = "systemd units without their property files"

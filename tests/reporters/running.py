@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, notices
 from kafkalint.readers.live.snapshot import (

@@ -10,7 +10,7 @@ import pytest
 import running
 from reports import cluster, node, report
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.reporters import load
 

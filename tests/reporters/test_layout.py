@@ -14,7 +14,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.reporters import Style, load
 
 SINGLE = """\

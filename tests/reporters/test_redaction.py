@@ -15,8 +15,8 @@ import pytest
 from effort import effort
 
 from kafkalint import reporters
+from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
-from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.core.errors import UsageError
 from kafkalint.engine.findings import Report
 from kafkalint.knowledge.definitions import settings

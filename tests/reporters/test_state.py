@@ -10,7 +10,7 @@ import jsonschema
 import pytest
 from msgspec.structs import replace
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.package_data import read_data
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 
 BROKER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk:2181\n"
 AUTHORIZER = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer"

@@ -9,7 +9,7 @@ import prometheus_alerts
 import pytest
 import yaml
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.knowledge import signals
 
 pytestmark = pytest.mark.conformance

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from test_rule_wording import TEXT_KEYS
 
-from kafkalint.cli.pipeline import examples
+from kafkalint.audit import examples
 from kafkalint.engine import catalogue
 from kafkalint.engine.expression import Template
 from kafkalint.engine.findings import Report

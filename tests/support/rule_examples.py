@@ -7,8 +7,8 @@ import tempfile
 from pathlib import Path
 from typing import NamedTuple
 
-from kafkalint.cli.pipeline import audit
-from kafkalint.cli.pipeline.examples import BEFORE, SNAPSHOT, audit_example, without_markers
+from kafkalint import audit
+from kafkalint.audit.examples import BEFORE, SNAPSHOT, audit_example, without_markers
 from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.engine.rule import Example, Rule
 

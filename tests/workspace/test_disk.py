@@ -21,7 +21,7 @@ ALLOWED_MODULES = {
     "engine.catalogue": "looks at what ships with kafkalint",
     "core.package_data": "looks at what ships with kafkalint",
     "core.submodules": "looks at what ships with kafkalint",
-    "cli.config.configuration": "tells folders from files among the paths of the command line",
+    "audit.configuration": "tells folders from files among the paths of the command line",
     "workspace.git": "makes the folder of a temporary checkout",
     "cli.outcome": "writes",
     "cli.terminal": "writes",

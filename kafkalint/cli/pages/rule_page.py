@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kafkalint.cli.pipeline import examples
+from kafkalint.audit import examples
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import ENVIRONMENTS

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from harness.hardened import Hardened
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import cluster_reading as live
 from kafkalint.readers.live import model, notices

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.values import Value
 from kafkalint.engine.findings import Finding
 from kafkalint.knowledge import images

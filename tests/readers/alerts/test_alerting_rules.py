@@ -10,7 +10,7 @@ from textwrap import indent
 import pytest
 from folders import all_files
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.fixes import rounds
 from kafkalint.fixes.rounds import Consent

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.config.configuration import Configuration
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
+from kafkalint.audit.configuration import Configuration
 from kafkalint.model.facts.monitoring import unscraped_controllers
 
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"

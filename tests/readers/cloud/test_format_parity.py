@@ -15,7 +15,7 @@ from tempfile import TemporaryDirectory
 import pytest
 from other_forms import export, preview, template_in_json
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 
 DEPLOYMENTS = Path(__file__).parent / "deployments"

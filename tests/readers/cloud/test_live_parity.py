@@ -13,7 +13,7 @@ import pytest
 from aws_account import Account, Answer, out_of_reach, security_groups
 from test_format_parity import EXPECTED, findings, undecided
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import msk_audit
 

@@ -7,7 +7,7 @@ from textwrap import dedent
 
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.readers.assembly.join import assemble
 
 

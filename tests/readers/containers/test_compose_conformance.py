@@ -8,7 +8,7 @@ from pathlib import Path
 import compose_loader
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.core.values import Value, absent
 
 pytestmark = pytest.mark.conformance

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, notices, snapshot, snapshot_files
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.errors import UsageError
 from kafkalint.core.values import known
 from kafkalint.engine.findings import Report

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from aws_account import Account, Answer, out_of_reach, refused, security_groups
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.errors import UsageError
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import msk_audit

@@ -14,7 +14,7 @@ import pytest
 from aws_account import out_of_reach, refused
 from moto import mock_aws
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import msk_audit
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from msgspec.structs import fields, replace
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.readers.live import model, notices
 from kafkalint.readers.live.snapshot import (
     Acl,

@@ -25,7 +25,8 @@ from typing import NamedTuple
 from unittest import mock
 
 from kafkalint import reporters
-from kafkalint.cli.pipeline.audit import Options, audit_paths, gc_disabled
+from kafkalint.audit import Options, audit_paths
+from kafkalint.audit.pipeline import gc_disabled
 from kafkalint.engine import catalogue
 
 Deployment = Mapping[str, str]

@@ -12,9 +12,8 @@ from pathlib import Path
 import pytest
 from effort import effort
 
+from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.cli import run
-from kafkalint.cli.config import configuration
-from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.core.notices import Notice
 from kafkalint.engine.findings import Report
 from kafkalint.fixes import rounds

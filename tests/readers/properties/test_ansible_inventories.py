@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options
-from kafkalint.cli.pipeline.reading import read_clusters
+from kafkalint.audit import Options
+from kafkalint.audit.reading import read_clusters
 
 HOSTS = "inventories/prod/hosts"
 TASKS = "roles/kafka/tasks/main.yml"

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 BROKER = """\
 broker.id=1

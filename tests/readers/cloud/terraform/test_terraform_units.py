@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from folders import git
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.readiness import checklist
 from kafkalint.model import Unit
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from terraform_folders import Read
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.readers.cloud import terraform
 

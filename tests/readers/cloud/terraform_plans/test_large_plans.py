@@ -9,7 +9,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.workspace import disk
 
 PLAN = Path(__file__).parent.parent / "deployments" / "public" / "plan" / "plan.json"

@@ -12,7 +12,7 @@ import yaml
 from folders import all_files, write
 from tools import require
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.readers.kubernetes.helm import local_charts
 from kafkalint.syntax import yaml as positioned

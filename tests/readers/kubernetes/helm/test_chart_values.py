@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -9,7 +9,7 @@ import pytest
 import yaml
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 URL = "https://charts.bitnami.com/bitnami"
 CHART = {"repoURL": URL, "chart": "kafka", "targetRevision": "32.4.3"}

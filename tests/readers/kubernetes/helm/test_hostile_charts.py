@@ -9,7 +9,7 @@ import pytest
 from effort import effort
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES
 
 pytestmark = pytest.mark.conformance

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 CHART = """name: shop
 dependencies: [{name: kafka, version: 30.1.8, repository: "https://charts.bitnami.com/bitnami"}]

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 
 BITNAMI = "https://github.com/bitnami/charts/tree/main/bitnami/kafka"

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.core.budget import Budget
 from kafkalint.syntax.go_templates import syntax
 from kafkalint.syntax.go_templates.evaluation import Evaluator

@@ -11,7 +11,7 @@ import pytest
 import yaml
 from tools import require
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 
 CHART = Path(__file__).parent / "orders"

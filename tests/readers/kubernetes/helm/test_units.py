@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 BITNAMI = "https://charts.bitnami.com/bitnami"
 DESCRIPTION = "apiVersion: v2\nname: events\nversion: 1.0.0\n"

@@ -10,7 +10,7 @@ import pytest
 from folders import write
 from overlay_files import KAFKA, PODS, STRIMZI, json_patch
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 
 BASE = "resources: [../base]\n"

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 
 ORDERS = """\
 apiVersion: kafka.strimzi.io/v1

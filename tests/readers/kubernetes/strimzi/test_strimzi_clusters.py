@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.published_ports import exposure

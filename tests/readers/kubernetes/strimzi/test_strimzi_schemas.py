@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 RULES = ("strimzi-field-misplaced", "strimzi-api-removed", "strimzi-resource-refused")
 ZOOKEEPER = "replicas: 3\n  zookeeper: {replicas: 3}"

@@ -9,7 +9,7 @@ from textwrap import dedent
 import pytest
 from folders import claimed, write
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.readers.interface import Reading

@@ -11,7 +11,7 @@ from effort import effort
 from folders import write
 from pod_manifests import VARIABLES, stateful_set
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.audit import Options, audit_paths
 
 pytestmark = pytest.mark.conformance
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import yaml
 
-from kafkalint.cli.pipeline import audit
+from kafkalint import audit
 from kafkalint.core.regex import regex
 from kafkalint.engine import effects
 from kafkalint.engine.comparison import Comparison

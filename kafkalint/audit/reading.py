@@ -32,7 +32,7 @@ from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files, report_path
 
 if TYPE_CHECKING:
-    from kafkalint.cli.pipeline.audit import Options
+    from kafkalint.audit import Options
 
 STANDARD_INPUT = "-"
 

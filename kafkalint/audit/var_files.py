@@ -5,11 +5,11 @@ from __future__ import annotations
 import os
 from collections.abc import Iterable, Mapping
 
-from kafkalint.cli.check import TERRAFORM
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
 from kafkalint.syntax import dotenv
 from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.tfvars import ENDINGS as TERRAFORM
 from kafkalint.workspace.workspace import Files
 
 TF_VAR = "TF_VAR_"

@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
 from functools import cache, partial
 
-from kafkalint.cli.config.configuration import Configuration
-from kafkalint.cli.pipeline.reading import STANDARD_INPUT, read_clusters
+from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.reading import STANDARD_INPUT, read_clusters
 from kafkalint.core import crashes
 from kafkalint.core.effects import Effect
 from kafkalint.core.notices import Notice

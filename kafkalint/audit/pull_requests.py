@@ -10,8 +10,8 @@ from collections.abc import Callable, Sequence
 from contextlib import chdir
 from pathlib import Path
 
-from kafkalint.cli.pipeline.audit import Options, audit_paths, load_rules
-from kafkalint.cli.pipeline.reading import STANDARD_INPUT
+from kafkalint.audit import Options, audit_paths, load_rules
+from kafkalint.audit.reading import STANDARD_INPUT
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace

@@ -1,1 +1,0 @@
-"""Orchestration of an audit: read files, assemble clusters and evaluate rules."""
