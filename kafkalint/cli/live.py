@@ -13,9 +13,9 @@ from kafkalint.audit import (
     Options,
     audit_against,
     audit_clusters,
-    gc_disabled,
     load_rules,
 )
+from kafkalint.audit.pipeline import gc_disabled
 from kafkalint.cli import connection_options, fleet, options, outcome, running_cluster
 from kafkalint.cli.baselines import apply_baseline, baseline_options
 from kafkalint.cli.configured import Command, config_options
