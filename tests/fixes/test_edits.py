@@ -614,7 +614,7 @@ def test_one_edit_that_fails_among_many_is_found_without_halving(
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(proof, "verdict", verdict := mock.Mock(wraps=proof.verdict))
     broker = "broker.id=1\nzookeeper.connect=zk:2181\nadvertised.listeners=PLAINTEXT://a:9092\n"
-    broker += "{% if old %}\nadvertised.host.name={{ host }}\n{% endif %}\n{{ key }}={{ value }}\n"
+    broker += "advertised.host.name=a\n{{ key }}={{ value }}\n"
     appender = "log4j.appender.a{0}=org.apache.log4j.DailyRollingFileAppender\n"
     appender += "log4j.appender.a{0}.File=/var/log/kafka/{0}.log\n"
     (tmp_path / "server.properties").write_text(broker)
