@@ -217,6 +217,11 @@ class Cluster(Entity):
         return place if is_there else self.anchor.path
 
     @property
+    def entry_point(self) -> str:
+        """The root module, overlay, chart, inventory or file that `path` in a declaration names."""
+        return (self.unit.entry or self.unit.path) if self.unit else self.path
+
+    @property
     def own_files(self) -> list[str]:
         """The files directly at `path`, excluding modules and includes."""
         path = self.path

@@ -21,6 +21,9 @@ class Unit:
             other units, which may not even be part of the audit.
         enabled_by: The variables or values whose defaults disable its cluster. It is audited as if
             they enabled it.
+        entry: Its entry point, where `path` is one of its inputs instead.
+        var_files: The Terraform variable files that are passed with `entry`, in order.
+        values: The Helm values files that are passed with `entry`, in order.
     """
 
     name: str
@@ -30,3 +33,6 @@ class Unit:
     uses_defaults: bool = False
     inherited: tuple[str, ...] = ()
     enabled_by: tuple[str, ...] = ()
+    entry: str = ""
+    var_files: tuple[str, ...] = ()
+    values: tuple[str, ...] = ()

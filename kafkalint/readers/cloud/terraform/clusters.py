@@ -85,7 +85,9 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
     if files := root.supplied.files:
         name = posixpath.relpath(files[-1], folder)
         name = f"{folder} + {name}" if root.folder else name
-        return cluster.in_unit(new_unit(name, files[-1], files, environment))
+        return cluster.in_unit(
+            new_unit(name, files[-1], files, environment, entry=folder, var_files=files)
+        )
     is_unused = root.configuration.is_reusable and root.takes_defaults
     uses_defaults = is_unused and not (root.supplied.overriding or root.supplied.fallback)
     return replace(

@@ -81,7 +81,7 @@ def with_distinct_paths(releases: Sequence[Release]) -> Iterator[Release]:
     for release in releases:
         unit = release.unit
         own = (path for path in unit.files if uses[path] == 1)
-        yield replace(release, unit=replace(unit, path=next(own, unit.name)))
+        yield replace(release, unit=replace(unit, path=next(own, unit.name), entry=unit.files[0]))
 
 
 def empty_values(path: str) -> Mapping:

@@ -174,7 +174,9 @@ class Units:
                     elif UNRESOLVED not in dict(release.layers):
                         files = (*release.unit.files, *overlay.files)
                         name = f"{overlay.name}:{release.name}"
-                        unit = replace(release.unit, name=name, path=overlay.path, files=files)
+                        unit = replace(
+                            release.unit, name=name, path=overlay.path, files=files, entry=""
+                        )
                         yield replace(release, unit=unit)
 
     def _of_helmfiles(self, paths: Sequence[str]) -> Iterator[Release]:
@@ -221,6 +223,7 @@ class Units:
         if stack:
             path = stack[-1].name
             unit = Unit(f"{chart} + {path.removeprefix(posixpath.join(folder, ''))}", path, files)
+            unit = replace(unit, entry=folder or ".", values=tuple(layer.name for layer in stack))
         origin = self._known.defaults(folder).origin
         return Release(ChartReference(folder=folder), origin, tuple(stack), unit)
 
