@@ -15,7 +15,7 @@ from kafkalint.engine import environments
 from kafkalint.engine.findings import AUTO
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Cluster, Unit
-from kafkalint.readers import Source, unread_forms
+from kafkalint.readers import Source, rendered, unread_forms
 from kafkalint.readers import alerts as alert_files
 from kafkalint.readers.assembly import brokerless, join, named_files
 from kafkalint.readers.cloud.terraform import plans
@@ -51,7 +51,8 @@ def read_clusters(
 
     `tracked` reuses Git's answers from an earlier call. Raises UsageError for missing paths.
     """
-    stdin = _standard_input(paths, options)
+    notices: list[Notice] = []
+    stdin = _standard_input(paths, options, notices)
     on_disk = [path for path in paths if path != STANDARD_INPUT]
     supplied = (*options.var_files, *options.private_files, *options.values)
     boundary = Boundary(
@@ -61,7 +62,6 @@ def read_clusters(
     if options.suppressions_from:  # untrusted expressions could reveal a value in pieces
         files.concealed.update(files.supplied_texts(only_private=True))
     known = {source.NAME: source for source in readers.load()}
-    notices: list[Notice] = []
     claims = _claims(known, notices)
     configuration = options.configuration
     excluded = Excluded(options.exclude, configuration.excluded)
@@ -319,15 +319,20 @@ def _claims(known: Mapping[str, Source], notices: list[Notice]) -> discovery.Cla
     return claims
 
 
-def _standard_input(paths: Sequence[str], options: Options) -> dict[str, bytes]:
+def _standard_input(
+    paths: Sequence[str], options: Options, notices: list[Notice]
+) -> dict[str, bytes]:
     if STANDARD_INPUT not in paths:
         return {}
-    if options.stdin is None or not options.stdin_filename:
-        raise UsageError(
-            'the path "-" reads standard input, which needs a file name',
-            remedy="kafkalint check --stdin-filename docker-compose.yml - < FILE",
-        )
-    return {options.stdin_filename: options.stdin}
+    if options.stdin is None:
+        raise UsageError("this command does not read standard input")
+    if options.stdin_filename:
+        return {options.stdin_filename: options.stdin}
+    try:
+        return rendered.split(options.stdin)
+    except InputError as problem:
+        notices.append(Notice("unreadable", problem.path, 0, problem.message))
+        return {}
 
 
 def _with_observers(

@@ -155,10 +155,8 @@ def _stdin(paths: Sequence[str], filename: str | None) -> bytes | None:
         if filename:
             raise click.UsageError("--stdin-filename only applies to standard input: use PATH '-'.")
         return None
-    if not filename:
-        raise click.UsageError(
-            "Standard input needs a file name, for example --stdin-filename docker-compose.yml."
-        )
+    if not filename and sys.stdin.isatty():
+        return b""  # report the formats instead of waiting for a pipe that does not exist
     content = sys.stdin.buffer.read(MAX_BYTES + 1)
     if len(content) > MAX_BYTES:
         content += sys.stdin.buffer.read(max(0, disk.size_limit(content) - MAX_BYTES))
