@@ -7,7 +7,7 @@ from typing import NamedTuple
 from kafkalint.core.values import Value, derive, unknown
 from kafkalint.knowledge.strimzi_operator import Operator
 from kafkalint.model import DeclaredResource
-from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.kubernetes.strimzi_index import StrimziIndex
@@ -151,3 +151,21 @@ class KafkaSuperUsers(DeclaredResource):
     """The super users of a `Kafka`, as a subject of their own."""
 
     users: Field
+
+
+class NotReadyStatus(DeclaredResource):
+    """The status of a resource that is not ready.
+
+    It is an observation, so unlike an `OperatedResource` it needs no data about the operator.
+    """
+
+    condition: Field
+
+
+def not_ready_condition(resource: KubernetesObject) -> Field | None:
+    """Return the condition `NotReady`, or the false `Ready` that the Topic Operator writes."""
+    for condition in root(resource).find("status.conditions[]"):
+        state = (condition.get("type").word, condition.get("status").word)
+        if state in (("NotReady", "True"), ("Ready", "False")):
+            return condition
+    return None

@@ -15,12 +15,15 @@ from kafkalint.model.kubernetes.resources import KubernetesResource, used_storag
 from kafkalint.model.kubernetes.strimzi import (
     DescribedKafka,
     KafkaSuperUsers,
+    NotReadyStatus,
+    OperatedResource,
     Pool,
     StrimziClient,
     StrimziConnector,
     StrimziKafka,
     StrimziResource,
     UnownedResource,
+    not_ready_condition,
 )
 from kafkalint.model.kubernetes.strimzi_index import (
     CLUSTER_LABEL,
@@ -53,6 +56,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     resources = StrimziIndex([*objects, *operator_releases.other_installers(files, workspace)])
 
     def add(cluster: Cluster, resource: KubernetesObject) -> None:
+        if statuses := tuple(_not_ready(cluster)):
+            cluster = replace(cluster, resources=(*cluster.resources, *statuses))
         reading.clusters.append(cluster.in_unit(resource.unit) if resource.unit else cluster)
 
     for kafka in resources.clusters:
@@ -66,6 +71,14 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     for members in resources.external_cluster_members():
         add(_external_cluster(members[0].labels[CLUSTER_LABEL], members, resources), members[0])
     return reading
+
+
+def _not_ready(cluster: Cluster) -> Iterator[NotReadyStatus]:
+    for resource in cluster.resources:
+        if isinstance(resource, OperatedResource) and (
+            condition := not_ready_condition(resource.manifest)
+        ):
+            yield NotReadyStatus(resource.name, condition.place, condition)
 
 
 def _client_resources(

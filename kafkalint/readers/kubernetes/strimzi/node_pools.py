@@ -69,7 +69,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             partial="a template adds settings" if config.is_open else "",
             supplied=SUPPLIED | ({"broker.rack"} & settings.keys()),
             version=strimzi_settings.kafka_version(kafka),
-            patch_release=kafka.get("version").text(),
+            patch_release=strimzi_settings.patch_release(kafka),
             replicas=node_parts.replicas_or_unknown(pool.replicas),
             jvm_options=(*strimzi_settings.metrics_agent(kafka), _heap(pool, kafka)),
             memory_limit=resources.get("limits", "memory").quantity(),

@@ -13,6 +13,7 @@ from kafkalint.core.values import Origin
 from kafkalint.knowledge.strimzi_operator import Operator, matching_releases
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
+from kafkalint.model.kubernetes.strimzi import not_ready_condition
 from kafkalint.model.kubernetes.strimzi_index import StrimziIndex, distance, shared_depth
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import yaml
@@ -46,7 +47,7 @@ def operator_of(resource: KubernetesObject, index: StrimziIndex) -> Operator:
         if not _is_of_other_installation(installer, resource, index)
     ]
     nearest = min((apart for apart, _ in candidates), default=0)
-    pins = [pin for apart, pin in candidates if apart == nearest]
+    pins = [pin for apart, pin in candidates if apart == nearest] or _reported(resource)
     operator = Operator(
         matching_releases([pin.constraint for pin in pins]),
         tuple(pin.origin for pin in pins),
@@ -55,6 +56,13 @@ def operator_of(resource: KubernetesObject, index: StrimziIndex) -> Operator:
     spec = root(resource).get("spec")
     version = (spec.get("kafka") if resource.kind == "Kafka" else spec).get("version")
     return operator.running(resource.kind, resource.version, version.word)
+
+
+def _reported(resource: KubernetesObject) -> list[_Pin]:
+    version = root(resource).get("status", "operatorLastSuccessfulVersion")
+    # A resource may be failing because the operator was upgraded since its last success.
+    bound = ">=" if not_ready_condition(resource) else ""
+    return [_Pin(version.place, bound + version.word)] if version.is_known else []
 
 
 def other_installers(

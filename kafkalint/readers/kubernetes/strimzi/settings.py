@@ -69,9 +69,15 @@ def metrics_agent(kafka: Field) -> list[Value[str]]:
     return [unknown(field.reason, field.place) if field.reason else known(_AGENT, field.place)]
 
 
+def patch_release(kafka: Field) -> Value[str]:
+    """Return `spec.kafka.version`, or else the version that the operator reports."""
+    written, running = kafka.get("version"), root(kafka.owner).get("status", "kafkaVersion")
+    return (running if written.is_absent and running.is_known else written).text()
+
+
 def kafka_version(kafka: Field) -> Value[str]:
-    """Return the minor Kafka version from `spec.kafka.version`."""
-    written = kafka.get("version").text()
+    """Return the minor Kafka version."""
+    written = patch_release(kafka)
     if written.is_absent:
         return unknown(
             "spec.kafka.version is not set: the operator chooses the version", kafka.place
