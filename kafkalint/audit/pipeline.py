@@ -23,6 +23,7 @@ from kafkalint.fixes.review import Reviewer
 from kafkalint.fixes.solver import Read, Solver
 from kafkalint.model import Cluster, Transition
 from kafkalint.readers.assembly.named_files import context_file_filter
+from kafkalint.reporters.addresses import with_addresses
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace.workspace import Files, report_path
 
@@ -270,7 +271,7 @@ def _report(
         texts={path: text for path in sorted(shown) if (text := files.content(path)) is not None},
     )
     with crashes.contained(cut_short.notices, "hiding secrets"):
-        report = redaction.report(report)
+        report = redaction.report(with_addresses(report))
     if cut_short.notices:
         return cut_short
     read = read or (lambda names, contents: clusters)

@@ -77,13 +77,14 @@ TERRAFORM = (".tfvars", ".tfvars.json")
     help="Honour only suppressions and the configuration of this Git revision, such as a pull "
     "request's base.",
 )
-@click.option("--stdin-filename", metavar="NAME", help="File name for standard input (PATH -).")
+@click.option("--stdin-filename", metavar="NAME", help="Check standard input as this file.")
 @options.allow_incomplete_option
 @click.pass_context
 def command(ctx: click.Context, /, **params: Any) -> int:
     """Check Kafka deployments described by files.
 
-    PATH is a file or directory (default: the current directory); - reads standard input.
+    PATH is a file or directory (default: the current directory); - reads the piped output of
+    Terraform, Pulumi, CDK, Helm, Kustomize, Compose or kubectl.
 
     Exit status: 0 nothing at or above --fail-on; 1 findings; 2 usage error; 3 nothing to
     check was found, or a Kafka file could not be read.

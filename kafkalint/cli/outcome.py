@@ -108,7 +108,7 @@ def style(output: Output, args: Arguments) -> Style:
 def _reusable_paths(args: Arguments) -> tuple[str, ...]:
     """Return the paths of `check`, or nothing if its result also depends on other inputs."""
     values = vars(args)
-    if "paths" not in values or any(map(values.get, _INPUT_OPTIONS)):
+    if "paths" not in values or "-" in args.paths or any(map(values.get, _INPUT_OPTIONS)):
         return ()
     return tuple(args.paths) or (".",)
 

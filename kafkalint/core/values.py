@@ -34,12 +34,35 @@ class Span(NamedTuple):
     end_column: int
 
 
+PIPED = "<stdin>"
+"""The name, without its extension, of the virtual file that holds another tool's output."""
+_MINIFIED_COLUMN = 100
+
+
+def is_piped(path: str) -> bool:
+    """Return whether a path stands for piped output rather than for a file."""
+    return path.startswith(PIPED)
+
+
 class Origin(NamedTuple):
-    """The location of a value: a span in a file, or a logical location in a running cluster."""
+    """The location of a value: a span in a file, or a logical location in a running cluster.
+
+    In rendered output, `address` identifies the resource if `logical` does not. It is only shown,
+    whereas `logical` is part of a finding's fingerprint.
+    """
 
     path: str
     span: Span | None = None
     logical: str = ""
+    address: str = ""
+
+    @property
+    def is_generated(self) -> bool:
+        """Whether it is in piped output or one-line JSON, where a position helps nobody."""
+        span = self.span
+        return is_piped(self.path) or bool(
+            span and span.line == 1 and span.column >= _MINIFIED_COLUMN
+        )
 
     @property
     def line(self) -> int:

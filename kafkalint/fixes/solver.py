@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError, KafkalintError
+from kafkalint.core.values import is_piped
 from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes import cluster_commands, edits, proof
 from kafkalint.fixes.changes import Change, changes
@@ -170,7 +171,9 @@ class Solver:
         if path not in self._sources:
             self._sources[path] = None
             with suppress(InputError, OSError):
-                text = SourceText(path, self._content(path)) if path else None
+                text = (
+                    SourceText(path, self._content(path)) if path and not is_piped(path) else None
+                )
                 self._sources[path] = None if text is None or text.is_generated else text
         return self._sources[path]
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-
-PIPED = "<stdin>"
+from kafkalint.core.values import PIPED
+from kafkalint.workspace.workspace import as_utf8
 
 _FORMATS = (
     "expected the output of `terraform show -json`, `pulumi preview --json`, "
@@ -13,7 +13,9 @@ _FORMATS = (
     "`docker compose config` or `kubectl get -o yaml`, or a JSON array of manifests; "
     "for any other file, pass --stdin-filename"
 )
-_JSON = regex(rb'\s*[\[{][\s\S]*?"(?:apiVersion"|Resources"|terraform_version"|urn:pulumi:)')
+_JSON = regex(
+    rb'\s*[\[{][\s\S]*?"(?:apiVersion"|Resources"|format_version"|terraform[_.]|urn:pulumi:)'
+)
 _YAML = regex(rb'(?m)^[ -]{0,9}(?:apiVersion|services|Resources):|"services"\s*:')
 
 
@@ -23,6 +25,7 @@ def split(content: bytes) -> dict[str, bytes]:
     Raises:
         InputError: The content is empty or has no known format.
     """
+    content = as_utf8(content)  # PowerShell adds a byte order mark
     if _JSON.match(content):
         return {f"{PIPED}.json": content}
     if _YAML.search(content):

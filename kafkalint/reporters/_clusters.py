@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
 
+from kafkalint.core.values import is_piped
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Environment, Finding, Severity
 from kafkalint.model import Cluster
@@ -51,6 +52,9 @@ def _candidate_names(cluster: Cluster) -> list[str]:
     is_configured = cluster.id == name and "#" not in name
     if cluster.running is not None or is_configured or not path:
         return [name]
+    if is_piped(path):
+        namespace = cluster.metadata.get("namespace")
+        return [name, f"{namespace.data}/{name}"] if namespace and namespace.is_known else [name]
     if name == path or name.startswith(f"{path}#"):
         return [path, name]
     return [name] if path == "." else [path, f"{path} ({name})"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-from kafkalint.core.values import Origin, Span
+from kafkalint.core.values import Origin, Span, is_piped
 from kafkalint.core.visible import visible_name
 from kafkalint.engine.findings import Finding
 from kafkalint.workspace import disk
@@ -23,7 +23,7 @@ class Repository:
     def path(self, path: str) -> str:
         """Return the POSIX path relative to the repository root; "" if it is outside."""
         relative = Path(os.path.relpath(self._here / path, self._root))
-        return "" if relative.parts[:1] == ("..",) else relative.as_posix()
+        return "" if is_piped(path) or relative.parts[:1] == ("..",) else relative.as_posix()
 
 
 def origins(finding: Finding) -> list[Origin]:
@@ -48,4 +48,12 @@ def location(origin: Origin) -> str:
     if not origin.path:
         return " ".join(visible_name(origin.logical).split())
     path = visible_name(origin.path)
-    return f"{path}:{origin.span.line}:{origin.span.column}" if origin.span else path
+    position = f"{path}:{origin.span.line}:{origin.span.column}" if origin.span else path
+    source = f" ({visible_name(origin.address)})" if origin.address else ""
+    return address(origin) or position + source
+
+
+def address(origin: Origin) -> str:
+    """Return the resource's address if it replaces the position in reports, otherwise ""."""
+    name = visible_name(origin.address or origin.logical) if origin.is_generated else ""
+    return f"{visible_name(origin.path)} ({name})" if name and not is_piped(origin.path) else name

@@ -7,6 +7,7 @@ from typing import TextIO
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.reporters import PLAIN, Style, _changes
+from kafkalint.reporters._locations import address
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
@@ -25,7 +26,7 @@ def _line(finding: Finding, level: str) -> str:
     place = visible_name(origin.path or origin.logical)
     if origin.path:
         line, column = (origin.span.line, origin.span.column) if origin.span else (1, 1)
-        place = f"{place}:{line}:{column}"
+        place = address(origin) or f"{place}:{line}:{column}"
     advice = _changes.acceptance([finding]) if finding.is_harmful else []
     message = visible(" ".join([*finding.message.split(), *advice]))
     return f"{place}: {level} {finding.rule.id} {message}"

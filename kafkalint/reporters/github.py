@@ -15,7 +15,7 @@ from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.reporters import PLAIN, Style, _changes
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import listed, plural
-from kafkalint.reporters._locations import Repository, origins
+from kafkalint.reporters._locations import Repository, address, origins
 
 MOST = 10
 _LEVELS = {
@@ -73,6 +73,8 @@ def _annotation(level: str, entry: Entry, repository: Repository, is_fleet: bool
         end = str(origin.span.end_line if origin.span else line)
         properties = {"file": path, "line": line, "endLine": end, **properties}
     message = finding.message + (f" ({number} findings)" if number > 1 else "")
+    if resource := address(origin):
+        message = f"{resource}: {message}"
     if is_fleet:
         message = f"{listed(x.cluster.name for x in entry.findings)}: {message}"
     if source := finding.rule.written_in:

@@ -234,6 +234,6 @@ def _locations(origins: Sequence[Origin]) -> list[dict[str, Any]]:
     """Serialize distinct origins; line and columns are null if only the file is known."""
     nowhere = dict.fromkeys(Span._fields)
     return [
-        {"path": path, **(span._asdict() if span else nowhere), "logical": logical}
-        for path, span, logical in dict.fromkeys(origins)
+        {"path": path, **(span._asdict() if span else nowhere), "logical": address or logical}
+        for path, span, logical, address in dict.fromkeys(origins)
     ]

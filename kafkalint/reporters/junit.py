@@ -11,6 +11,7 @@ from kafkalint.engine.checklist import Status
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
 from kafkalint.reporters import PLAIN, Style, _changes, _readiness
+from kafkalint.reporters._locations import address
 
 _NOT_READ = ("bug", "unreadable", "permission")
 
@@ -84,7 +85,7 @@ def _requirement_test(suite: ElementTree.Element, row: _readiness.Row) -> None:
 def _line(finding: Finding) -> str:
     place = finding.locations[0]
     where = f"{place.path}:{place.line}" if place.path else place.logical
-    return visible(f"{where}: {finding.message}")
+    return visible(f"{address(place) or where}: {finding.message}")
 
 
 def _test(

@@ -26,7 +26,7 @@ from kafkalint.reporters import (
 )
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import listed, plural, say
-from kafkalint.reporters._locations import Repository, origins
+from kafkalint.reporters._locations import Repository, address, origins
 from kafkalint.workspace import disk
 
 ROOM = 60_000
@@ -222,7 +222,8 @@ def _place(finding: Finding, repository: Repository) -> str:
     origin = origins(finding)[0]
     if not finding.locations[0].path:
         return escaped(finding.locations[0].logical)
-    shown = escaped(f"{origin.path}:{origin.line}" if origin.line else origin.path)
+    position = f"{origin.path}:{origin.line}" if origin.line else origin.path
+    shown = escaped(address(origin) or position)
     path = repository.path(origin.path)
     server, name, commit = (
         os.environ.get(f"GITHUB_{key}", "") for key in ("SERVER_URL", "REPOSITORY", "SHA")

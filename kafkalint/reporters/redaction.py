@@ -101,7 +101,7 @@ class Redaction:
             if not isinstance(item, Value):
                 records.append(item)
                 continue
-            for path, span, _ in item.origins:
+            for path, span, *_ in item.origins:
                 if span is not None:
                     self._spans.setdefault(path, []).append(span)
             self._replacements |= {
@@ -265,7 +265,15 @@ class Redaction:
         )
 
     def _places(self, places: Iterable[Origin]) -> tuple[Origin, ...]:
-        return tuple([origin._replace(logical=self.hide(origin.logical)) for origin in places])
+        return tuple(
+            [
+                origin._replace(
+                    logical=self.hide(origin.logical),
+                    address=origin.address and self.hide(origin.address),
+                )
+                for origin in places
+            ]
+        )
 
     def _notice(self, notice: Notice) -> Notice:
         """Redact a notice, including words from secrets on the line that it refers to."""

@@ -213,13 +213,11 @@ class TestStandardInput:
         assert files.content("in/a.outer") == "say new"
         assert two[0].given == [[("in/a.outer", True), ("in/b.outer", False)]]
 
-    @pytest.mark.parametrize(
-        "options", [Options(), Options(stdin=b"x"), Options(stdin_filename="a.outer")]
-    )
-    def test_without_content_or_name_is_wrong_use(
+    @pytest.mark.parametrize("options", [Options(), Options(stdin_filename="a.outer")])
+    def test_without_content_is_wrong_use(
         self, tree: Tree, two: tuple[Source, Source], options: Options
     ) -> None:
-        with pytest.raises(UsageError, match="needs a file name"):
+        with pytest.raises(UsageError, match="does not read standard input"):
             read_clusters(["-"], options)
 
     def test_stdin_is_audited_only_on_request(self, tree: Tree, two: tuple[Source, Source]) -> None:

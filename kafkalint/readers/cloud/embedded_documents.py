@@ -47,7 +47,7 @@ def _from_map(value: Value[Any]) -> dict[str, Value[str]]:
     for key, item in value.data.items():
         shown = as_text(item)
         if not shown.is_absent:
-            origins = tuple(o._replace(logical=key) for o in shown.origins or value.origins)
+            origins = tuple(_of_key(o, key) for o in shown.origins or value.origins)
             hide = shown.sensitive or is_secret(key, shown.data)
             settings[key] = Value(shown.data, origins, shown.provenance, shown.reason, hide)
     return settings
@@ -84,7 +84,11 @@ def _place(entry: Property, value: Value[Any]) -> tuple[Origin, ...]:
     whole = value.origins[:1]
     if isinstance(value.data, LocatedText) and entry.line <= len(value.data.lines):
         whole = (value.data.lines[entry.line - 1],)
-    return tuple(origin._replace(logical=entry.key) for origin in whole)
+    return tuple(_of_key(origin, entry.key) for origin in whole)
+
+
+def _of_key(origin: Origin, key: str) -> Origin:
+    return origin._replace(logical=key, address=origin.logical if origin.is_generated else "")
 
 
 def read_json(value: Value[Any]) -> Value[Any]:

@@ -8,15 +8,17 @@ from typing import NamedTuple
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
+from kafkalint.core.values import is_piped
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.syntax import placeholders, template_tags, yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping
+from kafkalint.syntax.tree_node import Mapping, Scalar, Sequence
 
 _SEPARATOR = regex(r"(?m)^---(?=\s|$)")
 _INSERTED = regex(r"(?m)^[ \t]*\{\{(?!-?\s*(?:/\*|end\b|-?\s*\$\w+\s*:?=))[^\n]*\}\}[ \t]*$")
 """A line that a Helm template replaces by others: `{{ toYaml .Values.config | nindent 6 }}`."""
 _BLOCK = regex(r"\{\{-?\s*(if|with|range|define|block|else|end)\b[^}]*\}\}")
+_JSON_ARRAY = regex(r"\s*\[")
 _NON_SPACE = regex(r"\S")
 
 
@@ -112,6 +114,8 @@ def _add(
     pending = [document.root for document in reversed(documents)]
     while pending:
         root = pending.pop()
+        if isinstance(root, Sequence) and (is_piped(text.path) or _JSON_ARRAY.match(text.content)):
+            pending.extend(reversed(root.items))
         if not isinstance(root, Mapping):
             continue
         kind, items = root.word("kind"), root.sequence("items")
@@ -119,6 +123,8 @@ def _add(
             pending.extend(reversed(items.items))
         elif kind and "apiVersion" in root and not _is_helm_test(root):
             manifest.objects.append(_object(root, kind, conditional))
+        elif is_piped(text.path) and not any(isinstance(entry.value, Scalar) for entry in root):
+            pending.extend(reversed([entry.value for entry in root]))  # Jsonnet groups by name
 
 
 def _is_helm_test(root: Mapping) -> bool:

@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 import sarif_om as om
 
-from kafkalint.core.values import Origin
+from kafkalint.core.values import Origin, is_piped
 from kafkalint.engine.findings import Edit
 from kafkalint.reporters._lines import Lines
 from kafkalint.reporters._locations import Repository
@@ -36,7 +36,7 @@ class LocationFactory:
 
         Only a finding's own line `is_quoted`: one of .env may not show that it holds a password.
         """
-        name = origin.logical or subject
+        name = origin.address or origin.logical or subject
         return om.Location(
             id=number,
             physical_location=self._physical(origin, is_quoted) if origin.path else None,
@@ -87,7 +87,7 @@ class LocationFactory:
 
     def _make_uri(self, path: str) -> str:
         """Return a repository-relative URI, or a file URI for a path outside the repository."""
-        inside = self._repository.path(path)
+        inside = path if is_piped(path) else self._repository.path(path)
         return quote(os.fsencode(inside)) if inside else Path(path).resolve().as_uri()
 
 

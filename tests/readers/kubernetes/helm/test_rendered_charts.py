@@ -42,7 +42,7 @@ def test_findings_are_those_of_the_rendered_chart(report: Report) -> None:
 def test_findings_point_at_the_values_or_at_the_template(report: Report) -> None:
     lines = set()
     for finding in report.findings:
-        path, span, _ = finding.locations[0]
+        path, span, *_ = finding.locations[0]
         if span is not None:
             line = Path(path).read_text(encoding="utf-8").splitlines()[span.line - 1]
             lines.add((finding.rule.id, path.removeprefix("orders/"), line.strip()))
