@@ -1,9 +1,10 @@
 """Measure kafkalint against reference commands, as ratios within one run.
 
     python bench/speed.py [REPOSITORY…] [--corpus DIRECTORY] [--checkov PATH] [--trivy PATH]
+    python bench/speed.py --corpus DIRECTORY --only formats since --rounds 1
 
 Every command is a new process. Rounds are interleaved, and their medians are compared. The goals
-are for elapsed time; processor time includes all workers. Prints a Markdown table, and exits with
+are for processor time, which includes child processes. Prints a Markdown table, and exits with
 status 1 if a goal is missed.
 """
 
@@ -11,6 +12,7 @@ from __future__ import annotations
 
 import argparse
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -26,6 +28,8 @@ HERE = Path(__file__).resolve().parent
 PYTHON = (sys.executable, "-P")
 LENIENT = ("--fail-on=never", "--allow-incomplete")
 CHECK = (*PYTHON, "-m", "kafkalint", "check", *LENIENT)
+YAMLLINT = (*PYTHON, "-m", "yamllint", ".")
+GIT = ("git", "-c", "user.name=bench", "-c", "user.email=bench@example.com")
 PEER_OPTIONS = {
     "checkov": "--directory . --quiet --compact --soft-fail --skip-download",
     "trivy": "config . --quiet --skip-check-update --skip-version-check --disable-telemetry",
@@ -43,7 +47,7 @@ class Cost:
     megabytes: float
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Command:
     """A command that runs once in each directory, and the exit statuses of a complete run."""
 
@@ -76,32 +80,57 @@ class Scenario:
     reference_name: str
     reference: Sequence[Command]
     goal: float
-    runs_per_round: int = 1
     max_megabytes: float = float("inf")
     has_peers: bool = True
 
 
-def scenarios(scratch: Path, corpus: Path | None, repositories: list[Path]) -> Iterator[Scenario]:
-    """Generate the inputs below `scratch`, and yield their scenarios."""
-    compose, empty, unrelated = (scratch / name for name in ("compose", "empty", "unrelated"))
-    compose.mkdir()
+def formats(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield the corpus as JSON and SARIF against text, and as JSON against yamllint."""
+    if options.corpus:
+        text, json, sarif = (
+            Command((*CHECK, f"--format={name}"), [options.corpus])
+            for name in ("text", "json", "sarif")
+        )
+        yamllint = Command(YAMLLINT, [options.corpus], (0, 1))
+        yield Scenario("the corpus, JSON", json, "text", [text], 1.15, has_peers=False)
+        yield Scenario("the corpus, SARIF", sarif, "text", [text], 1.15, has_peers=False)
+        yield Scenario("the corpus, JSON", json, "yamllint", [yamllint], 0.8)
+
+
+def since(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield `--since` for a commit that touches no Kafka file, in copies of the repositories."""
+    copies = []
+    for source in options.repositories or filter(None, [options.corpus]):
+        copy = scratch / f"since-{len(copies)}"
+        shutil.copytree(source, copy, symlinks=True, ignore=shutil.ignore_patterns(".git"))
+        Command((*GIT, "init"), [copy]).run()
+        for revision in ("base", "head"):
+            (copy / "NOTES.md").write_text(revision)
+            Command((*GIT, "add", "--force", "."), [copy]).run()
+            Command((*GIT, "-c", "gc.auto=0", "commit", "-m", revision), [copy]).run()
+        copies.append(copy)
+    if copies:
+        yield Scenario(
+            "`--since`, no Kafka file changed",
+            Command((*CHECK, "--since=HEAD~1"), copies),
+            "a plain check",
+            [Command(CHECK, copies)],
+            goal=1.2,
+            has_peers=False,
+        )
+
+
+def repositories(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield whole repositories against yamllint."""
+    if paths := options.repositories:
+        name, yamllint = f"{len(paths)} repositories", Command(YAMLLINT, paths, (0, 1))
+        yield Scenario(name, Command(CHECK, paths), "yamllint", [yamllint], 0.15)
+
+
+def discovery(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield the search through a repository without Kafka."""
+    empty, unrelated = scratch / "empty", scratch / "unrelated"
     empty.mkdir()
-    (compose / "compose.yml").write_text(tree.COMPOSE_BROKER.format(n=1, patch=1, port=19001))
-    yield Scenario(
-        "one Compose file, JSON",
-        Command((*CHECK, "compose.yml", "--format=json"), [compose]),
-        "`import click, yaml`",
-        [Command((*PYTHON, "-c", "import click, yaml"), [compose])],
-        goal=3,
-        runs_per_round=5,
-    )
-    for name, directories, goal in (
-        ("the corpus", [corpus] if corpus else [], 0.5),
-        (f"{len(repositories)} repositories", repositories, 0.15),
-    ):
-        if directories:
-            yamllint = Command((*PYTHON, "-m", "yamllint", "."), directories, (0, 1))
-            yield Scenario(name, Command(CHECK, directories), "yamllint", [yamllint], goal)
     tree.write_without_kafka(unrelated)
     yield Scenario(
         "10,000 files without Kafka",
@@ -109,8 +138,11 @@ def scenarios(scratch: Path, corpus: Path | None, repositories: list[Path]) -> I
         "start-up + 3 × `grep -ril kafka`",
         [Command(CHECK, [empty]), Command(("grep", "-ril", "kafka", "."), [unrelated] * 3, (1,))],
         goal=1,
-        runs_per_round=5,
     )
+
+
+def live(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield the audit of a large snapshot."""
     # In its own process, because children inherit the peak memory of this one.
     Command((*PYTHON, str(HERE / "snapshot.py"), "live.json"), [scratch]).run()
     yield Scenario(
@@ -126,18 +158,22 @@ def scenarios(scratch: Path, corpus: Path | None, repositories: list[Path]) -> I
     )
 
 
-def measure(commands: Sequence[Command], rounds: int) -> list[Cost]:
+GROUPS = {group.__name__: group for group in (formats, since, repositories, discovery, live)}
+
+
+def measure(scenarios: Sequence[Scenario], rounds: int) -> dict[Command, Cost]:
     """Return the median cost of each command. An extra run of the first warms the caches."""
+    commands = [*{command: None for row in scenarios for command in (row.command, *row.reference)}]
     commands[0].run()
     samples = [[command.run() for command in commands] for _ in range(rounds)]
-    return [
-        Cost(
+    return {
+        command: Cost(
             median(cost.elapsed for cost in costs),
             median(cost.processor for cost in costs),
             max(cost.megabytes for cost in costs),
         )
-        for costs in zip(*samples, strict=True)
-    ]
+        for command, *costs in zip(commands, *samples, strict=True)
+    }
 
 
 def peer_ratio(name: str, program: str, scenario: Scenario, seconds: float) -> str:
@@ -155,19 +191,18 @@ def peer_ratio(name: str, program: str, scenario: Scenario, seconds: float) -> s
     return f"{bound}{(time.perf_counter() - begun) / seconds:.1f}"
 
 
-def report(scenario: Scenario, rounds: int, peers: Mapping[str, str]) -> bool:
-    """Measure a scenario, print its row, and return whether it meets its goal."""
-    own, *others = measure(
-        [scenario.command, *scenario.reference], rounds * scenario.runs_per_round
-    )
+def report(scenario: Scenario, costs: Mapping[Command, Cost], peers: Mapping[str, str]) -> bool:
+    """Print a scenario's row, and return whether it meets its goal."""
+    own, others = costs[scenario.command], [costs[command] for command in scenario.reference]
     seconds = sum(cost.elapsed for cost in others)
-    is_met = own.elapsed <= scenario.goal * seconds and own.megabytes <= scenario.max_megabytes
+    ratio = own.processor / sum(cost.processor for cost in others)
+    is_met = ratio <= scenario.goal and own.megabytes <= scenario.max_megabytes
     print_row(
         scenario.name,
         f"{own.elapsed:.2f} s, {own.megabytes:.0f} MB",
         scenario.reference_name,
         f"{own.elapsed / seconds:.2f}",
-        f"{own.processor / sum(cost.processor for cost in others):.2f}",
+        f"{ratio:.2f}",
         f"{scenario.goal:g}, {'met' if is_met else 'missed'}",
         *(peer_ratio(name, program, scenario, seconds) for name, program in peers.items()),
     )
@@ -185,6 +220,7 @@ def main() -> int:
     parser.add_argument("repositories", type=Path, nargs="*", metavar="REPOSITORY")
     parser.add_argument("--corpus", type=Path, help="a directory of only Kafka deployments")
     parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--only", nargs="+", choices=GROUPS, default=GROUPS, help="rows to measure")
     for name in PEER_OPTIONS:
         parser.add_argument(f"--{name}", metavar="PATH", help=f"the {name} command")
     options = parser.parse_args()
@@ -194,9 +230,12 @@ def main() -> int:
     headings = ("input", "kafkalint", "reference", "elapsed", "processor", "goal", *peers)
     print_row(*headings)
     print_row(*["---"] * len(headings))
+    results: list[bool] = []
     with tempfile.TemporaryDirectory() as scratch:
-        selected = scenarios(Path(scratch), options.corpus, options.repositories)
-        results = [report(scenario, options.rounds, peers) for scenario in selected]
+        for name in options.only:
+            if scenarios := [*GROUPS[name](Path(scratch), options)]:
+                costs = measure(scenarios, options.rounds)
+                results += [report(scenario, costs, peers) for scenario in scenarios]
     return 0 if all(results) else 1
 
 

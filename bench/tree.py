@@ -1,35 +1,9 @@
-"""Generated inputs: a Compose file with one broker, and a repository without Kafka."""
+"""A generated repository without Kafka."""
 
 from __future__ import annotations
 
 from itertools import islice
 from pathlib import Path
-
-COMPOSE_BROKER = """\
-services:
-  zookeeper-{n}:
-    image: confluentinc/cp-zookeeper:7.6.{patch}
-    environment:
-      ZOOKEEPER_CLIENT_PORT: 2181
-      ZOOKEEPER_TICK_TIME: 2000
-  kafka-{n}:
-    image: confluentinc/cp-kafka:7.6.{patch}
-    depends_on: [zookeeper-{n}]
-    ports:
-      - "{port}:9092"
-    environment:
-      KAFKA_BROKER_ID: {n}
-      KAFKA_ZOOKEEPER_CONNECT: zookeeper-{n}:2181
-      KAFKA_LISTENERS: INTERNAL://:29092,EXTERNAL://:9092
-      KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka-{n}:29092,EXTERNAL://localhost:{port}
-      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT,EXTERNAL:PLAINTEXT
-      KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
-      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
-  orders-{n}:
-    image: registry.example.com/orders:{n}
-    environment:
-      BOOTSTRAP_SERVERS: kafka-{n}:29092
-"""
 
 COMPOSE_OTHER = """\
 services:
