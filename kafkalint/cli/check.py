@@ -30,6 +30,9 @@ TERRAFORM = (".tfvars", ".tfvars.json")
 @options.paths_argument
 @options.environment_option
 @options.format_option
+@click.option(
+    "--edits", is_flag=True, help="Add verified edits to JSON and SARIF reports (slower)."
+)
 @options.fail_on_option
 @options.require_ready_option
 @options.select_options

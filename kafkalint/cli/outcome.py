@@ -101,7 +101,9 @@ def style(output: Output, args: Arguments) -> Style:
     else:
         chosen = stdout_style(args.color, args.show, args.full)
     return chosen._replace(
-        fails_on_low=args.fail_on == Severity.LOW.word, paths=_reusable_paths(args)
+        fails_on_low=args.fail_on == Severity.LOW.word,
+        paths=_reusable_paths(args),
+        edits=getattr(args, "edits", False),
     )
 
 

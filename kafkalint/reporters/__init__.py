@@ -20,12 +20,13 @@ TRANSLATED = ("text", "html")
 
 
 class Style(NamedTuple):
-    """Display options for human-readable reports.
+    """Display options of a report.
 
     `width` is in columns of the terminal; `show` are the parts of `SHOWABLE` to list in full;
     `full` shows every finding with its source, reason and fix. Findings of severity low are
     suggestions that only `full` shows, unless they fail the check (`fails_on_low`).
     `paths` are the checked paths, if another command finds the same clusters from them alone.
+    `edits` adds verified edits to JSON and SARIF, which can take longer than the audit.
     """
 
     color: bool = False
@@ -35,6 +36,7 @@ class Style(NamedTuple):
     fails_on_low: bool = False
     exit_status: int = 0
     paths: tuple[str, ...] = ()
+    edits: bool = False
 
     def problems(self, findings: Iterable[Finding]) -> list[Finding]:
         """Return the findings that are more than suggestions."""

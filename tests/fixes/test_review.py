@@ -87,13 +87,21 @@ def test_edit_that_causes_a_finding_of_a_deselected_rule_is_not_offered(capsys: 
     assert "The edit would cause" in capsys.readouterr().err
 
 
+@pytest.mark.parametrize("name", ["json", "sarif", "concise", "github", "gitlab", "junit"])
+def test_formats_without_edits_verify_none(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    FILE.write_text(f"{BROKER}log.retention.ms=-1\n")
+    monkeypatch.setattr("kafkalint.fixes.solver.Solver.read", lambda *_: pytest.fail("verified"))
+
+    assert run(["check", "--env", "production", "--format", name]) == 1
+
+
 def test_json_and_sarif_carry_effects_and_warning(capsys: Capture) -> None:
     FILE.write_text(f"{BROKER}log.retention.ms=-1\n")
     command = ["check", "--env", "production", "--select", "retention-unbounded", "--format"]
 
-    run([*command, "json"])
+    run([*command, "json", "--edits"])
     finding = json.loads(capsys.readouterr().out)["findings"][0]
-    run([*command, "sarif"])
+    run([*command, "sarif", "--edits"])
     fix = json.loads(capsys.readouterr().out)["runs"][0]["results"][0]["fixes"][0]
 
     for review in (finding, fix["properties"]):

@@ -154,7 +154,7 @@ def everything(report: Report) -> str:
     stream = io.StringIO()
     for name in reporters.names():
         reporters.load(name).write(
-            report, stream, Style(width=200, show=frozenset(reporters.SHOWABLE))
+            report, stream, Style(edits=True, width=200, show=frozenset(reporters.SHOWABLE))
         )
     reporters.load("text").write(report, stream, Style(width=200, full=True))
     return stream.getvalue()
@@ -376,7 +376,7 @@ def test_a_name_like_a_private_key_hides_no_other_line(form: str) -> None:
         Path(folder).mkdir()
         Path(folder, "compose.yml").write_text(SERVICE, encoding="utf-8")
     stream = io.StringIO()
-    reporters.load(form).write(audited(), stream, Style(width=200, full=True))
+    reporters.load(form).write(audited(), stream, Style(width=200, full=True, edits=True))
     assert "orders/compose.yml" in stream.getvalue().partition("‹hidden›")[2]
 
 
@@ -762,7 +762,7 @@ def test_secret_in_the_name_of_a_variable_is_hidden(
     service = {"image": "confluentinc/cp-kafka:7.6.0", "environment": ["KAFKA_NODE_ID=1", variable]}
     tree({"compose.yml": json.dumps({"services": {"kafka": service}})})
 
-    assert run(["check", "--format", form, "--show", "passed,undecided", "--full"]) == 1
+    assert run(["check", "--edits", "--format", form, "--show", "passed,undecided", "--full"]) == 1
     assert "zq1xk9vtw77" not in capsys.readouterr().out.lower()
 
 
@@ -859,7 +859,7 @@ def test_variable_that_an_option_takes_for_a_password_is_neither_shown_nor_chang
     (folder / ".env").write_text("PIN=Winter-2026!x\n")
     chosen = ["--env", "production", "--select", "memory-misconfigured", "--fail-on", "low"]
 
-    assert run(["check", *chosen, "--format", "sarif"]) == 1
+    assert run(["check", *chosen, "--edits", "--format", "sarif"]) == 1
     run(["fix", "--write", *chosen])
 
     assert "Winter" not in capsys.readouterr().out
@@ -873,7 +873,18 @@ def test_related_locations_quote_no_variable(
     compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
     tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n", ".env": "PIN=Winter-26!x\n"})
 
-    run(["check", "--env", "production", "--select", "memory-misconfigured", "--format", "sarif"])
+    run(
+        [
+            "check",
+            "--env",
+            "production",
+            "--select",
+            "memory-misconfigured",
+            "--edits",
+            "--format",
+            "sarif",
+        ]
+    )
 
     report = capsys.readouterr().out
     assert '".env"' in report
@@ -1001,7 +1012,7 @@ def test_secret_in_unmapped_variable_is_redacted(tree: Tree, files: dict[str, st
     tree(files)
     report, shown = audit_paths(["."], Options()), io.StringIO()
     for name in reporters.names():
-        reporters.load(name).write(report, shown, Style())
+        reporters.load(name).write(report, shown, Style(edits=True))
 
     assert "is stored in plain text" in shown.getvalue()
     assert "Winter" not in shown.getvalue()
@@ -1024,7 +1035,7 @@ def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: 
     tree({"server.properties": f"{BROKER}{line}\n"})
     report, shown = audit_paths(["."], Options()), io.StringIO()
     for name in reporters.names():
-        reporters.load(name).write(report, shown, Style(full=True))
+        reporters.load(name).write(report, shown, Style(full=True, edits=True))
 
     assert "invalid-value" in shown.getvalue()
     assert "Winter" not in shown.getvalue()
@@ -1051,7 +1062,7 @@ def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
     tree({"main.tf": variable + cluster})
     report, shown = audit_paths(["."], Options()), io.StringIO()
     for name in reporters.names():
-        reporters.load(name).write(report, shown, Style(full=True))
+        reporters.load(name).write(report, shown, Style(full=True, edits=True))
 
     assert "msk-cluster-name-invalid" in shown.getvalue()
     assert "Winter" not in shown.getvalue()
@@ -1066,7 +1077,7 @@ def test_number_that_is_a_password_is_never_used(
         {"main.tf": f'variable "db_password" {{}}\n{cluster}', "a.tfvars": "db_password = 7391826"}
     )
 
-    run(["check", "--format", "json", "--var-file", "a.tfvars"])
+    run(["check", "--edits", "--format", "json", "--var-file", "a.tfvars"])
 
     shown = capsys.readouterr().out
     assert "aws_msk_cluster.a" in shown
@@ -1085,7 +1096,7 @@ def test_user_of_a_login_module_without_its_backslashes_is_hidden(
 ) -> None:
     users = 'user_alice="Summer-Rain24!"\nuser_alice="Summer-Rain24!";\n'
     (tmp_path / "server.properties").write_text(f"broker.id=1\nzookeeper.connect=zk:2181\n{users}")
-    run(["check", "--format", "json", str(tmp_path)])
+    run(["check", "--edits", "--format", "json", str(tmp_path)])
     written = capsys.readouterr().out
     assert "setting-outranked" in written
     assert "Summer" not in written

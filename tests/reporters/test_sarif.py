@@ -275,9 +275,9 @@ def test_the_example_deployment_is_valid_and_clean(
 ) -> None:
     monkeypatch.chdir(checkout)
     path = tmp_path / "webshop.sarif"
-    run(["check", "examples/webshop", "--format", f"sarif={path}"])
+    run(["check", "examples/webshop", "--edits", "--format", f"sarif={path}"])
     data = json.loads(path.read_text(encoding="utf-8"))
-    assert data["runs"][0]["results"]
+    assert any("fixes" in result for result in data["runs"][0]["results"])
     assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
     assert multitool.complaints(path) == []
     assert "winter-2023" not in path.read_text(encoding="utf-8")

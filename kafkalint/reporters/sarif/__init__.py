@@ -15,12 +15,12 @@ SCHEMA = (
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
-    """Write the complete report as SARIF, ignoring `style`."""
+    """Write the complete report as SARIF."""
     from sarif_om import SarifLog
 
     from kafkalint.reporters.sarif.plain import as_plain
     from kafkalint.reporters.sarif.run import run_of
 
-    log = SarifLog(schema_uri=SCHEMA, version="2.1.0", runs=[run_of(report)])
+    log = SarifLog(schema_uri=SCHEMA, version="2.1.0", runs=[run_of(report, style.edits)])
     plain = visible_texts(as_plain(log))
     print(json.dumps(plain, ensure_ascii=False, separators=(",", ":")), file=stream)

@@ -30,11 +30,11 @@ MOST_RELATED = 100
 """Code scanning shows no more related locations of one result."""
 
 
-def run_of(report: Report) -> om.Run:
-    """Convert a report to a SARIF run."""
+def run_of(report: Report, edits: bool) -> om.Run:
+    """Convert a report to a SARIF run, with verified fixes if `edits` is set."""
     places = LocationFactory(Lines(report))
     rules = Rules(report)
-    results = _results(report, rules, places)
+    results = _results(report, rules, places, edits)
     notifications = [*_notifications(report, rules, places)]
     tool = om.ToolComponent(
         name="kafkalint",
@@ -74,12 +74,14 @@ def run_of(report: Report) -> om.Run:
     )
 
 
-def _results(report: Report, rules: Rules, places: LocationFactory) -> list[om.Result]:
+def _results(report: Report, rules: Rules, places: LocationFactory, edits: bool) -> list[om.Result]:
     suppressing = len(report.active) < len(report.findings)
     results = []
     for finding in _worst(report.findings, MOST_RESULTS):
         with contained(report.notices, f"writing {finding.rule.id} in the SARIF report"):
             result = _result(finding, rules, places)
+            if edits:
+                result.fixes = _fixes(finding, places)
             if suppressing:  # on every result, or on none
                 result.suppressions = _suppressions(finding, report)
             if report.known_from:
@@ -110,7 +112,6 @@ def _result(finding: Finding, rules: Rules, places: LocationFactory) -> om.Resul
         ]
         or None,
         partial_fingerprints={"kafkalint/v1": finding.fingerprint},
-        fixes=_fixes(finding, places),
         properties={"severity": finding.severity.word, "cluster": finding.cluster.id},
     )
 

@@ -35,7 +35,7 @@ Deployment = Mapping[str, str]
 MOST_FILES = 12
 MOST_CHARACTERS = 200_000
 NUMBERS = ("0", "-1", "1", "2", "7", "2147483648", "9" * 30, "9" * 5000, "1e999", "1.5", "²", "")
-STYLE = reporters.Style(color=True, show=frozenset(reporters.SHOWABLE))
+STYLE = reporters.Style(color=True, edits=True, show=frozenset(reporters.SHOWABLE))
 
 _rules = cache(catalogue.load)  # reading their prose for SARIF takes longer than most checks
 _VALUE = re.compile(r"(?<=[:=])\s*\S.*$")
