@@ -65,6 +65,12 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
         host = unknown("Kubernetes chooses the machine of each pod", described.anchor)
         files = (workload.resource.root.path,)
         member = members.member(described, run, files, host)
+        if member.node is not None and not pod.namespace:  # a mounted file may show the namespace
+            configured = (*described.environment.values(), *member.node.settings.values())
+            if (names := pod_network.names(pod, resources, configured)) != run.names:
+                virtual = pod_network.virtual_names(pod, resources, names)
+                run = replace(run, names=names, virtual_names=virtual)
+                member = members.member(described, run, files, host)
         if member.node is not None:
             node = replace(
                 _as_on_kubernetes(member.node),

@@ -266,3 +266,21 @@ def test_the_container_kafka_of_a_stateful_set_is_a_broker_whatever_script_start
     reading = read({"kafka.yaml": own.replace("metadata: {name: kafka}", "metadata: {name: bus}")})
 
     assert bool(reading.clusters) is is_broker
+
+
+@pytest.mark.parametrize(("host", "is_complete"), [("kafka-0.kafka", True), ("a-0.a", False)])
+def test_mounted_quorum_address_may_be_the_pod_itself(read_one, host, is_complete):
+    settings = (
+        "node.id=0\\nprocess.roles=broker,controller\\n"
+        f"controller.quorum.bootstrap.servers={host}.events.svc.cluster.local:9093"
+    )
+    manifest = stateful_set(
+        POD_NAME,
+        container="volumeMounts: [{name: config, mountPath: /mnt/shared/config}]",
+        pod="volumes: [{name: config, configMap: {name: config}}]",
+        image="apache/kafka:4.1.0",
+        replicas=1,
+    )
+    manifest += "\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: config}\n"
+    cluster = read_one(f'{manifest}data: {{server.properties: "{settings}"}}\n')
+    assert bool(cluster.unknown_nodes_reason) is not is_complete
