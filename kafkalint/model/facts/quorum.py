@@ -31,9 +31,10 @@ from kafkalint.model.facts.nodes import (
     zookeepers,
 )
 from kafkalint.model.facts.settings.resolution import effective, is_set
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import placeholder, split_list
 
 VOTER = regex(r"^\s*(\d{1,10})@(\[[^\]]+\]|[^:@\s]+):(\d+)\s*$")
+_NUMBERED_VOTER = regex(r"\s*\d+@[^,]+:\d+\s*")
 SERVER = regex(r"^server\.(\d{1,10})$")
 
 
@@ -97,7 +98,7 @@ def _kraft(cluster: Cluster) -> Quorum | None:
             value = effective(node, key)
             place = next(iter(value.origins), node.anchor)
             if key == QUORUM_KEYS[0] and (value.is_unknown or value.data):
-                return _static(cluster, value, place)
+                return _static(cluster, value, node.settings.get(key, value), place)
             if value.is_known and value.data:
                 reason = "controller.quorum.bootstrap.servers names addresses, not the voters"
                 size = unknown(reason, *value.origins)
@@ -108,13 +109,15 @@ def _kraft(cluster: Cluster) -> Quorum | None:
     return None
 
 
-def _static(cluster: Cluster, value: Value[Any], place: Origin) -> Quorum:
+def _static(cluster: Cluster, value: Value[Any], written: Value[Any], place: Origin) -> Quorum:
     entries = [str(entry) for entry in value.or_else(())]
     matches = filter(None, map(VOTER.match, entries))
     voters = [Voter(int(match[1]), match[2].strip("[]"), match[3], place) for match in matches]
     size = value.map(len)
-    if any("," in (placeholder(entry) or "") for entry in entries):
-        size = unknown("the voters have no value in these files", *value.origins)
+    if value.is_unknown and placeholder(text := str(written.or_else(""))):
+        listed = split_list(text)
+        if all(map(_NUMBERED_VOTER.fullmatch, listed)):  # only their hosts are unknown
+            size = known(len(listed), *value.origins)
     return _quorum(cluster, "kraft-static", size, voters, place)
 
 

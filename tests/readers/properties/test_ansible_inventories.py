@@ -6,6 +6,7 @@ import pytest
 
 from kafkalint.audit import Options
 from kafkalint.audit.reading import read_clusters
+from kafkalint.model.facts.quorum import quorum
 
 HOSTS = "inventories/prod/hosts"
 TASKS = "roles/kafka/tasks/main.yml"
@@ -206,3 +207,35 @@ def test_copy_of_the_collection_changes_its_defaults(settings):
 
 def test_sample_inventories_of_the_collection_are_ignored(read):
     assert read({"docs/sample_inventories/tls.yml": CONFLUENT})[0] == ()
+
+
+@pytest.mark.parametrize(
+    "hosts",
+    [
+        "[kafka_broker]\n<first ip>\n<second ip>\nk3.<domain>\n",
+        "[kafka_broker]\n<ip>\n<ip>\n<ip>\n",
+        "kafka_broker:\n  hosts:\n    <ip>:\n    <ip>:\n    <other ip>:\n",
+    ],
+)
+def test_each_placeholder_is_a_host_with_an_unknown_address(read, hosts):
+    (cluster,), _ = read({HOSTS: hosts})
+    assert [node.host.is_unknown for node in cluster.nodes] == [True] * 3
+
+
+@pytest.mark.parametrize(
+    ("target", "is_rendered"),
+    [("/etc/kafka/server.properties", True), ("{{ config }}", True), ("/srv/notes.txt", False)],
+)
+def test_template_is_recognized_by_its_destination(read, target, is_rendered):
+    files = PROJECT | {
+        TASKS: f"- template: src=node.j2 dest={target}\n",
+        "roles/kafka/vars/main.yml": "config: /etc/kafka/broker.properties\n",
+    }
+    files["roles/kafka/templates/node.j2"] = files.pop(TEMPLATE)
+    clusters, _ = read(files)
+    assert ([len(cluster.nodes) for cluster in clusters] == [3]) is is_rendered
+
+
+def test_voters_with_placeholder_hosts_are_counted(read):
+    (cluster,), _ = read(PROJECT | {HOSTS: "[kafka]\n<a>\n<b>\n<c>\n"})
+    assert quorum(cluster).size.data == 3

@@ -5,6 +5,7 @@ from __future__ import annotations
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import reader
 from kafkalint.readers.properties.brokers.detection import may_be_broker
+from kafkalint.readers.properties.file_grouping import has_other_format_name
 from kafkalint.readers.properties.zookeeper import may_be_zookeeper
 
 NAME = "ansible"
@@ -16,8 +17,10 @@ _NO_INVENTORY = regex(
     r"(?:^|/)(?:molecule|roles|templates|sample_inventories|(?:group|host)_vars)/"
     r"|ansible_collections/[^/]+/[^/]+/(?:docs|tests)/|hosts_example|\.(?:j2|te?m?pl|tftpl)\Z"
 )
-_INI_HOST = regex(rb"(?m)^\[[\w.-]+\]\s*+(?:[#;].*\s*+)*+\w[\w.:\[\]-]*+[ \t]*+(?:\r?$|#|\w+=)")
-_YAML_HOST = regex(rb"(?m)^ ++hosts:\s*+(?:#.*\s*+)*+(?:\{ ?)?[\"']?\w[\w.:\[\]-]*[\"']?:\s")
+_HOST = rb"(?:\w|<\w[\w .-]*+>)(?:[\w.:\[\]-]|<[\w .-]++>)*"
+"""A host name, range or address, with any placeholders such as `<broker-1>`."""
+_INI_HOST = regex(rb"(?m)^\[[\w.-]+\]\s*+(?:[#;].*\s*+)*+(?>%b)[ \t]*+(?:\r?$|#|\w+=)" % _HOST)
+_YAML_HOST = regex(rb"(?m)^ ++hosts:\s*+(?:#.*\s*+)*+(?:\{ ?)?[\"']?%b[\"']?:\s" % _HOST)
 _CONFLUENT = regex(rb"confluent\.(?:platform\.)?kafka_broker\b|_(?:custom|final)_properties\b")
 _VARIABLES = regex(r"(?:^|/)(?:group|host)_vars/")
 
@@ -40,7 +43,10 @@ def is_inventory(path: str, content: bytes) -> bool:
 def is_server_template(path: str, content: bytes) -> bool:
     """Return whether a file may be an Ansible template for a broker or a ZooKeeper server."""
     is_template = path.endswith(".j2") or ("roles/" in path and "/templates/" in path)
-    return is_template and (may_be_broker(path, content) or may_be_zookeeper(path, content))
+    if not is_template or has_other_format_name(path.removesuffix(".j2")):
+        return False
+    rendered = f"{path}.properties"  # its task chooses the name
+    return may_be_broker(rendered, content) or may_be_zookeeper(rendered, content)
 
 
 def is_confluent_file(path: str, content: bytes) -> bool:

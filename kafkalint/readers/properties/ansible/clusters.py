@@ -27,6 +27,7 @@ from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.zookeeper import is_zookeeper
 from kafkalint.readers.properties.zookeeper.server import Server
 from kafkalint.syntax import yaml
+from kafkalint.syntax.placeholders import literal
 
 _KAFKA = regex(r"(?i)kafka|broker|zookeeper")
 _KAFKA_GROUP = regex(r"(?im)^\[kafka|^ *+kafka[\w-]*:\s+(?:hosts|children|vars):")
@@ -92,9 +93,9 @@ def _read_site(site: Site, beside: HostFiles) -> Reading:
 
 def _rendered_files(site: Site) -> Iterator[_Placed]:
     for playbook in site.project.playbooks:
-        if any(play.configures_servers for play in playbook):
+        if any(play.templates for play in playbook):
             plays = [(play, site.hosts(play)) for play in playbook]
-            hosts = (host for play, hosts in plays if play.configures_servers for host in hosts)
+            hosts = (host for play, hosts in plays if play.templates for host in hosts)
             for host in dict.fromkeys(hosts):
                 for file in Host(site, host, dirname(playbook[0].node.path)).run(plays):
                     if _kind(file) == "zookeeper" or classify(file).is_broker:
@@ -204,7 +205,8 @@ def _cluster(site: Site, name: str, servers: Sequence[_Placed], beside: HostFile
             else BrokerFile(file).node(label, beside)
         )
         files = tuple(dict.fromkeys((file.path, site.inventory.path, *site.files)))
-        nodes.append(replace(node, host=known(host, origin), replicas=absent(origin), files=files))
+        machine = literal(known(host, origin))
+        nodes.append(replace(node, host=machine, replicas=absent(origin), files=files))
     templates = dict.fromkeys(file.path for _, file in servers)
     folders = [
         *dict.fromkeys(

@@ -22,6 +22,7 @@ from kafkalint.readers.properties.ansible.variables import (
     variable_files,
 )
 from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.readers.properties.file_grouping import is_named_properties
 from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Lazy, UnresolvedError, combine
 from kafkalint.readers.properties.settings import read_settings
 from kafkalint.syntax.tree_node import Node, Scalar
@@ -204,6 +205,8 @@ class Host(Variables):
             source, target = (self.text(step.argument(name), local) for name in ("src", "dest"))
             paths = self._tasks.find(step, "templates", source)
             for path in sorted(self.site.project.templates.intersection(paths)):
+                if not is_named_properties(path) and not is_named_properties(target):
+                    continue
                 if any(name.endswith("_string") for name in step.arguments):
                     raise UnreadableError("a task overrides the Jinja delimiters", path=path)
                 if text := self.workspace.read(path):

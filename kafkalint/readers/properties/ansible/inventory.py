@@ -12,12 +12,14 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.readers.properties.ansible.variables import definitions
 from kafkalint.syntax import yaml
+from kafkalint.syntax.placeholders import blank_to_fill_in
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
 
 _MAX_ENTRIES = 20_000
 _MAX_DEPTH = 20
 _SECTION = regex(r"\s*\[([^\s:\]]+)(?::(vars|children))?\]\s*(?:[#;].*)?")
+_WORD = regex(r"(?:<[\w .-]{1,64}>|\S)+")
 _RANGE = regex(r"\[(?:(\d{1,9}):(\d{1,9})|([a-zA-Z]):([a-zA-Z]))(?::([1-9]\d{0,8}))?\]")
 _HOST_VARIABLE = regex(r"""\s#.*|\s(\w+)=("[^"]*"|'[^']*'|\S*)""")
 _GROUP_VARIABLE = regex(r"^\s*(\w+)\s*=\s*(.*)")
@@ -108,7 +110,9 @@ class Inventory:
         self._spend(1)
         group = self.groups.setdefault(name, Member(node.origin))
         group.variables.update(definitions(node.get("vars")))
-        for entry in node.mapping("hosts") or ():
+        hosts = node.mapping("hosts")
+        repeated = [x for x in hosts.duplicates if blank_to_fill_in(x.key.text)] if hosts else []
+        for entry in (*repeated, *(hosts or ())):
             self._add(group, entry.key.text, entry.key.origin, definitions(entry.value))
         if host := node.word("hosts"):
             self._add(group, host, node.origin, {})
@@ -121,7 +125,7 @@ class Inventory:
         for number, line in enumerate(lines, 1):
             if line.strip()[:1] in "#;":
                 continue
-            name = line.split()[0]
+            name = _WORD.findall(line)[0]
             origin = Origin(self.path, Span(number, 1, number, line.index(name) + len(name) + 1))
             if section := _SECTION.fullmatch(line):
                 group, kind = self.groups.setdefault(section[1], Member(origin)), section[2]
@@ -150,6 +154,8 @@ class Inventory:
     def _add(self, group: Member, pattern: str, origin: Origin, variables: dict[str, Node]) -> None:
         for address in self._expand(pattern[:255]):
             name = address.partition(":")[0] if address.count(":") == 1 else address
+            if blank_to_fill_in(name) and name in group.hosts:  # each entry is another host
+                name = f"{name}-{len(group.hosts) + 1}"
             self.hosts.setdefault(name, Member(origin)).variables.update(variables)
             group.hosts.append(name)
 

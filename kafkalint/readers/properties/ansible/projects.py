@@ -26,11 +26,11 @@ _MERGE = regex(rb"(?m)^hash_behaviour\s*=\s*merge")
 
 @dataclass(frozen=True)
 class Play:
-    """A play with its steps, and whether one of them may configure a server."""
+    """A play with its steps, and the templates of servers that they may render."""
 
     node: Node
     steps: tuple[Step, ...]
-    configures_servers: bool
+    templates: frozenset[str]
 
 
 @dataclass(frozen=True)
@@ -114,9 +114,9 @@ class Projects:
             return None
         if relpath(root, self._workspace.repository(join(root, "ansible.cfg"))) != ".":
             paths = [*paths, *self._below(normpath(join(root, "../roles")))]
-        templates = frozenset(
+        candidates = frozenset(
             path
-            for path in filter(is_named_properties, paths)
+            for path in paths
             if path.endswith(".j2") or "/templates/" in path
             if is_server_template(path, content := self._content(path))
             and b"_final_properties" not in content  # a copy of cp-ansible
@@ -124,12 +124,14 @@ class Projects:
         parts = (dirname(path) for path in paths)
         roles = {dirname(x) for x in parts if basename(x) in ("tasks", "defaults", "vars", "meta")}
         tasks = Tasks(self._workspace, sorted(roles))
-        names = {"kafka", *(basename(path.partition("/templates/")[0]) for path in templates)}
+        names = {"kafka", *(basename(path.partition("/templates/")[0]) for path in candidates)}
         plays = tuple(
-            tuple(_play(node, tasks, templates) for node in elements(tasks.load(path)))
+            tuple(_play(node, tasks, candidates) for node in elements(tasks.load(path)))
             for path, content in playbooks.items()
             if any(name.encode() in content for name in names)
         )
+        rendered = (play.templates for playbook in plays for play in playbook)
+        templates = frozenset(filter(is_named_properties, candidates)).union(*rendered)
         settings = (self._content(path) for path in paths if basename(path) == "ansible.cfg")
         is_confluent = any(
             b"confluent." in content or b"name: kafka_broker" in content
@@ -139,12 +141,18 @@ class Projects:
         return Project(tasks, plays, templates, merges, is_confluent, folder or ".")
 
 
-def _play(node: Node, tasks: Tasks, templates: frozenset[str]) -> Play:
+def _play(node: Node, tasks: Tasks, candidates: frozenset[str]) -> Play:
     steps = tuple(tasks.of_play(node))
     sources = (
         path
         for step in steps
         if step.action == "template"
         for path in tasks.find(step, "templates", step.argument("src"))
+        if path in candidates and (is_named_properties(path) or _may_write_properties(step))
     )
-    return Play(node, steps, not templates.isdisjoint(sources))
+    return Play(node, steps, frozenset(sources))
+
+
+def _may_write_properties(step: Step) -> bool:
+    target = step.argument("dest")
+    return is_named_properties(target) or target.endswith("}}")
