@@ -27,7 +27,7 @@ from kafkalint.syntax.escapes import unescaped
 from kafkalint.workspace import discovery
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
-from kafkalint.workspace.exclusion import Excluded, is_program
+from kafkalint.workspace.exclusion import Excluded, is_kafka_archive, is_program
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files, report_path
 
@@ -41,7 +41,7 @@ _OVERWRITTEN = (
     "check before steps change it"
 )
 _SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
-_PACKED = "packed charts are not read: check the output of `helm template`"
+_PACKED = "no cluster could be read from this archive: check the output of `helm template`"
 
 
 def read_clusters(
@@ -128,7 +128,7 @@ def read_clusters(
     if options.standalone != readings.standalone:
         return read_clusters(paths, options, files.tracked)
     audited_files = {path for cluster in clusters for path in cluster.files}
-    for path in discovered.packed_charts:
+    for path in filter(is_kafka_archive, discovered.packed_charts):
         parent = path.rpartition("charts/")[0]
         if f"{parent}Chart.yaml" not in audited_files:
             is_off = parent.rstrip("/") in releases.switched_off

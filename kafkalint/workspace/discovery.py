@@ -81,7 +81,7 @@ class Discovery(NamedTuple):
     Attributes:
         named_files: The single files on the command line, including unclaimed ones, to which a
             claimed file may refer.
-        packed_charts: Archives of Helm charts for Kafka, which are not read.
+        packed_charts: Archives of Helm subcharts.
     """
 
     files: list[ClaimedFile]

@@ -75,7 +75,8 @@ TEST_DATA = regex(
 )
 """Matches a path in a directory of test inputs, which is the first group."""
 
-_PACKED_CHART = regex(r"(?:^|/)charts/(?:[\w.-]*-)?kafka-v?\d[\w.+-]*\.tgz\Z")
+_KAFKA_ARCHIVE = regex(r"[/-]kafka-v?\d[^/]*\Z")
+_PACKED_CHART = regex(r"(?:^|/)charts/[^\W_][\w.+-]*\.tgz\Z")
 
 _ANY = r"\[\^/\]\*"
 _FIXED = rf"(?:(?!{_ANY})(?:\[\^?\]?(?:\\.|[^]\\])*\]|\\.|[^][/()\\]))+"
@@ -120,8 +121,13 @@ def is_infrastructure_project(prefix: str, names: Iterable[str]) -> bool:
 
 
 def is_packed_chart(path: str) -> bool:
-    """Return whether `path` is the archive of a Kafka subchart."""
+    """Return whether `path` is the archive of a subchart."""
     return path.endswith(".tgz") and _PACKED_CHART.search(path) is not None
+
+
+def is_kafka_archive(path: str) -> bool:
+    """Return whether the archive of a subchart is named like a chart of Kafka."""
+    return _KAFKA_ARCHIVE.search(path) is not None
 
 
 class Excluded:

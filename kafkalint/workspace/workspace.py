@@ -17,6 +17,7 @@ from kafkalint.core.regex import regex
 from kafkalint.syntax.text import Text, decode
 from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.chart_archives import ChartArchives
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.walk import Walk
@@ -86,6 +87,7 @@ class Files:
         self.charts: list[ChartCoverage] = []
         self._texts: dict[str, Text | InputError | None] = {}
         self._folders: dict[str, tuple[str, ...]] = {}
+        self._archives = ChartArchives(self._boundary.referenced_content, self.left_out.add)
 
     def take(self, path: str, content: bytes) -> Text:
         """Decode and cache a file that was already read. Raises UnreadableError."""
@@ -103,7 +105,7 @@ class Files:
             self._boundary.refuse_changed(path)
         if path not in self._texts:
             self._texts[path] = self._load(path)
-        elif self._texts[path] is not None and path not in self._contents:
+        elif self._texts[path] is not None and not self._is_in_memory(path):
             self._boundary.refuse_private(path)  # cached for its own audit, not for references
         text = self._texts[path]
         if isinstance(text, InputError):
@@ -129,9 +131,15 @@ class Files:
         return self._boundary.files_in(report_path(folder or "."), or_folders=True)
 
     def below(self, folder: str) -> Sequence[str]:
-        """Return the paths of all possible configuration files below a directory."""
-        walk = Walk(report_path(folder or "."), Excluded(), self._boundary, gitignore=False)
-        return [step.path for step in walk if not self.is_hidden(step.path)]
+        """Return the paths of possible configuration files and chart archives below a directory."""
+        folder = report_path(folder or ".")
+        if members := self._archives.around(folder):
+            return sorted(path for path in members if path.startswith(f"{folder}/"))
+        walk = Walk(folder, Excluded(), self._boundary, gitignore=False)
+        paths = [step.path for step in walk]
+        # An ignored archive is a download, which another checkout of this revision lacks.
+        paths += [path for path in walk.packed_charts if not self.is_ignored(path)]
+        return [path for path in paths if not self.is_hidden(path)]
 
     def enclosing_chart(self, path: str) -> str | None:
         """Return the directory of the outermost Helm chart that contains a file, or None."""
@@ -155,7 +163,7 @@ class Files:
 
     def trust_group(self, path: str) -> str:
         """Return the file's `Boundary.trust_group`; standard input is in the default group."""
-        return "" if path in self._contents else self._boundary.trust_group(path)
+        return "" if self._is_in_memory(path) else self._boundary.trust_group(path)
 
     @property
     def tracked(self) -> TrackedFiles:
@@ -248,9 +256,12 @@ class Files:
         """Return a hash of each loaded file, for comparisons within this process."""
         return {path: hash(text) for path in self._texts if (text := self.content(path))}
 
+    def _is_in_memory(self, path: str) -> bool:
+        return path in self._contents or path in self._archives.around(path)
+
     def _load(self, path: str) -> Text | InputError | None:
         try:
-            content = self._contents.get(path)
+            content = self._contents.get(path, self._archives.around(path).get(path))
             if content is None:
                 content = self._boundary.referenced_content(path)
             if os.path.basename(path) == "modules.json":
@@ -263,7 +274,8 @@ class Files:
 
     def _scan(self, folder: str) -> tuple[str, ...]:
         inside = "" if folder == "." else folder
-        here = {path for path in self._contents if os.path.dirname(path) == inside}
+        in_memory = (*self._contents, *self._archives.around(folder))
+        here = {path for path in in_memory if os.path.dirname(path) == inside}
         paths = here.union(self._boundary.files_in(folder))
         return tuple(sorted(paths))
 

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.readers.kubernetes.helm import helmignore
+from kafkalint.readers.kubernetes.helm import bundled_charts, chart_values, helmignore
 from kafkalint.syntax import yaml
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.go_templates.data import from_node
@@ -117,19 +117,35 @@ class ChartIndex:
             for name in ("Chart.yaml", "requirements.yaml")
             if self.mentions(folder, name, "dependencies")
         ]
+        items = [x for owner in filter(None, owners) for x in owner.sequence("dependencies") or ()]
+        vendored = self._archives(folder, items) | vendored
         declared = [
             Dependency(
                 item.word("alias") or name,
                 vendored.get(name) or self._locate(item, folder),
                 from_node(item, Marks()),
             )
-            for owner in filter(None, owners)
-            for item in owner.sequence("dependencies") or ()
+            for item in items
             if (name := item.word("name"))
         ]
         used = {dependency.folder for dependency in declared}
         implicit = [Dependency(name, at, {}) for name, at in vendored.items() if at not in used]
         return list({item.key: item for item in (*implicit, *declared)}.values())
+
+    def _archives(self, folder: str, declared: Sequence[Node]) -> dict[str, str]:
+        """Return the packed subcharts by name, except known charts.
+
+        The data for a known chart also covers its start scripts, which rendering leaves unread.
+        """
+        references = ([x.word(key) for key in ("repository", "name", "version")] for x in declared)
+        known = {x[1] for x in references if chart_values.recognise(*x) or bundled_charts.find(*x)}
+        return {
+            name: path
+            for path in self.below(folder)
+            if path.endswith(".tgz") and posixpath.dirname(path) == posixpath.join(folder, "charts")
+            if path in self.files(folder) and (name := self._word(path, "name"))
+            if name not in known
+        }
 
     def _locate(self, dependency: Node, parent: str) -> str | None:
         """Find a chart by its path, or else the nearest one with its name and version."""

@@ -58,9 +58,17 @@ _HELM = "v3.19.0"
 _NOTES = "NOTES.txt"
 _ENDINGS = (".yaml", ".yml", ".tpl")
 _SERVER = regex(
-    r"(?:[iI]mage|[rR]epository|[nN]ame)[\"']?[ \t]*:.{0,300}(?:kafka|zookeeper|confluentinc)"
+    r"(?:[iI]mage|[rR]epository)[\"']?[ \t]*:.{0,300}(?:kafka|zookeeper|confluentinc)"
     r"|(?:strimzi|confluent|banzaicloud)\.io/"
 )
+_SERVER_NAME = regex(r"[nN]ame[\"']?[ \t]*:.{0,300}(?:kafka|zookeeper|confluentinc)")
+_KIND = regex(r"(?m)^kind:(.*)")
+_RELEVANT_KIND = regex(
+    r"Kafka|Set\b|Deployment|Pod|Job|ConfigMap|Service\b|Monitor|Scrape|Rule|Alert|Prometheus"
+    r"|Application|HelmRelease|List|\{\{"
+)
+"""Kinds that can run, configure, expose or monitor a cluster, or that a template computes."""
+_UNIT_TEST = regex(r"(?m)^ ++asserts:")
 _BUILTIN = regex(
     r"(?:networking|storage|apiextensions|admissionregistration|scheduling|coordination|discovery"
     r"|authentication|(?:rbac\.)?authorization)\.k8s\.io"
@@ -179,7 +187,14 @@ def _is_manifest(path: str) -> bool:
 
 def _names_server(text: Text | None) -> bool:
     plain = text.plain if text else ""
-    return any(word in plain for word in _WORDS) and _SERVER.search(plain) is not None
+    if not any(word in plain for word in _WORDS):
+        return False
+    if _SERVER.search(plain):
+        return True
+    # Applications also name their credentials, roles and autoscalers after Kafka.
+    kinds = _KIND.findall(plain) if text and _TEMPLATE.search(f"/{text.path}") else []
+    is_relevant = any(map(_RELEVANT_KIND.search, kinds)) if kinds else not _UNIT_TEST.search(plain)
+    return bool(_SERVER_NAME.search(plain) and (is_relevant or _DEPLOYMENT.search(plain)))
 
 
 @lru_cache(maxsize=2)
@@ -380,7 +395,10 @@ class _Renderer:
                 self._cut_short(posixpath.join(parents[-1], "Chart.yaml"), reason)
             return None
         is_wanted = (
-            folder.startswith(posixpath.join(parents[-1], "charts/"))
+            (
+                folder.startswith(posixpath.join(parents[-1], "charts/"))
+                and not folder.endswith(".tgz")
+            )
             or self._index.installs_kafka(folder)
             or _SERVER_IMAGE.search(str(over)) is not None
         )

@@ -92,6 +92,7 @@ def render_charts(
     `built` holds the releases that Kustomize overlays build, with the resources that they use.
     """
     paths = [*(file.path for file in discovered.files), *(f"{path}/" for path in selection.paths)]
+    paths += discovered.packed_charts
     folders = {files.enclosing_chart(path.removeprefix("./")) for path in paths}
     is_excerpt = any(
         path.endswith((".yaml", ".yml", ".gotmpl"))

@@ -8,6 +8,8 @@ import pytest
 from folders import write
 
 from kafkalint.audit import Options, audit_paths
+from kafkalint.readers.kubernetes.helm.local_charts import has_server
+from kafkalint.workspace.workspace import Files
 
 RELEASES = "releases:\n- {name: bus, chart: fork/cp-kafka}\n"
 OPTIONAL = """\
@@ -55,3 +57,16 @@ def test_disabled_packed_chart_says_how_to_enable_it(tmp_path: Path) -> None:
     write(tmp_path / "app/charts", {"kafka-20.0.0.tgz": ""})
     (notice,) = audit_paths(["."], Options()).notices
     assert "--values" in notice.message
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_rendered"), [("Secret", False), ("StatefulSet", True), ("PrometheusRule", True)]
+)
+def test_chart_is_rendered_only_for_kinds_of_a_cluster(
+    tmp_path: Path, kind: str, is_rendered: bool
+) -> None:
+    write(tmp_path / "app", {"Chart.yaml": "name: app\n"})
+    write(tmp_path / "app/templates", {"a.yaml": f"kind: {kind}\nmetadata: {{name: kafka}}\n"})
+    write(tmp_path / "app/tests", {"a.yaml": "tests:\n- it: works\n  asserts: [{name: kafka}]\n"})
+    files = Files()
+    assert has_server("app", files.read, files.below) is is_rendered

@@ -1,0 +1,102 @@
+"""Subcharts that are vendored as archives."""
+
+from __future__ import annotations
+
+import io
+import json
+import subprocess
+import tarfile
+from pathlib import Path
+
+import pytest
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.cli import run
+from kafkalint.workspace import chart_archives
+from kafkalint.workspace.workspace import Files
+
+ARCHIVE = Path("app/charts/bus-2.0.0.tgz")
+VALUES = Path("app/values.yaml")
+BUS = {
+    "bus/Chart.yaml": b"name: bus\nversion: 2.0.0\n",
+    "bus/values.yaml": b"isr: 1\n",
+    "bus/templates/cluster.yaml": b"""\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: bus}
+spec:
+  kafka:
+    replicas: 3
+    listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+    storage: {type: persistent-claim, size: 10Gi}
+    config:
+      default.replication.factor: 3
+      min.insync.replicas: {{ .Values.isr }}
+  zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 1Gi}}
+""",
+}
+MIN_ISR = ("--select", "min-isr-too-low", "--env", "production")
+
+
+def packed(files: dict[str, bytes], link: str = "") -> bytes:
+    stream = io.BytesIO()
+    with tarfile.open(fileobj=stream, mode="w:gz") as archive:
+        for name, content in files.items():
+            member = tarfile.TarInfo(name)
+            member.size = len(content)
+            if name == link:
+                member.type, member.linkname = tarfile.SYMTYPE, "/etc/passwd"
+            archive.addfile(member, io.BytesIO(content))
+    return stream.getvalue()
+
+
+@pytest.fixture(autouse=True)
+def _chart(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    ARCHIVE.parent.mkdir(parents=True)
+    ARCHIVE.write_bytes(packed(BUS))
+    Path("app/Chart.yaml").write_text("name: app\n")
+
+
+@pytest.mark.parametrize(("values", "status"), [("{}", 1), ("bus: {isr: 2}", 0)])
+def test_archive_is_rendered_with_the_values_of_its_parent(values: str, status: int) -> None:
+    VALUES.write_text(values)
+    assert run(["check", *MIN_ISR]) == status
+
+
+def test_nested_archive_is_rendered() -> None:
+    ARCHIVE.write_bytes(packed({"a/Chart.yaml": b"name: a", "a/charts/bus-2.tgz": packed(BUS)}))
+    assert run(["check", *MIN_ISR]) == 1
+
+
+def test_fix_neither_edits_nor_unpacks_an_archive() -> None:
+    content, paths = ARCHIVE.read_bytes(), sorted(Path().rglob("*"))
+    assert run(["fix", "--write", "--unsafe", *MIN_ISR]) in (0, 1)
+    assert (ARCHIVE.read_bytes(), sorted(Path().rglob("*"))) == (content, paths)
+
+
+def test_pull_request_compares_the_archives(capsys: pytest.CaptureFixture[str]) -> None:
+    for words in ("init", "add .", "-c user.name=a -c user.email=a@b.c commit -m base"):
+        subprocess.run(["git", *words.split()], check=True, capture_output=True)
+    VALUES.write_text("{}")
+    assert run(["check", "--since=HEAD", "--suppressions-from=HEAD", "--format=json"]) == 0
+    assert {x["new"] for x in json.loads(capsys.readouterr().out)["findings"]} == {False}
+
+
+def test_links_and_escaping_names_are_ignored() -> None:
+    names = ("bus/../../values.yaml", "/bus/a.yaml", "bus/a\n.yaml", "bus/link.yaml")
+    ARCHIVE.write_bytes(packed(BUS | dict.fromkeys(names, b""), link=names[-1]))
+    assert len(Files().below(str(ARCHIVE))) == len(BUS)
+
+
+@pytest.mark.parametrize("limit", ["MAX_BYTES", "MAX_TOTAL_BYTES", "MAX_MEMBERS"])
+def test_archive_beyond_a_limit_is_reported(limit: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(chart_archives, limit, 2)
+    report = audit_paths(["."], Options())
+    assert not report.clusters
+    assert [notice.path for notice in report.notices] == [str(ARCHIVE)]
+
+
+def test_truncated_archive_is_a_missing_dependency() -> None:
+    ARCHIVE.write_bytes(packed(BUS)[:100])
+    assert run(["check"]) == 3
