@@ -10,10 +10,12 @@ Paths are relative to the working directory. The findings and notices of a repor
 """
 
 from kafkalint.audit.configuration import find as find_configuration
-from kafkalint.audit.pipeline import Options, audit_against, audit_clusters, audit_paths, load_rules
-from kafkalint.audit.reading import read_clusters
+from kafkalint.audit.evaluation import load_rules
+from kafkalint.audit.options import Inputs, Options
+from kafkalint.audit.pipeline import audit_against, audit_clusters, audit_paths, read_clusters
 
 __all__ = [
+    "Inputs",
     "Options",
     "audit_against",
     "audit_clusters",

@@ -11,7 +11,7 @@ from contextlib import chdir
 from pathlib import Path
 
 from kafkalint.audit import Options, audit_paths, load_rules
-from kafkalint.audit.reading import STANDARD_INPUT
+from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace

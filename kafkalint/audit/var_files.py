@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
+from kafkalint.audit.options import Inputs, Options
 from kafkalint.core.errors import InputError, UsageError
+from kafkalint.core.record import replace
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
 from kafkalint.syntax import dotenv
 from kafkalint.workspace.boundary import Boundary
@@ -13,6 +15,18 @@ from kafkalint.workspace.tfvars import ENDINGS as TERRAFORM
 from kafkalint.workspace.workspace import Files
 
 TF_VAR = "TF_VAR_"
+
+
+def with_variables(options: Options, paths: Sequence[str], tf_var_env: bool = False) -> Options:
+    """Return the options with the variables of files and of `TF_VAR_*`. Raises UsageError."""
+    variables = of_environment(options.suppressions_from) if tf_var_env else {}
+    inputs = Inputs(
+        variables | read(paths, options.suppressions_from),
+        tuple(path for path in paths if path.endswith(TERRAFORM)),
+        tuple(path for path in paths if not path.endswith(TERRAFORM)),
+        options.inputs.values,
+    )
+    return replace(options, inputs=inputs)
 
 
 def read(paths: Iterable[str], base: str = "") -> dict[str, str]:

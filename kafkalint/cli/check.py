@@ -19,11 +19,7 @@ from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk
 
 if TYPE_CHECKING:
-    from kafkalint.audit import Options
     from kafkalint.engine.findings import Report
-
-TERRAFORM = (".tfvars", ".tfvars.json")
-"""Suffixes of Terraform variable files."""
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -96,19 +92,20 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     outcome.check_output_directories(args.outputs)
     piped = _stdin(args.paths, args.stdin_filename)
 
-    from kafkalint.audit import audit_paths
+    from kafkalint.audit import Inputs, audit_paths
+    from kafkalint.audit.var_files import with_variables
     from kafkalint.workspace.workspace import report_path
 
     chosen = outcome.audit_options(
         ctx,
         suppressions=not args.no_suppressions,
         suppressions_from=args.suppressions_from,
-        values=tuple(map(report_path, args.values)),
+        inputs=Inputs(values=tuple(map(report_path, args.values))),
         stdin=piped,
         progress=ctx.with_resource(progress()),
         stdin_filename=args.stdin_filename or "",
     )
-    supply = partial(_with_variables, tf_var_env=args.tf_var_env)
+    supply = partial(with_variables, tf_var_env=args.tf_var_env)
     chosen = supply(chosen, args.var_files)
     report = audit_paths(args.paths, chosen)
     if not args.since and not args.suppressions_from:
@@ -137,21 +134,6 @@ def _label_baseline(report: Report, ctx: click.Context, revision: str) -> Report
     except UsageError:  # the change may be the repair of this file
         return report
     return replace(report, findings=tuple(finding._replace(new=True) for finding in findings))
-
-
-def _with_variables(chosen: Options, var_files: Sequence[str], tf_var_env: bool) -> Options:
-    if not var_files and not tf_var_env:
-        return replace(chosen, variables={}, var_files=(), env_files=(), private_files=())
-    from kafkalint.audit.var_files import of_environment, read
-
-    variables = of_environment(chosen.suppressions_from) if tf_var_env else {}
-    return replace(
-        chosen,
-        variables=variables | read(var_files, chosen.suppressions_from),
-        var_files=tuple(path for path in var_files if path.endswith(TERRAFORM)),
-        env_files=tuple(path for path in var_files if not path.endswith(TERRAFORM)),
-        private_files=tuple(var_files) if chosen.suppressions_from else (),
-    )
 
 
 def _stdin(paths: Sequence[str], filename: str | None) -> bytes | None:

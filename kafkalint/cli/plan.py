@@ -7,8 +7,8 @@ from typing import Any
 
 import click
 
+from kafkalint.audit import read_clusters
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.audit.reading import read_clusters
 from kafkalint.cli import BUG, options, outcome, running_cluster
 from kafkalint.cli.configured import Command, configuration_of
 from kafkalint.core.errors import UsageError

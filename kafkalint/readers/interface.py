@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import importlib
 import posixpath
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from typing import NamedTuple, Protocol
 
 from kafkalint.core.errors import InputError
@@ -127,6 +127,32 @@ class Reading(Record):
     def cut_short(self, path: str, reason: str) -> None:
         """Record a notice that part of a file is not audited."""
         self.notices.append(Notice("unreadable", path, 0, reason))
+
+
+class Traits(Record):
+    """How the pipeline treats a reader.
+
+    Attributes:
+        group: Returns the key of the files that are read together with a file.
+        binary_notice: Returns the notice kind and message for claimed content that is not text.
+        revise_notices: Returns the notices that still hold for the audited clusters.
+        claims_programs: Whether it is also offered source code.
+        needs_clusters: Whether it is skipped if nothing else concerns Kafka.
+        may_be_outdated: Whether its files are generated from others, which they must not replace
+            in a pull request.
+        is_mountable: Whether its files for production are audited by themselves if only clusters
+            of other environments use them.
+    """
+
+    group: Callable[[SourceFile], Hashable] = lambda file: file.unit
+    binary_notice: Callable[[bytes], tuple[str, str]] = lambda content: ("", "")
+    revise_notices: Callable[[Iterable[Notice], Sequence[Cluster]], Iterable[Notice]] = (
+        lambda notices, audited: notices
+    )
+    claims_programs: bool = False
+    needs_clusters: bool = False
+    may_be_outdated: bool = False
+    is_mountable: bool = False
 
 
 def reader(

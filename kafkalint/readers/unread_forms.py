@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import Reading
+from kafkalint.readers.interface import Reading, Traits
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.workspace.exclusion import is_program
 
@@ -401,3 +401,6 @@ def _notice(path: str, content: bytes) -> Notice | None:
     if is_program(path) and _NOT_DEPLOYED.search(path):
         return None
     return next(filter(None, (form.notice(path, content) for form in _FORMATS)), None)
+
+
+TRAITS = Traits(revise_notices=without_audited, claims_programs=True)

@@ -81,9 +81,9 @@ def test_clusters_of_one_file_are_fixed_with_few_readings(
 """
     Path("compose.yml").write_text("services:\n" + "".join(map(broker.format, range(8))))
     readings = []
-    read = audit.read_clusters
+    read = audit.pipeline.read
     monkeypatch.setattr(
-        audit.pipeline, "read_clusters", lambda *arguments: readings.append(1) or read(*arguments)
+        audit.pipeline, "read", lambda *arguments: readings.append(1) or read(*arguments)
     )
 
     fixed = rounds.fix(

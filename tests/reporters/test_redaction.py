@@ -15,7 +15,7 @@ import pytest
 from effort import effort
 
 from kafkalint import reporters
-from kafkalint.audit import Options, audit_paths
+from kafkalint.audit import Inputs, Options, audit_paths
 from kafkalint.cli import run
 from kafkalint.core.errors import UsageError
 from kafkalint.engine.findings import Report
@@ -606,7 +606,7 @@ def test_no_piece_of_a_secret_is_in_a_report(pieces: str) -> None:
     secret = f"Ba{password(random.Random(5))}"
     line = f"message.max.bytes=<${{{pieces}}}>"
     text = MSK.format(declared="", default="1", line=line, name="x")
-    shown = everything(audited(Options(variables={"given": secret}), main_tf=text))
+    shown = everything(audited(Options(inputs=Inputs(variables={"given": secret})), main_tf=text))
     made = " ".join(secret), secret[:4], secret.replace("a", "a "), secret.lower()
     assert not [text for text in (*made, b64encode(secret.encode()).decode()) if text in shown]
 
@@ -614,7 +614,9 @@ def test_no_piece_of_a_secret_is_in_a_report(pieces: str) -> None:
 def test_no_piece_of_a_secret_is_in_a_report_on_a_template() -> None:
     secret = password(random.Random(6))
     text = "node.id=1\nprocess.roles=broker\nlog.retention.hours={{ GIVEN | list | join(' ') }}\n"
-    shown = everything(audited(Options(variables={"GIVEN": secret}), server_properties_j2=text))
+    shown = everything(
+        audited(Options(inputs=Inputs(variables={"GIVEN": secret})), server_properties_j2=text)
+    )
     assert " ".join(secret) not in shown
 
 
@@ -651,7 +653,10 @@ def test_a_value_of_the_users_own_variables_is_named_and_not_shown() -> None:
     text = MSK.format(declared="", default="1", line="message.max.bytes=${var.given}", name="x")
     Path("own").mkdir()
     Path("own/prod.tfvars").write_text(f'given = "{secret}"\n', encoding="utf-8")
-    for options in (Options(var_files=("own/prod.tfvars",)), Options(variables={"given": secret})):
+    for options in (
+        Options(inputs=Inputs(var_files=("own/prod.tfvars",))),
+        Options(inputs=Inputs(variables={"given": secret})),
+    ):
         shown = everything(audited(options, main_tf=text))
         assert secret not in shown
         assert "message.max.bytes=‹given›" in shown
@@ -661,7 +666,7 @@ def test_a_value_of_the_users_own_variables_is_named_and_not_shown() -> None:
 def test_pull_request_report_hides_workflow_variables(function: str) -> None:
     given = "Payments-Division"
     text = MSK.format(declared="", default="1", line=f"message.max.bytes=${{{function}}}", name="x")
-    options = Options(variables={"given": given}, suppressions_from="HEAD")
+    options = Options(inputs=Inputs(variables={"given": given}), suppressions_from="HEAD")
     shown = everything(audited(options, main_tf=text))
     assert given.upper() not in shown
     assert "_".join(given) not in shown
@@ -676,7 +681,9 @@ Resources:
     Type: AWS::MSK::Cluster
     Properties: {{ClusterName: {name}, KafkaVersion: 3.9.x}}
 """
-    options = Options(variables={"given": "Payments-Division"}, suppressions_from="HEAD")
+    options = Options(
+        inputs=Inputs(variables={"given": "Payments-Division"}), suppressions_from="HEAD"
+    )
     report = audited(options, stack_yaml=text)
     assert report.clusters
     assert "Payments_Division" not in everything(report)
@@ -920,7 +927,7 @@ services:
 def test_declared_secret_uncovers_no_rest_of_a_supplied_value() -> None:
     text = f"{SERVICE}      KAFKA_COMPRESSION_TYPE: pad-1${{HOST}}\n"
     text += "      KAFKA_SSL_KEY_PASSWORD: pad-1b\n"
-    options = Options(variables={"HOST": "b1.internal.example"})
+    options = Options(inputs=Inputs(variables={"HOST": "b1.internal.example"}))
     shown = everything(audited(options, compose_yml=text))
     assert "pad-1‹HOST›" in shown
     assert "internal.example" not in shown

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import Traits, reader
 
 NAME = "prometheus"
 
@@ -29,3 +29,4 @@ def claims(path: str, content: bytes) -> bool:
 
 
 read = reader("kafkalint.readers.alerts.alerting_rules")
+TRAITS = Traits(needs_clusters=True)

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.audit import Options
-from kafkalint.audit.reading import read_clusters
+from kafkalint.audit import Options, read_clusters
 from kafkalint.model.facts.quorum import quorum
 
 HOSTS = "inventories/prod/hosts"

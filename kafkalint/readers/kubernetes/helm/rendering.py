@@ -2,49 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.unread import UnreadInput
-from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.readers.interface import SourceFile
 from kafkalint.readers.kubernetes import helm
+from kafkalint.readers.renderers import Rendering, Selection
 from kafkalint.workspace.discovery import Claims, Discovery
-from kafkalint.workspace.exclusion import Excluded
+from kafkalint.workspace.exclusion import is_kafka_archive
 from kafkalint.workspace.workspace import Files, report_path
 
 if TYPE_CHECKING:
     from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
 
 
-@dataclass(frozen=True)
-class Selection:
-    """The paths to check and the files of --values.
-
-    `is_exact` means that `paths` list every file of the wanted units.
-    """
-
-    paths: Sequence[str]
-    excluded: Excluded
-    values: Sequence[str] = ()
-    is_exact: bool = False
-
-    def includes(self, path: str) -> bool:
-        """Return whether a file is at or below one of the paths and is not excluded."""
-        is_here = "." in self.paths and not path.startswith(("/", "../"))
-        is_below = is_here or any(f"{path}/".startswith(f"{start}/") for start in self.paths)
-        return is_below and not self.excluded.ignores(path)
+_SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
+_PACKED = "no cluster could be read from this archive: check the output of `helm template`"
 
 
 @dataclass(frozen=True)
-class Output:
+class Output(Rendering):
     """The result of evaluating Helm releases.
 
     Attributes:
-        manifests: A (reader name, file) pair for every claim of a rendered manifest.
-        reading: The clusters of known public charts, and all notices.
+        packed: The archives of subcharts.
         values_files: The files that belong to a release and are not standalone values.
         defaults: The units of the charts that are rendered with their defaults, by template.
         switched_off: The directories of the charts whose values disable their Kafka dependency.
@@ -52,8 +38,7 @@ class Output:
     """
 
     charts: list[RenderedChart] = field(default_factory=list)
-    manifests: list[tuple[str, SourceFile]] = field(default_factory=list)
-    reading: Reading = field(default_factory=Reading)
+    packed: tuple[str, ...] = ()
     values_files: set[str] = field(default_factory=set)
     defaults: dict[str, Unit] = field(default_factory=dict)
     switched_off: set[str] = field(default_factory=set)
@@ -79,8 +64,17 @@ class Output:
             return replace(cluster, unread=(*cluster.unread, unread))
         return cluster
 
+    def unchecked(self, audited: Sequence[Cluster]) -> Iterator[Notice]:
+        """Yield a notice for each archive whose parent chart has no audited cluster."""
+        audited_files = {path for cluster in audited for path in cluster.files}
+        for path in filter(is_kafka_archive, self.packed):
+            parent = path.rpartition("charts/")[0]
+            if f"{parent}Chart.yaml" not in audited_files:
+                is_off = parent.rstrip("/") in self.switched_off
+                yield Notice("skipped", path, 0, _SWITCHED_OFF if is_off else _PACKED)
 
-def render_charts(
+
+def render(
     discovered: Discovery,
     selection: Selection,
     files: Files,
@@ -104,8 +98,9 @@ def render_charts(
     if folders <= {None} and not (
         is_claimed or selection.values or (is_excerpt and not discovered.files)
     ):
-        return Output()
+        return Output(packed=discovered.packed_charts)
     from kafkalint.readers.kubernetes.helm.units import Units
 
     charts = {folder for folder in folders if folder is not None}
-    return Units(selection, files, claims).evaluate(discovered, charts, built)
+    output = Units(selection, files, claims).evaluate(discovered, charts, built)
+    return replace(output, packed=discovered.packed_charts)

@@ -32,7 +32,8 @@ from kafkalint.readers.kubernetes.helm.helmfiles import Helmfile
 from kafkalint.readers.kubernetes.helm.known_dependencies import KnownCharts
 from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
 from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
-from kafkalint.readers.kubernetes.helm.rendering import Output, Selection
+from kafkalint.readers.kubernetes.helm.rendering import Output
+from kafkalint.readers.renderers import Selection
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import plain
 from kafkalint.workspace.discovery import Claims, Discovery

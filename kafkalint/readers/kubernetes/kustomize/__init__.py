@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 import posixpath
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from functools import cache, lru_cache
 from pathlib import PurePosixPath
-from typing import NamedTuple
 
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.model import Cluster
+from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.renderers import Rendering, Selection
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import Discovery
-from kafkalint.workspace.exclusion import Excluded
 
 PATCH_DEPTH = 3
 """The directory levels searched for the kustomization of a single file."""
@@ -23,16 +25,20 @@ _MAX_SEARCHED = 3_000  # characters; it is cheaper to parse a longer kustomizati
 _PATH = regex(r"(?a)[\w./+@-]+")
 
 
-class Overlays(NamedTuple):
+@dataclass(frozen=True)
+class Overlays(Rendering):
     """The result of all builds.
 
     Attributes:
-        built: A (reader name, file) pair for every claim of a built manifest.
         replaced: The (reader name, path) pairs of inputs, which are not read by themselves.
     """
 
-    built: list[tuple[str, SourceFile]]
-    replaced: set[tuple[str, str]]
+    replaced: set[tuple[str, str]] = field(default_factory=set)
+    notices: list[Notice] = field(default_factory=list)
+
+    def unchecked(self, audited: Sequence[Cluster]) -> list[Notice]:
+        """Return the notices for what the builds left out."""
+        return self.notices
 
     def remaining(self, discovered: Discovery) -> Discovery:
         """Return the discovered files without the claims that the builds replace."""
@@ -43,10 +49,11 @@ class Overlays(NamedTuple):
         return discovered._replace(files=files)
 
 
-def build_overlays(
-    discovered: Discovery, excluded: Excluded, workspace: Workspace, notices: list[Notice]
+def render(
+    discovered: Discovery, selection: Selection, workspace: Workspace, *_: object
 ) -> Overlays:
-    """Build the overlays that concern Kafka, and add notices for what is left out."""
+    """Build the overlays that concern Kafka."""
+    notices: list[Notice] = []
     around = {
         str(folder)
         for path in discovered.named_files
@@ -63,8 +70,8 @@ def build_overlays(
         if has_flux or has_kafka_beside or _may_reach_kafka(kustomizations, workspace):
             from kafkalint.readers.kubernetes.kustomize import units
 
-            return units.build_all(discovered, excluded, workspace, notices)
-    return Overlays([], set())
+            return units.build_all(discovered, selection, workspace)
+    return Overlays(notices=notices)
 
 
 @lru_cache(maxsize=1024)

@@ -23,11 +23,11 @@ from kafkalint.readers.kubernetes.kustomize import (
 )
 from kafkalint.readers.kubernetes.kustomize.kustomizations import Kustomization, Loader, is_remote
 from kafkalint.readers.kubernetes.kustomize.resources import Build, Resource
+from kafkalint.readers.renderers import Selection
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import ClaimedFile, Discovery
-from kafkalint.workspace.exclusion import Excluded
 
 _READERS = (cfk, helm, koperator, strimzi, workloads)
 _FLUX_RELEASE = regex(r"\bkind\W{1,4}HelmRelease")
@@ -46,11 +46,10 @@ _OMITTED = f"{NO_CLUSTER}: its kustomization omits it; pass the file by name to 
 _ADVICE = "check the output of `kustomize build`"
 
 
-def build_all(
-    discovered: Discovery, excluded: Excluded, workspace: Workspace, notices: list[Notice]
-) -> Overlays:
+def build_all(discovered: Discovery, selection: Selection, workspace: Workspace) -> Overlays:
     """Build the entry points that concern Kafka, and add notices for what is left out."""
-    built, replaced = result = Overlays([], set())
+    result, excluded = Overlays(), selection.excluded
+    built, replaced, notices = result.manifests, result.replaced, result.notices
     loader, steps = Loader(workspace), _MAX_STEPS
     named = discovered.named_files | {file.path for file in discovered.files if file.named}
     tops = entry_points.find(discovered, loader)

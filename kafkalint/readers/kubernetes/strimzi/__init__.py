@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import Traits, reader
+from kafkalint.readers.kubernetes.helm import helmfile_environment
 from kafkalint.syntax.manifest_files import is_named_manifest
 
 NAME = "strimzi"
@@ -23,3 +24,7 @@ def claims(path: str, content: bytes) -> bool:
 
 
 read = reader(f"{__name__}.clusters", lambda file: "kafka.strimzi.io" in file.text.plain)
+# Topics, users and the operator are often in other overlays or releases than their Kafka.
+TRAITS = Traits(
+    group=lambda file: None if file.text.built else helmfile_environment(file) or file.unit
+)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.properties.brokers.detection import looks_like_broker, may_be_broker
 from kafkalint.syntax.text import Text
 
@@ -18,3 +18,4 @@ def refusal(content: bytes) -> tuple[str, str]:
 
 
 read = reader("kafkalint.readers.properties.brokers.clusters")
+TRAITS = Traits(binary_notice=refusal, is_mountable=True)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.audit import Options, audit_paths
+from kafkalint.audit import Inputs, Options, audit_paths
 
 BITNAMI = "https://charts.bitnami.com/bitnami"
 DESCRIPTION = "apiVersion: v2\nname: events\nversion: 1.0.0\n"
@@ -85,7 +85,7 @@ def size(count: object) -> str:
 
 
 def replicas(path: str = ".", *values: str, software: str = "kafka") -> dict[str, int]:
-    report = audit_paths([path], Options(values=values))
+    report = audit_paths([path], Options(inputs=Inputs(values=values)))
     assert not report.notices
     names = [cluster.unit.name if cluster.unit else "" for cluster in report.clusters]
     assert len(set(names)) == len(names)

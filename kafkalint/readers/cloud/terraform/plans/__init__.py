@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import Traits, reader
 
 NAME = "terraform-json"
 _MARKS = (b'"format_version"', b'"terraform_version"', b'"@module":"terraform.ui"')
@@ -38,3 +38,4 @@ def refusal(content: bytes) -> tuple[str, str]:
 
 
 read = reader("kafkalint.readers.cloud.terraform.plans.clusters")
+TRAITS = Traits(binary_notice=refusal, may_be_outdated=True)

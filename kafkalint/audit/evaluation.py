@@ -1,0 +1,140 @@
+"""The last stage of an audit: rules and requirements turn clusters into a report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from contextlib import nullcontext
+from functools import cache, partial
+
+from kafkalint.audit.options import Options
+from kafkalint.core import crashes
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.values import HIDDEN
+from kafkalint.engine import catalogue, evaluation, readiness
+from kafkalint.engine.findings import Report
+from kafkalint.engine.rule import Rule
+from kafkalint.engine.suppression import Suppressions
+from kafkalint.fixes.review import Reviewer
+from kafkalint.fixes.solver import Read, Solver
+from kafkalint.model import Cluster
+from kafkalint.readers.assembly.named_files import context_file_filter
+from kafkalint.reporters.addresses import with_addresses
+from kafkalint.reporters.redaction import Redaction
+from kafkalint.workspace.workspace import Files, report_path
+
+
+def load_rules(options: Options) -> Sequence[Rule]:
+    """Load the selected built-in and custom rules. Raises UsageError or FileError."""
+    from kafkalint.workspace import git
+
+    folders, revision = options.rules_dirs, options.suppressions_from
+    with git.temporary_checkout(revision) if folders and revision else nullcontext("") as root:
+        if root:  # a pull request cannot weaken a rule that it breaks
+            folders = tuple(git.folder_in(root, folder) for folder in folders)
+        chosen = (options.select, options.ignore, options.configuration.configure_rules)
+        return catalogue.load(folders, *chosen, base=revision)
+
+
+def evaluate(
+    rules: Sequence[Rule],
+    clusters: tuple[Cluster, ...],
+    notices: Iterable[Notice],
+    options: Options,
+    files: Files,
+    read: Read | None = None,
+) -> Report:
+    """Return the redacted report. `read` reads edited files again, to verify fixes."""
+    options.progress("checking the clusters")
+    redaction, cut_short = None, Report(options.environment, options.environment_chosen_by)
+    with crashes.contained(cut_short.notices, "looking for secrets"):
+        pieces = files.supplied_pieces() if options.suppressions_from else {}
+        others = {**pieces, **dict.fromkeys(files.concealed, HIDDEN), **files.supplied_texts()}
+        redaction = Redaction(clusters, others, files.content, files.contents())
+    if redaction is None:
+        return cut_short
+    text_of = files.content if options.suppressions else lambda path: None
+    configuration = options.configuration
+    suppressions = Suppressions(
+        text_of,
+        configuration.values.get("mandatory", ()),
+        configuration.suppressions if options.suppressions else (),
+        configuration.path,
+    )
+    is_shown = context_file_filter(files.beside)
+    results = evaluation.evaluate(
+        clusters,
+        rules,
+        options.environment,
+        suppressions,
+        is_shown,
+        configuration.environment,
+        options.progress,
+        env_files=options.inputs.env_files,
+    )
+    declared = configuration.values.get("declared", {})
+    checklists = {id(x): readiness.checklist(x, declared, results.notices) for x in clusters}
+    places = [finding.locations for finding in results.findings]
+    places += [undecided.locations for undecided in results.undecided]
+    shown = {origin.path for origins in places for origin in origins if origin.path}
+    paths = {path for cluster in clusters for path in cluster.files}
+    shown |= paths  # effects are located later
+    shown.difference_update(map(report_path, options.inputs.var_files))
+    about_suppressions = {*suppressions.usage.notices, *configuration.notices}
+    about_suppressions.update(suppressions.invalid(paths, partial(_rule_names, options)))
+    if not files.is_excerpt:
+        decided = cache(partial(_decided, rules, results, options))  # it parses all rules
+        about_suppressions.update(suppressions.unused(paths, decided))
+        if configuration.is_all_checked:
+            about_suppressions.update(configuration.unmatched(paths))
+            if "live" not in configuration.values:  # else they may be for a running cluster
+                about_suppressions.update(suppressions.unused_entries(decided))
+    report = Report(
+        environment=options.environment,
+        chosen_by=options.environment_chosen_by,
+        environments=results.environments,
+        clusters=clusters,
+        checklists=checklists,
+        findings=tuple(results.findings),
+        implied=tuple(results.implied),
+        undecided=tuple(results.undecided),
+        passed=tuple(results.passed),
+        notices=[*notices, *sorted(about_suppressions), *results.notices],
+        rules=tuple(rule.id for rule in rules),
+        inputs=files.hashes(),
+        configured_reason=suppressions.reason_for,
+        texts={path: text for path in sorted(shown) if (text := files.content(path)) is not None},
+    )
+    with crashes.contained(cut_short.notices, "hiding secrets"):
+        report = redaction.report(with_addresses(report))
+    if cut_short.notices:
+        return cut_short
+    read = read or (lambda names, contents: clusters)
+    all_rules = cache(partial(load_rules, replace(options, select=(), ignore=())))
+    reviewer = Reviewer(report, all_rules if options.select or options.ignore else lambda: rules)
+    solver = Solver(read, files.source, reviewer, is_unlimited=options.writes)
+    return replace(report, findings=solver.take(report.findings))
+
+
+def _rule_names(options: Options, names: Iterable[str]) -> set[str]:
+    """Return the ids and groups of all rules, including those that the user deselected."""
+    rules = load_rules(replace(options, select=(), ignore=()))
+    return catalogue.selectors(rules, names)
+
+
+def _decided(
+    rules: Iterable[Rule], results: evaluation.Evaluation, options: Options
+) -> frozenset[str]:
+    """Return the rules and groups that were evaluated without any undecided check."""
+    environments = {env.name for env in results.environments.values()} or {options.environment}
+    open_rules = {undecided.rule.id for undecided in results.undecided}
+    open_rules.update(rule.id for rule in rules if rule.disabled_codes or rule.group == "changes")
+    left_out = {rule.group for rule in rules if rule.id in open_rules}
+    names = {
+        rule.id
+        for rule in rules
+        if rule.id not in open_rules and any(map(rule.severity.get, environments))
+    }
+    if not options.select and not options.ignore:
+        names |= {rule.group for rule in rules} - left_out
+    return frozenset(names)
