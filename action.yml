@@ -8,6 +8,9 @@ inputs:
   path:
     description: Files and folders to check, one per line.
     default: .
+  cluster:
+    description: Check only this cluster of .kafkalint.yaml.
+    default: ""
   env:
     description: Environment that the deployment is for - auto (the default), production, test, development or large-scale.
     default: ""
@@ -203,6 +206,7 @@ runs:
       env:
         INPUT_PATH: ${{ inputs.path }}
         INPUT_WORKING_DIRECTORY: ${{ inputs.working-directory }}
+        KAFKALINT_CLUSTER: ${{ inputs.cluster }}
         KAFKALINT_ENV: ${{ inputs.env }}
         KAFKALINT_FAIL_ON: ${{ inputs.fail-on }}
         KAFKALINT_SELECT: ${{ inputs.select }}
@@ -274,7 +278,7 @@ runs:
         INTERPRETER: ${{ steps.install.outputs.python }}
         MARKDOWN_FILE: ${{ steps.check.outputs.markdown-file }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
-        SCOPE: ${{ inputs.working-directory }} ${{ inputs.path }} ${{ inputs.env }} ${{ inputs.var-file }}
+        SCOPE: ${{ inputs.working-directory }} ${{ inputs.path }} ${{ inputs.env }} ${{ inputs.var-file }}${{ inputs.cluster }}
         TOKEN: ${{ inputs.token }}
       run: |
         "$INTERPRETER" -I "$ACTION_PATH/action/comment.py"

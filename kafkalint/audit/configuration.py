@@ -6,14 +6,18 @@ paths are relative to its directory.
 
 from __future__ import annotations
 
+import json
 import os
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from kafkalint.audit.declarations import Declaration
 from kafkalint.core.errors import FileError, InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record, field, replace
+from kafkalint.core.regex import regex
+from kafkalint.core.visible import visible
 from kafkalint.engine import catalogue
 from kafkalint.engine.findings import FOR_PRODUCTION, Environment
 from kafkalint.engine.suppression import Entry
@@ -29,6 +33,9 @@ if TYPE_CHECKING:
 
 NAME = ".kafkalint.yaml"
 
+_WILDCARDS = frozenset("*?[")
+_LITERAL = regex(r"true|false|0|-?[1-9][0-9]{0,17}")
+
 OPTIONS = {
     "select": "select",
     "ignore": "ignore",
@@ -41,7 +48,7 @@ OPTIONS = {
     "environment": "environment",
 }
 """Keys that set an option of the command line, and the name of its parameter. The last three are
-those of a cluster below `live`."""
+those of a running cluster."""
 
 
 class Configuration(Record):
@@ -67,9 +74,70 @@ class Configuration(Record):
         return self._patterns_by_name("environments")
 
     @cached_property
-    def clusters(self) -> Mapping[str, PathPatterns]:
-        """The files of each named cluster."""
-        return self._patterns_by_name("clusters")
+    def clusters(self) -> Mapping[str, Declaration]:
+        """The declared clusters by name."""
+        return {name: self._declaration(name) for name in self.values.get("clusters", ())}
+
+    @property
+    def discovers(self) -> bool:
+        """Whether clusters that are not declared are audited too."""
+        return str(self.values.get("discover")).lower() != "false"
+
+    @property
+    def running(self) -> list[str]:
+        """The names of the clusters with a `live` entry."""
+        return [name for name, declaration in self.clusters.items() if declaration.live]
+
+    def declaration(self, name: str) -> Declaration:
+        """Return the cluster that `--cluster` names. Raises UsageError if it has no `path`."""
+        names = [entry.name for entry in self.clusters.values() if entry.paths]
+        if name not in names:
+            remedy = f"it has {', '.join(names)}" if names else "`kafkalint init` declares clusters"
+            message = f"{self.path or NAME} has no cluster '{visible(name)}' with a path"
+            raise UsageError(message, remedy=remedy)
+        return self.clusters[name]
+
+    def declared(self, cluster: Cluster) -> Mapping[str, str]:
+        """Return the reasons why requirements are met for a cluster, by requirement id."""
+        entry = self.clusters.get(cluster.declaration)
+        return {**self.values.get("declared", {}), **(entry.declared if entry else {})}
+
+    def _declaration(self, name: str) -> Declaration:
+        where, entry = ("clusters", name), self.values["clusters"][name]
+        at_path = where if isinstance(entry, list) else (*where, "path")
+        entry = {"path": entry} if isinstance(entry, list) else entry
+        if "path" not in entry and "live" not in entry:
+            raise self.error(where, f"cluster '{name}' needs a path or a live entry", name)
+        is_list = isinstance(entry.get("path", []), list)
+        written = entry.get("path", []) if is_list else [entry["path"]]
+        paths = {self._inside(at_path, text): text for text in written}
+        try:
+            patterns = {
+                path: PathPatterns([text.removeprefix("./")], self.folder)
+                for path, text in paths.items()
+                if not _WILDCARDS.isdisjoint(text) and not disk.exists(path)
+            }
+        except UsageError as problem:
+            raise self.error(at_path, problem.message) from None
+
+        def files(key: str) -> tuple[str, ...]:
+            items = enumerate(entry.get(key, ()))
+            return tuple(self._inside((*where, key, at), text) for at, text in items)
+
+        return Declaration(
+            name,
+            self._line(*where),
+            tuple(paths),
+            patterns,
+            is_list or bool(patterns),
+            entry.get("environment", ""),
+            files("var-files"),
+            files("values"),
+            _typed(entry.get("variables", {})),
+            files("alerts"),
+            entry.get("declared", {}),
+            entry.get("live", {}),
+        )
 
     @cached_property
     def excluded(self) -> tuple[PathPatterns, ...]:
@@ -129,13 +197,16 @@ class Configuration(Record):
         return self.error((next(key for key, name in OPTIONS.items() if name == option),), message)
 
     def _running(self, name: str) -> Mapping[str, Any]:
-        clusters = self.values.get("live", {})
+        clusters = self.running
         if name not in clusters:
-            names = f"it has {', '.join(clusters)}" if clusters else "add it below `live:`"
+            names = f"it has {', '.join(clusters)}" if clusters else "add `live:` to its entry"
             where = self.path or NAME
             # Do not echo the name: `-X sasl.password PASSWORD` passes a password here.
             raise UsageError(f"{where} has no running cluster of that name", remedy=names)
-        cluster = {**clusters[name], "bootstrap": [clusters[name]["bootstrap"]]}
+        entry = self.clusters[name]
+        cluster: dict[str, Any] = {**entry.live, "bootstrap": [entry.live["bootstrap"]]}
+        if entry.environment:
+            cluster["environment"] = entry.environment
         if "command-config" in cluster:
             cluster["command-config"] = _relative_path(
                 os.path.join(self.folder, cluster["command-config"])
@@ -156,19 +227,13 @@ class Configuration(Record):
         threshold = int(self.values.get("min-isr", 2))
         return tuple(replace(x, zones=self.zones, required_min_isr=threshold) for x in clusters)
 
-    def unmatched(self, paths: Collection[str]) -> Iterator[Notice]:
-        """Yield a notice for each configured cluster whose patterns match none of `paths`."""
-        for name, patterns in self.clusters.items():
-            if not any(map(patterns.match, paths)):
-                line = self._line("clusters", name)
-                message = f"no Kafka file here matches the patterns of cluster '{name}'"
-                yield Notice("suppression", self.path, line, message)
-
     def environment(self, cluster: Cluster) -> Environment | None:
-        """Return the first configured environment that matches a file of the cluster.
+        """Return the declared environment, or else the first that matches a file of the cluster.
 
         A production directory stays production regardless of where its modules are.
         """
+        if (entry := self.clusters.get(cluster.declaration)) and entry.environment:
+            return Environment(entry.environment, f"it is declared in {self.path}")
         is_folder = cluster.path not in cluster.files
         own = [path for path in cluster.own_files if self.environment_name(path) in FOR_PRODUCTION]
         for name, patterns in self.environments.items():
@@ -244,7 +309,7 @@ def read(path: str, revision: str = "") -> Configuration:
     if content is None:
         where = f" in {revision}" if revision else ""
         raise UsageError(f"configuration file does not exist{where}", path=path)
-    return _parsed(_relative_path(path), os.getcwd(), content)
+    return parse(_relative_path(path), os.getcwd(), content)
 
 
 def find(paths: Sequence[str], revision: str = "") -> Configuration:
@@ -260,7 +325,7 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
         present = _content(path, top) if disk.exists(path) else None
         content = _committed(path, revision) if revision else present
         if content is not None:
-            parsed = _parsed(_relative_path(path), folder, content)
+            parsed = parse(_relative_path(path), folder, content)
             notices += _ignored_change_notices(path, revision, present != content)
             is_all_checked = folder in map(os.path.abspath, paths)
             return replace(parsed, notices=notices, is_all_checked=is_all_checked)
@@ -269,6 +334,15 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
         if folder == top:
             return Configuration(notices=notices)
         folder = os.path.dirname(folder)
+
+
+def _typed(value: Any) -> Any:
+    """Convert the booleans and integers in parsed YAML, whose scalars are all strings."""
+    if isinstance(value, dict):
+        return {key: _typed(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [*map(_typed, value)]
+    return json.loads(value) if isinstance(value, str) and _LITERAL.fullmatch(value) else value
 
 
 def _relative_path(path: str) -> str:
@@ -317,7 +391,8 @@ def _ignored_change_notices(path: str, revision: str, is_changed: bool) -> tuple
     return (Notice("suppression", _relative_path(path), 0, message),)
 
 
-def _parsed(path: str, folder: str, content: bytes) -> Configuration:
+def parse(path: str, folder: str, content: bytes) -> Configuration:
+    """Parse a configuration whose paths start from `folder`. Raises FileError."""
     from kafkalint.syntax import checked_yaml
 
     try:

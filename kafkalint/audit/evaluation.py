@@ -72,8 +72,8 @@ def evaluate(
         options.progress,
         env_files=options.inputs.env_files,
     )
-    declared = configuration.values.get("declared", {})
-    checklists = {id(x): readiness.checklist(x, declared, results.notices) for x in clusters}
+    declared = configuration.declared
+    checklists = {id(x): readiness.checklist(x, declared(x), results.notices) for x in clusters}
     places = [finding.locations for finding in results.findings]
     places += [undecided.locations for undecided in results.undecided]
     shown = {origin.path for origins in places for origin in origins if origin.path}
@@ -85,10 +85,9 @@ def evaluate(
     if not files.is_excerpt:
         decided = cache(partial(_decided, rules, results, options))  # it parses all rules
         about_suppressions.update(suppressions.unused(paths, decided))
-        if configuration.is_all_checked:
-            about_suppressions.update(configuration.unmatched(paths))
-            if "live" not in configuration.values:  # else they may be for a running cluster
-                about_suppressions.update(suppressions.unused_entries(decided))
+        # Entries may be for a cluster that is not audited.
+        if configuration.is_all_checked and not configuration.running and not options.cluster:
+            about_suppressions.update(suppressions.unused_entries(decided))
     report = Report(
         environment=options.environment,
         chosen_by=options.environment_chosen_by,

@@ -2,17 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import NamedTuple
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import zip_longest
+from typing import NamedTuple, TypeVar
 
+from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import Parts
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
-from kafkalint.model import Cluster
+from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.readers.assembly import brokerless, join, named_files
 from kafkalint.workspace.workspace import Files
+
+_Observer = TypeVar("_Observer", Alert, ScrapeTarget)
+_Clusters = dict[Parts, list[Cluster]]
 
 
 class Linked(NamedTuple):
@@ -24,32 +32,170 @@ class Linked(NamedTuple):
 
 
 def link(units: Sequence[Parts], options: Options) -> Linked:
-    """Join nodes, ensembles, mirrors and alerts to their clusters."""
-    (parts,), configuration = units, options.configuration
+    """Join nodes, ensembles, mirrors and alerts to their clusters, and name the declared ones.
+
+    Clusters that are not audited take part too, so that their alerts count for no other.
+    """
+    configuration = options.configuration
     notices: list[Notice] = []
+    assembled = {parts: _assemble(parts, options, notices) for parts in units}
+    coverage = _Coverage(assembled)
+    distinct = {
+        parts: [x for x in clusters if x.declaration or not coverage.includes(x)]
+        for parts, clusters in assembled.items()
+    }
+    audited: list[Cluster] = []
+    for parts, clusters in _with_observers(distinct, configuration).items():
+        if not _is_requested(parts, options):
+            continue
+        named, selected = parts.named_files, [x for x in clusters if parts.selects(x)]
+        kept, unattached = brokerless.select(configuration.applied_to(selected), named)
+        kept = [
+            named_files.collapse_sample_cluster(cluster, named)
+            for cluster in named_files.mark_fixtures(kept, named)
+        ]
+        audited += kept
+        own = (*parts.unit.notices, *unattached, *parts.notices(kept))
+        if declaration := parts.unit.declaration:
+            notices += parts.unit.notices or _declared_notices(
+                declaration, kept, own, configuration
+            )
+        else:
+            notices += (x for x in own if x.kind == "bug" or not coverage.has_file(x.path))
+    for parts in units[1:]:
+        units[0].files.absorb(parts.files)
+    # Escape line breaks, so that quoted text cannot pass for advice.
+    shown = (notice._replace(message=visible(notice.message)) for notice in sorted({*notices}))
+    return Linked(tuple(audited), tuple(shown), units[0].files if units else Files())
+
+
+def _is_requested(parts: Parts, options: Options) -> bool:
+    if declaration := parts.unit.declaration:
+        return options.cluster in ("", declaration.name)
+    return not parts.unit.areas or (options.configuration.discovers and not options.cluster)
+
+
+def _assemble(parts: Parts, options: Options, notices: list[Notice]) -> list[Cluster]:
     nothing: tuple[Cluster, ...] = ()
     clusters = crashes.skip_crash(
-        lambda clusters: join.assemble(clusters, options.kafka_version, configuration.clusters),
+        lambda clusters: join.assemble(clusters, options.kafka_version),
         parts.reading.clusters,
         nothing,
         lambda error, cluster: notices.append(
             crashes.notice(error, f"assembling the cluster {cluster.name}", cluster.anchor.path)
         ),
     )
-    alerts, targets = parts.reading.alerts, parts.reading.scrape_targets
-    if alerts or targets:
-        from kafkalint.readers.assembly import monitoring
+    declaration = parts.unit.declaration
+    if declaration is None:
+        return [*clusters]
+    selected = [*filter(parts.selects, clusters)]
+    if declaration.is_list:
+        own = [join.as_one(selected)] if selected else []
+    else:
+        own = [x for x in selected if x.entry_point in parts.unit.paths] or selected
+        own = [cluster for cluster in own if cluster.is_kafka] or own
+    return [*join.with_unique_ids(_declared(x, declaration, len(own) > 1) for x in own)]
 
-        clusters = monitoring.attach_alerts(clusters, alerts, configuration.alerts)
-        clusters = monitoring.attach_scrape_targets(clusters, targets, configuration.alerts)
-    named = parts.named_files
-    selected = filter(parts.selects, configuration.applied_to(clusters))
-    audited, unattached = brokerless.select(selected, named)
-    clusters = tuple(
-        named_files.collapse_sample_cluster(cluster, named)
-        for cluster in named_files.mark_fixtures(audited, named)
+
+def _declared(cluster: Cluster, declaration: Declaration, has_siblings: bool) -> Cluster:
+    return replace(
+        cluster,
+        id=f"{declaration.name}/{cluster.name}" if has_siblings else declaration.name,
+        declaration=declaration.name,
+        discovered_id=cluster.id,
+        unit=cluster.unit and replace(cluster.unit, uses_defaults=False),
+        files=tuple(dict.fromkeys((*cluster.files, *declaration.input_files))),
     )
-    notices = sorted({*notices, *unattached, *parts.notices(clusters)})
-    # Escape line breaks, so that quoted text cannot pass for advice.
-    shown = tuple(notice._replace(message=visible(notice.message)) for notice in notices)
-    return Linked(clusters, shown, parts.files)
+
+
+def _declared_notices(
+    declaration: Declaration,
+    clusters: Sequence[Cluster],
+    notices: Iterable[Notice],
+    configuration: Configuration,
+) -> Iterator[Notice]:
+    paths = (*declaration.paths, *declaration.input_files, *declaration.alerts)
+    files = {path for cluster in clusters for path in cluster.files}
+    for notice in notices:
+        if notice.kind != "skipped" or notice.path in files or is_within(notice.path, paths):
+            yield notice
+    if not clusters:
+        message = f"cluster '{declaration.name}' was not found at {', '.join(declaration.paths)}"
+        yield Notice("unreadable", configuration.path, declaration.line, message)
+
+
+class _Coverage:
+    """What the declarations describe, and discovery must not report a second time."""
+
+    def __init__(self, assembled: _Clusters) -> None:
+        self._entries: set[tuple[str, str]] = set()
+        self._listed: set[str] = set()
+        self._files: set[str] = set()
+        for parts, clusters in assembled.items():
+            if declaration := parts.unit.declaration:
+                files = {_key(path) for cluster in clusters for path in cluster.files}
+                self._files |= files
+                self._listed.update(files if declaration.is_list else ())
+                self._entries.update(
+                    (cluster.reader, _key(path))
+                    for cluster in clusters
+                    for path in (cluster.entry_point, *declaration.values[-1:])
+                    if not declaration.is_list or cluster.unit
+                )
+                self._listed.update(map(_key, declaration.values))
+
+    def includes(self, cluster: Cluster) -> bool:
+        if not self._files:
+            return False
+        paths = (cluster.entry_point, cluster.unit.path if cluster.unit else cluster.path)
+        if any((cluster.reader, _key(path)) in self._entries for path in paths):
+            return True
+        return all(_key(part.anchor.path) in self._listed for part in cluster.nodes or [cluster])
+
+    def has_file(self, path: str) -> bool:
+        return _key(path) in self._files
+
+
+def _key(path: str) -> str:
+    return os.path.relpath(path or ".")
+
+
+def _with_observers(by_unit: _Clusters, configuration: Configuration) -> _Clusters:
+    """Attach alerts and scrape targets to the nearest clusters, or to those that declare them."""
+    if not any(parts.reading.alerts or parts.reading.scrape_targets for parts in by_unit):
+        return by_unit
+    from kafkalint.readers.assembly.monitoring import attach_alerts, attach_scrape_targets
+
+    reserved = [path for entry in configuration.clusters.values() for path in entry.alerts]
+    for_all = configuration.alerts
+
+    def shared(observers: Iterable[Sequence[_Observer]]) -> list[_Observer]:
+        """Return the unreserved ones; of a file that several units have read, the first copy."""
+        result: list[_Observer] = []
+        for own in observers:
+            seen = {item.anchor.path for item in result}
+            result += (x for x in own if x.anchor.path not in seen and not is_reserved(x, reserved))
+        return result
+
+    def is_reserved(item: Alert | ScrapeTarget, paths: Sequence[str]) -> bool:
+        return is_within(item.anchor.path, paths) and not is_within(item.anchor.path, for_all)
+
+    readings = [x.reading for x in sorted(by_unit, key=lambda x: x.unit.declaration is None)]
+    everything = [cluster for clusters in by_unit.values() for cluster in clusters]
+    linked = attach_alerts(everything, shared(x.alerts for x in readings), for_all)
+    linked = attach_scrape_targets(linked, shared(x.scrape_targets for x in readings), for_all)
+    result: _Clusters = {parts: [] for parts in by_unit}
+    owners = [parts for parts, clusters in by_unit.items() for _ in clusters]
+    # Alerts without a cluster come last, and belong to the undeclared files.
+    undeclared = next((parts for parts in by_unit if parts.unit.declaration is None), None)
+    for cluster, owner in zip_longest(linked, owners):
+        if parts := owner or undeclared:
+            result[parts].append(cluster)
+    for parts, clusters in result.items():
+        if clusters and parts.unit.declaration and (paths := parts.unit.declaration.alerts):
+            alerts = [x for x in parts.reading.alerts if is_reserved(x, paths)]
+            targets = [x for x in parts.reading.scrape_targets if is_reserved(x, paths)]
+            clusters[:] = attach_scrape_targets(
+                attach_alerts(clusters, alerts, paths), targets, paths
+            )
+    return result

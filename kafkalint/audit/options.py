@@ -32,11 +32,12 @@ class Options(Record):
         environment_chosen_by: The source of `environment`, as the report shows it.
         select: The rule ids and groups to run.
         ignore: The rule ids and groups to skip.
+        cluster: The name of the only declared cluster to audit.
         exclude: Patterns in .gitignore syntax, relative to the working directory.
         gitignore: Whether to skip the files that Git ignores.
         suppressions_from: The trusted revision, which also supplies the custom rules.
         stdin: The content of the path "-".
-        stdin_filename: The file that `stdin` stands for.
+        stdin_filename: The file that `stdin` stands for; without one, it is the output of a tool.
         contents: Unsaved contents to audit instead of the files at these paths.
         writes: Whether edits will be written, which lifts the limits on verifying them.
         progress: Receives a description of each step.
@@ -48,6 +49,7 @@ class Options(Record):
     ignore: tuple[str, ...] = ()
     rules_dirs: tuple[str, ...] = ()
     kafka_version: str | None = None
+    cluster: str = ""
     exclude: tuple[str, ...] = ()
     gitignore: bool = True
     suppressions: bool = True

@@ -58,7 +58,8 @@ def _read_edited(
     units: Sequence[Parts], options: Options, names: Sequence[str], contents: Mapping[str, bytes]
 ) -> Sequence[Cluster]:
     """Read the clusters with the files `names` again, or all clusters, with edited contents."""
-    options = replace(options, contents={**options.contents, **contents})
+    # An edit must not harm the clusters that --cluster leaves out.
+    options = replace(options, cluster="", contents={**options.contents, **contents})
     affected = [parts.narrowed(names) if names else parts.unit for parts in units]
     with gc_disabled():
         edited = [read(unit, options, units[0].files.tracked) for unit in affected if unit]

@@ -17,12 +17,12 @@ from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Cluster, Unit
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.renderers import Rendering, Selection
-from kafkalint.workspace import discovery
+from kafkalint.workspace import discovery, disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.git import TrackedFiles
-from kafkalint.workspace.workspace import Files, report_path
+from kafkalint.workspace.workspace import DeclaredInputs, Files, report_path
 
 _OVERWRITTEN = (
     "differs from what Git tracks and is new, so it is checked without the files around it: "
@@ -36,10 +36,15 @@ def read(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Parts:
     Raises UsageError for missing paths. Unreadable files become notices.
     """
     inputs, configuration, base = unit.inputs, options.configuration, options.suppressions_from
-    supplied = (*inputs.var_files, *inputs.values, *(inputs.env_files if base else ()))
-    boundary = Boundary(unit.areas, supplied, options.contents, base, tracked)
+    supplied = (*inputs.var_files, *options.inputs.values, *(inputs.env_files if base else ()))
+    unsaved = {**options.contents}
+    if options.stdin_filename and options.stdin is not None:
+        unsaved.setdefault(report_path(options.stdin_filename), options.stdin)
+    boundary = Boundary(unit.areas, supplied, unsaved, base, tracked)
     contents = {path: options.contents.get(path, data) for path, data in unit.contents.items()}
     files = Files(inputs.variables, contents, inputs.var_files, boundary, without_secret)
+    if declaration := unit.declaration:
+        files.declared = DeclaredInputs(unit.paths, declaration.var_files, declaration.variables)
     if base:  # untrusted expressions could reveal a value in pieces
         files.concealed.update(files.supplied_texts(only_private=True))
     excluded = Excluded(options.exclude, configuration.excluded)
@@ -117,8 +122,11 @@ class Parts:
 
     def narrowed(self, names: Sequence[str]) -> AuditUnit | None:
         """Return the unit for only the clusters with the files `names`; None if it has none."""
+        if self.unit.declaration or not self.unit.areas:
+            own = (x.files for x in self.reading.clusters if self.selects(x))
+            return None if all(map({*names}.isdisjoint, own)) else self.unit
         contents = {name: data for name, data in self.unit.contents.items() if name in names}
-        paths = tuple(name for name in names if name not in contents)
+        paths = tuple(name for name in names if name not in contents and disk.exists(name))
         return replace(self.unit, paths=paths, contents=contents, is_exact=True, areas=(*names,))
 
     def notices(self, audited: Sequence[Cluster]) -> set[Notice]:
@@ -132,7 +140,8 @@ class Parts:
         notices = {x for x in found if x[:3] not in nodes and x.path not in context}
         notices.update(x for x in self.files.left_out if not self._excluded.ignores(x.path))
         notices.update(self._notices, *(x.unchecked(audited) for x in self._renderings.values()))
-        return self._boundary.notices(notices)
+        # Piped input cannot refer to files, so the refusals of the boundary say nothing.
+        return self._boundary.notices(notices) if self.unit.areas else notices
 
     def _render(self, discovered: discovery.Discovery) -> discovery.Discovery:
         """Hand the output of the renderers to the readers, and return the remaining files."""
@@ -158,7 +167,7 @@ class Parts:
                 except InputError as problem:
                     self._notices.append(self._undecodable(file, problem))
                     continue
-                if not file.named:
+                if not file.named and not self.unit.declaration:
                     self.files.beside |= {file.path}
                 for name in file.sources:
                     self._claimed[name].append(SourceFile(file.path, text, file.named))

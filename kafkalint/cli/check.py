@@ -34,6 +34,7 @@ if TYPE_CHECKING:
 @options.select_options
 @options.kafka_version_option
 @options.rules_option
+@options.cluster_option
 @config_options
 @options.display_options
 @click.option(

@@ -29,6 +29,7 @@ from kafkalint.reporters.text.paint import Paint
     help="Kafka version to describe a setting for (default: the newest that has it).",
 )
 @options.rules_option
+@options.cluster_option
 @config_options
 @options.color_option
 @options.language_option
@@ -38,6 +39,7 @@ def command(
     kafka_version: str | None,
     rules_dirs: tuple[str, ...],
     color: str,
+    declared_cluster: str,
 ) -> None:
     """Explain a requirement, a rule, a Kafka setting, an image's variable or a kind of subject.
 
@@ -52,8 +54,8 @@ def command(
     """
     paint = Paint(stdout_style(color, ()))
     rules = catalogue.load(rules_dirs)
-    if paths:
-        _show_for_paths(name, paths, rules, kafka_version, rules_dirs, color)
+    if paths or declared_cluster:
+        _show_for_paths(name, paths or ["."], rules, color)
         return
     page = [*lines(name, kafka_version or "", rules, paint)]
 
@@ -68,27 +70,17 @@ def command(
     show(page)
 
 
-def _show_for_paths(
-    name: str,
-    paths: Sequence[str],
-    rules: Sequence[Rule],
-    kafka_version: str | None,
-    rules_dirs: tuple[str, ...],
-    color: str,
-) -> None:
-    from kafkalint.audit import Options, audit_paths
+def _show_for_paths(name: str, paths: Sequence[str], rules: Sequence[Rule], color: str) -> None:
+    from kafkalint.audit import audit_paths
+    from kafkalint.cli.outcome import audit_options
     from kafkalint.cli.pages import deployment_page
 
     rule_id, slash, code = name.partition("/")
     if (rule := catalogue.find(rule_id, rules)) is None:
         remedy = did_you_mean(name, [rule.id for rule in rules]) or "only rules take a PATH"
         raise UsageError(f"no rule is called '{name}'", remedy=remedy)
-    chosen = Options(
-        select=(f"{rule.id}{slash}{code}",),
-        rules_dirs=rules_dirs,
-        kafka_version=kafka_version,
-        suppressions=False,
-    )
+    selector = f"{rule.id}{slash}{code}"
+    chosen = audit_options(click.get_current_context(), select=(selector,), suppressions=False)
     report = audit_paths(paths, chosen)
     if not report.clusters or report.crashes:
         raise UsageError(

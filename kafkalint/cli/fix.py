@@ -17,6 +17,7 @@ from kafkalint.reporters._language import plural
 from kafkalint.reporters.text.paint import MAX_PROSE, Paint
 
 if TYPE_CHECKING:
+    from kafkalint.audit.configuration import Configuration
     from kafkalint.engine.findings import Finding
     from kafkalint.fixes.rounds import Consent, Outcome
 
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
 @options.select_options
 @options.kafka_version_option
 @options.rules_option
+@options.cluster_option
 @config_options
 @options.exclude_options
 @options.allow_incomplete_option
@@ -69,7 +71,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     printed: set[str] = set()
     for path in sorted(fixed.contents):
         if args.write:
-            _write(fixed, path, args.paths, chosen.configuration.alerts)
+            _write(fixed, path, args.paths, chosen.configuration)
         else:
             _print_diff(fixed, path)
         for line in _with_locations(_warnings(fixed, path, printed), paint):
@@ -80,8 +82,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     return outcome.status(left, args.fail_on, args.allow_incomplete)
 
 
-def _write(fixed: Outcome, path: str, around: Sequence[str], configured: Sequence[str]) -> None:
-    """Write a file in or beside the paths `around`, or alerts in the `configured` ones."""
+def _write(fixed: Outcome, path: str, around: Sequence[str], configuration: Configuration) -> None:
+    """Write a file in or beside the paths `around`, or at those of the configuration."""
     from pathlib import Path
 
     from kafkalint.core.errors import UsageError
@@ -89,10 +91,11 @@ def _write(fixed: Outcome, path: str, around: Sequence[str], configured: Sequenc
 
     # The files beside a checked one may describe the same cluster.
     around = [*around, *(str(Path(path).parent) for path in around if Path(path).is_file())]
+    around += [configuration.folder] if configuration.clusters else []
     alerts = {alert.anchor.path for cluster in fixed.first.clusters for alert in cluster.alerts}
     content = fixed.contents[path]
     try:
-        disk.rewrite(path, content, [*around, *configured] if path in alerts else around)
+        disk.rewrite(path, content, [*around, *configuration.alerts] if path in alerts else around)
     except OSError as problem:
         raise UsageError(
             f"{visible(path)} cannot be written: {disk.error_message(problem)}"

@@ -32,8 +32,8 @@ def members(args: Arguments, chosen: Options) -> Iterator[tuple[Arguments, Optio
     """Yield the options that `live NAME` has for each configured cluster. Raises UsageError."""
     if conflicts := [option for name, option in _OF_ONE_CLUSTER.items() if getattr(args, name)]:
         raise click.UsageError(f"--all cannot be combined with {', '.join(conflicts)}.")
-    if not (names := chosen.configuration.values.get("live")):
-        raise click.UsageError(f"--all needs clusters below `live:` in {NAME}.")
+    if not (names := chosen.configuration.running):
+        raise click.UsageError(f"--all needs clusters with `live:` in {NAME}.")
     directories = {key: path for key in ("since", "snapshot_file") if (path := getattr(args, key))}
     if not all(map(os.path.isdir, directories.values())):
         raise click.UsageError("With --all, --since and --snapshot take an existing directory.")

@@ -38,7 +38,7 @@ _CONCURRENT_CLUSTERS = 4
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
 @click.argument("cluster", metavar="[NAME]", default="", is_eager=True)
-@click.option("--all", is_flag=True, help="Audit every cluster below `live:` in .kafkalint.yaml.")
+@click.option("--all", is_flag=True, help="Audit every cluster with `live:` in .kafkalint.yaml.")
 @running_cluster.source_options
 @click.option("--msk-policy", is_flag=True, help="Print the minimal IAM policy that --msk needs.")
 @click.option(
@@ -82,7 +82,7 @@ _CONCURRENT_CLUSTERS = 4
 def command(ctx: click.Context, /, **params: Any) -> int:
     """Check a running Kafka cluster. Read-only, unless you use --canary.
 
-    NAME is a cluster that .kafkalint.yaml has below `live:`, with its addresses.
+    NAME is a cluster in .kafkalint.yaml whose `live:` entry has its addresses.
 
     Exit status: 0 nothing at or above --fail-on; 1 findings; 2 usage error; 3 the cluster
     could not be reached, or denied part of the audit.
@@ -218,7 +218,7 @@ def audit_snapshot(
     all_notices = [*notices.snapshot_notices(snapshot)]
     running = model.readable_cluster(snapshot, all_notices)
     if name:
-        running = replace(running, name=name, id=name)
+        running = replace(running, name=name, id=name, declaration=name)
     if against:
         return audit_against(running, all_notices, against, chosen, rules)
     return audit_clusters([running], all_notices, chosen, rules)

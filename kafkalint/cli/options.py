@@ -240,3 +240,12 @@ require_ready_option = click.option(
 )
 
 display_options = combine_options(full_option, show_option, color_option, language_option)
+
+cluster_option = click.option(
+    "--cluster",
+    "declared_cluster",
+    metavar="NAME",
+    default="",
+    envvar="KAFKALINT_CLUSTER",
+    help="Audit only this cluster of .kafkalint.yaml.",
+)

@@ -46,6 +46,7 @@ def audit_options(ctx: click.Context, **others: Any) -> Options:
     return Options(
         **{name: ctx.params[name] for name in _AUDIT_OPTIONS if name in ctx.params},
         environment_chosen_by=chosen_by(ctx),
+        cluster=ctx.params.get("declared_cluster", ""),
         gitignore=not ctx.params.get("no_gitignore"),
         configuration=configuration_of(ctx),
         **others,
@@ -112,7 +113,8 @@ def _reusable_paths(args: Arguments) -> tuple[str, ...]:
     values = vars(args)
     if "paths" not in values or "-" in args.paths or any(map(values.get, _INPUT_OPTIONS)):
         return ()
-    return tuple(args.paths) or (".",)
+    cluster = values.get("declared_cluster")
+    return (*(args.paths or ["."]), *(["--cluster", cluster] if cluster else []))
 
 
 def _write_each(

@@ -7,10 +7,11 @@ from typing import Any
 
 import click
 
-from kafkalint.audit import Options, audit_paths
+from kafkalint.audit import audit_paths
 from kafkalint.cli import connection_options, options
+from kafkalint.cli.configured import config_options
 from kafkalint.cli.live import audit_snapshot
-from kafkalint.cli.outcome import Arguments
+from kafkalint.cli.outcome import Arguments, audit_options
 from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.core.errors import UsageError
 from kafkalint.engine import known_errors
@@ -26,6 +27,8 @@ _MOST_TEXT = 300_000  # characters of a pasted log
 @click.argument("paths", metavar="[PATH]...", nargs=-1, type=click.Path())
 @connection_options.bootstrap_option
 @connection_options.client_options
+@options.cluster_option
+@config_options
 @options.color_option
 @options.language_option
 def command(**params: Any) -> None:
@@ -41,7 +44,7 @@ def command(**params: Any) -> None:
     from kafkalint.cli.pages import error_page
 
     errors = known_errors.find(text)
-    chosen = Options(environment=AUTO, suppressions=False)
+    chosen = audit_options(click.get_current_context(), environment=AUTO, suppressions=False)
     reports: list[Report] = []
     if args.bootstrap:
         brokers = connection_options.ConnectionOptions(

@@ -115,7 +115,7 @@ class Comparison:
             if {base.id, (head or base).id} & accepted or base in self._switched_on:
                 continue
             if self.base.environment_of(base).is_production and (loss := self._loss(base, head)):
-                message = f"{base.name} is a production cluster in {self.revision}, but {loss}"
+                message = f"{base.label} is a production cluster in {self.revision}, but {loss}"
                 message = visible(self.head.hide(self.base.hide(message)))
                 line = head.anchor.line if head else 0
                 yield Notice("unreadable", (head or base).anchor.path, line, message)
@@ -293,6 +293,7 @@ def _identity(cluster: Cluster, renames: Mapping[str, str]) -> list[tuple[int, H
     files, name = _files(cluster, renames), _local_name(cluster)
     nodes = [node.name for node in cluster.nodes]
     ranks: tuple[Iterable[Hashable], ...] = (
+        [cluster.id] if cluster.declaration else [],
         [(*files, name)],
         [(cluster.unit.path, name)] if cluster.unit else [],  # units share the files of a base
         product(files[:1], [name]),
@@ -319,7 +320,7 @@ def _locations(cluster: Cluster, renames: Mapping[str, str]) -> set[str]:
 
 def _local_name(cluster: Cluster) -> str:
     """Return a cluster's name within its file; an unnamed one has the name of its first node."""
-    return cluster.id.partition("#")[2].partition(",")[0]
+    return cluster.source_id.partition("#")[2].partition(",")[0]
 
 
 def _advertised_hosts(cluster: Cluster) -> set[str]:

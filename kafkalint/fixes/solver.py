@@ -231,8 +231,8 @@ def _files_of_other_units(finding: Finding, clusters: Iterable[Cluster]) -> set[
     unit = finding.cluster.unit
     if unit is None:
         return set()
-    affected = {cluster.unit.path for cluster in finding.clusters if cluster.unit}
-    others = (other for other in clusters if other.unit and other.unit.path not in affected)
+    affected = {(x.declaration, x.unit.path) for x in finding.clusters if x.unit}
+    others = (x for x in clusters if x.unit and (x.declaration, x.unit.path) not in affected)
     return {*unit.inherited, *(path for other in others for path in other.files)}
 
 

@@ -158,6 +158,8 @@ class Cluster(Entity):
     """
 
     id: str = ""
+    declaration: str = ""  # its entry in the configuration, which then also gives it its `id`
+    discovered_id: str = ""  # the `id` that the declaration replaced
     platform: str = "vm"  # as in the report: "compose", "swarm", "strimzi", "msk", "live"…
     reader: str = ""  # the package that read it: "terraform", "cloudformation", "compose"…
     unit: Unit | None = None  # None for loose files and running clusters
@@ -210,9 +212,19 @@ class Cluster(Entity):
         return self.unit.enabled_by if self.unit else ()
 
     @property
+    def source_id(self) -> str:
+        """Its path and its name within that path, as in the `id` of an undeclared cluster."""
+        return self.discovered_id or self.id
+
+    @property
+    def label(self) -> str:
+        """Its name in reports. `name` remains the one by which other resources refer to it."""
+        return self.id if self.declaration else self.name
+
+    @property
     def path(self) -> str:
         """The describing file, or the directory if there are several; "" if there is none."""
-        place = self.id.partition("#")[0]
+        place = self.source_id.partition("#")[0]
         is_there = any(file == place or file.startswith(f"{place}/") for file in self.files)
         return place if is_there else self.anchor.path
 

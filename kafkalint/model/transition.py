@@ -48,6 +48,8 @@ class Transition(Entity):
             id=base.id,
             platform=base.platform,
             reader=base.reader,
+            declaration=base.declaration,
+            discovered_id=base.discovered_id,
             unit=base.unit,
         )
         return cls(head.name, head.anchor, base=base, head=head, others=others, kind=kind)

@@ -12,6 +12,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record, field
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.workspace import DeclaredInputs
 
 
 class SourceFile(NamedTuple):
@@ -71,6 +72,7 @@ class Workspace(Protocol):
     def variables(self) -> dict[str, str]:
         """Return the variables supplied with --var-file."""
 
+    declared: DeclaredInputs
     concealed: set[str]
     """Values that the files declare as secrets and that must never be printed."""
 
@@ -134,6 +136,8 @@ class Traits(Record):
 
     Attributes:
         group: Returns the key of the files that are read together with a file.
+        context: The readers whose files its own can refer to by name from any directory. They
+            are the context of a declared cluster.
         binary_notice: Returns the notice kind and message for claimed content that is not text.
         revise_notices: Returns the notices that still hold for the audited clusters.
         claims_programs: Whether it is also offered source code.
@@ -149,6 +153,7 @@ class Traits(Record):
     revise_notices: Callable[[Iterable[Notice], Sequence[Cluster]], Iterable[Notice]] = (
         lambda notices, audited: notices
     )
+    context: tuple[str, ...] = ()
     claims_programs: bool = False
     needs_clusters: bool = False
     may_be_outdated: bool = False

@@ -48,6 +48,8 @@ def _qualifier(cluster: Cluster) -> str:
 
 
 def _candidate_names(cluster: Cluster) -> list[str]:
+    if cluster.declaration:
+        return [cluster.label]
     path, name = cluster.unit.name if cluster.unit else cluster.path, cluster.name
     is_configured = cluster.id == name and "#" not in name
     if cluster.running is not None or is_configured or not path:

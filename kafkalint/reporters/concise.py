@@ -15,7 +15,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     lines = [_line(finding, finding.severity.word) for finding in report.active]
     if report.is_fleet:
         named = zip(report.active, lines, strict=True)
-        lines = [f"{visible_name(x.cluster.name)} · {line}" for x, line in named]
+        lines = [f"{visible_name(x.cluster.label)} · {line}" for x, line in named]
     lines += [_line(change, "note") for change in _changes.remarks(report)]
     stream.write("".join([f"{report.hide(line)}\n" for line in lines]))
 

@@ -76,7 +76,7 @@ def _annotation(level: str, entry: Entry, repository: Repository, is_fleet: bool
     if resource := address(origin):
         message = f"{resource}: {message}"
     if is_fleet:
-        message = f"{listed(x.cluster.name for x in entry.findings)}: {message}"
+        message = f"{listed(x.cluster.label for x in entry.findings)}: {message}"
     if source := finding.rule.written_in:
         message = f"{source}: {message}"
     text = "\n".join(

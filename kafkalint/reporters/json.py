@@ -55,7 +55,7 @@ def _clusters(report: Report) -> list[dict[str, Any]]:
     return [
         {
             "id": cluster.id,
-            "name": cluster.name,
+            "name": cluster.label,
             "platform": cluster.platform,
             **_unit(cluster),
             **_environment(report.environment_of(cluster)),

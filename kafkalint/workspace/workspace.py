@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from typing import Protocol
+from typing import Any, NamedTuple, Protocol
 
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
@@ -60,6 +60,14 @@ class ChartCoverage(Protocol):
         """Return whether all templates of the chart or subchart in `folder` were rendered."""
 
 
+class DeclaredInputs(NamedTuple):
+    """Entry points that are deployed with exactly these inputs, so that readers guess no others."""
+
+    paths: tuple[str, ...] = ()
+    var_files: tuple[str, ...] = ()
+    variables: Mapping[str, Any] = {}
+
+
 class Files:
     """The `Workspace` of one audit: the disk, overlaid with `contents` such as standard input.
 
@@ -80,6 +88,8 @@ class Files:
         self._variables = {name: mask(name, text) for name, text in (variables or {}).items()}
         self._contents = {report_path(path): content for path, content in (contents or {}).items()}
         self.concealed: set[str] = set()
+        self.declared = DeclaredInputs()
+        self._absorbed: list[Files] = []
         self.left_out: set[Notice] = set()
         self.beside: frozenset[str] = frozenset()  # claimed files that the user did not name
         self.is_excerpt = False  # single files were selected, so context may be missing
@@ -88,6 +98,14 @@ class Files:
         self._texts: dict[str, Text | InputError | None] = {}
         self._folders: dict[str, tuple[str, ...]] = {}
         self._archives = ChartArchives(self._boundary.referenced_content, self.left_out.add)
+
+    def absorb(self, other: Files) -> None:
+        """Add the files and secrets of another unit's workspace, for their common report."""
+        self._absorbed.append(other)
+        self.concealed |= other.concealed
+        for path, text in other._texts.items():
+            if not isinstance(self._texts.get(path), Text):
+                self._texts[path] = text
 
     def take(self, path: str, content: bytes) -> Text:
         """Decode and cache a file that was already read. Raises UnreadableError."""
@@ -116,7 +134,8 @@ class Files:
 
     def leave_out(self, path: str, problem: InputError) -> None:
         """Record that a values file is unreadable. Syntax errors count only in pull requests."""
-        if self._boundary.base or not isinstance(problem, SyntaxProblem):
+        is_declared = path in self.declared.var_files and not path.endswith(".env")
+        if self._boundary.base or is_declared or not isinstance(problem, SyntaxProblem):
             self.left_out.add(Notice("unreadable", path, problem.line, problem.message))
 
     def list(self, folder: str) -> Sequence[str]:
@@ -191,7 +210,12 @@ class Files:
 
         `only_private` omits unmodified tracked files, which anyone can read.
         """
-        variables = [*self._raw_variables.items()]
+        variables = [
+            (name, text)
+            for files in (self, *self._absorbed)
+            for name, text in files._raw_variables.items()
+            if name not in files.declared.variables or files._variables[name] != text
+        ]
         for path in self._var_files:
             with suppress(InputError):
                 text = self.var_file(path)
@@ -240,6 +264,9 @@ class Files:
 
     def source(self, path: str) -> bytes:
         """Return a file's bytes, bypassing the cache. Raises the errors of `disk.content`."""
+        for other in self._absorbed:
+            if other.content(path) is not None:
+                return other.source(path)
         content = self._contents.get(path)
         return self._boundary.content(path) if content is None else content
 

@@ -107,6 +107,7 @@ phrases:
   Environments are assumed: 환경은 추정한 것입니다
   To change that, use --env or `environments` in .kafkalint.yaml.: --env 또는 .kafkalint.yaml의 `environments`로 바꿀 수 있습니다.
   its path contains '{}': 경로에 '{}' 포함
+  it is declared in {}: "{}에 선언됨"
   it matches {} in {}: "{1}의 패턴 {0}에 해당"
   its environment is set to '{}': 환경이 '{}'(으)로 설정됨
   if enabled: 활성화할 경우

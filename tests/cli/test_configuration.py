@@ -99,7 +99,7 @@ class TestPlace:
     def test_config_file_is_not_audited_as_a_deployment(
         self, tree: Tree, capsys: pytest.CaptureFixture[str]
     ) -> None:
-        tree({".kafkalint.yaml": "live: {kafka: {bootstrap: 'kafka:9092'}}\n"})
+        tree({".kafkalint.yaml": "clusters: {kafka: {live: {bootstrap: 'kafka:9092'}}}\n"})
         assert run(["check"]) == 3
         assert "No Kafka cluster was found." in capsys.readouterr().out
 
@@ -137,7 +137,7 @@ class TestKeys:
     ) -> None:
         tree({**FILE, ".kafkalint.yaml": "clusters:\n  orders: [kafca/]\n"})
         (notice,) = report()["notices"]
-        message = "no Kafka file here matches the patterns of cluster 'orders'"
+        message = "kafca of cluster 'orders' does not exist"
         assert (notice["line"], notice["message"]) == (2, message)
 
     def test_configured_zones_determine_zone_loss_outcome(
@@ -208,7 +208,10 @@ class TestKeys:
 
     def test_running_cluster_by_name(self, tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
         tree(
-            {".kafkalint.yaml": "live: {orders: {bootstrap: 'b:1', command-config: c.properties}}"}
+            {
+                ".kafkalint.yaml": "clusters:\n  orders:\n"
+                "    live: {bootstrap: 'b:1', command-config: c.properties}"
+            }
         )
         assert run(["live", "order"]) == 2
         assert "it has orders" in capsys.readouterr().err

@@ -27,12 +27,17 @@ def orders(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeClus
     with making() as make:
         first, second = make(size=2), make()
         clusters = {
-            "orders": {"bootstrap": ", ".join(first.bootstrap), "environment": "production"},
-            "staging": {"bootstrap": second.bootstrap[0], "environment": "test"},
-            "billing": {"bootstrap": "127.0.0.1:1"},
-            "search": {"bootstrap": second.bootstrap[0], "command-config": "missing.properties"},
+            "orders": {
+                "live": {"bootstrap": ", ".join(first.bootstrap)},
+                "environment": "production",
+            },
+            "staging": {"live": {"bootstrap": second.bootstrap[0]}, "environment": "test"},
+            "billing": {"live": {"bootstrap": "127.0.0.1:1"}},
+            "search": {
+                "live": {"bootstrap": second.bootstrap[0], "command-config": "missing.properties"}
+            },
         }
-        Path(".kafkalint.yaml").write_text(json.dumps({"live": clusters}))
+        Path(".kafkalint.yaml").write_text(json.dumps({"clusters": clusters}))
         yield first
 
 

@@ -25,11 +25,11 @@ def test_metrics_and_changes(
     with shapes.one_node(newest, tmp_path, {}) as cluster:
         address = cluster.settings["bootstrap.servers"]
         clusters = {
-            "orders": {"bootstrap": address, "environment": "production"},
-            "staging": {"bootstrap": address, "environment": "test"},
-            "billing": {"bootstrap": "127.0.0.1:1"},
+            "orders": {"live": {"bootstrap": address}, "environment": "production"},
+            "staging": {"live": {"bootstrap": address}, "environment": "test"},
+            "billing": {"live": {"bootstrap": "127.0.0.1:1"}},
         }
-        Path(".kafkalint.yaml").write_text(json.dumps({"live": clusters}))
+        Path(".kafkalint.yaml").write_text(json.dumps({"clusters": clusters}))
         cluster.make_topics(*(NewTopic(x, 1, 1) for x in ("busy", "idle", "read", "written")))
         produce(cluster, "read", 3)
         produce(cluster, "idle", 3)

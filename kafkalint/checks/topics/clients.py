@@ -62,7 +62,7 @@ def shared_connect_topics(service: RelatedService) -> Problems:
 def mirror_loops(cluster: Cluster) -> Problems:
     """Yield the mirrors that copy records back to their source."""
     for mirror in filter(_keeps_names, cluster.mirrors):
-        if mirror.source.id == cluster.id and _overlap(mirror, mirror):
+        if mirror.source.source_id == cluster.source_id and _overlap(mirror, mirror):
             yield Problem("same-cluster", (mirror.anchor,), mirror.name)
             continue
         for other in mirror.reverse:

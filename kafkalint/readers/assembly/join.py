@@ -12,7 +12,6 @@ from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from itertools import combinations
 from posixpath import commonprefix, dirname
-from typing import Protocol
 
 from kafkalint.core.hosts import DOCKER_HOST
 from kafkalint.core.record import replace
@@ -23,30 +22,18 @@ from kafkalint.readers.assembly import identity as cluster_identity
 from kafkalint.readers.assembly import mirrors
 from kafkalint.readers.assembly.identity import Identity, external_ensemble_reason
 
-
-class Files(Protocol):
-    """Patterns of paths."""
-
-    def match(self, path: str) -> bool:
-        """Return whether a pattern matches the path."""
-
-
 _MAYBE_MORE = "the cluster may have more nodes than these files describe"
 
 
 def assemble(
     clusters: Iterable[Cluster],
     kafka_version: str | None = None,
-    named: Mapping[str, Files] | None = None,
 ) -> tuple[Cluster, ...]:
     """Merge partial clusters, give them unique IDs and return them sorted by ID.
 
-    `kafka_version` ("3.9") overrides the version of every Kafka node. `named` maps the names
-    of user-defined clusters to their file patterns.
+    `kafka_version` ("3.9") overrides the version of every Kafka node.
     """
     joined = _join_voters(clusters)
-    for name, files in (named or {}).items():
-        joined = _join_listed(joined, name, files)
     joined = _join_ensembles(_join_nodes(_join_nodes(_attach_services(joined), 1), 2))
     if kafka_version is not None:
         joined = [
@@ -55,17 +42,19 @@ def assemble(
             )
             for cluster in joined
         ]
-    return mirrors.connect(sorted(_with_unique_ids(joined), key=_by_id))
+    return mirrors.connect(sorted(with_unique_ids(joined), key=_by_id))
 
 
-def _join_listed(clusters: Sequence[Cluster], name: str, files: Files) -> list[Cluster]:
-    """Merge the clusters that match `files` into one complete cluster called `name`."""
-    parts = [cluster for cluster in clusters if any(map(files.match, cluster.files))]
-    if not parts:
-        return list(clusters)
-    joined = _merge(sorted(parts, key=_by_id))
-    whole = replace(joined, id=name, name=name, unknown_nodes_reason="")
-    return [whole, *(cluster for cluster in clusters if cluster not in parts)]
+def as_one(parts: Sequence[Cluster]) -> Cluster:
+    """Merge the parts that the user lists as one complete cluster.
+
+    A part whose files another one includes, like the base of a Compose override, is left out.
+    """
+    distinct = [x for x in parts if not any({*x.files} < {*other.files} for other in parts)]
+    distinct.sort(key=lambda part: all(map(_is_zookeeper, part.nodes)))
+    whole = _merge(distinct) if distinct[1:] else distinct[0]
+    has_brokers = not all(map(_is_zookeeper, whole.nodes))
+    return replace(whole, unknown_nodes_reason="") if has_brokers else whole
 
 
 def _by_id(cluster: Cluster) -> str:
@@ -282,6 +271,7 @@ def _merge(parts: Sequence[Cluster]) -> Cluster:
         nodes=_with_distinct_names([node for part in parts for node in part.nodes]),
         declared_topics=tuple(topic for part in parts for topic in part.declared_topics),
         related_services=tuple(service for part in parts for service in part.related_services),
+        acls=tuple(acl for part in parts for acl in part.acls),
         unread=tuple(unread for part in parts for unread in part.unread),
         resources=tuple(resource for part in parts for resource in part.resources),
         unknown_nodes_reason=first.unknown_nodes_reason if len(brokers) == 1 else _MAYBE_MORE,
@@ -307,7 +297,8 @@ def _with_version(node: Node, version: str) -> Node:
     return replace(node, version=chosen) if node.software == "kafka" else node
 
 
-def _with_unique_ids(clusters: Iterable[Cluster]) -> Iterator[Cluster]:
+def with_unique_ids(clusters: Iterable[Cluster]) -> Iterator[Cluster]:
+    """Yield the clusters, with a number appended to each repeated ID."""
     seen: Counter[str] = Counter()
     for cluster in clusters:
         seen[cluster.id] += 1

@@ -1,1 +1,4 @@
 """Readers for Kubernetes manifests, operators and Helm charts."""
+
+MANIFEST_READERS = ("cfk", "helm", "koperator", "kubernetes", "strimzi")
+"""The readers of resources that refer to each other by name."""

@@ -124,7 +124,8 @@ def read_stacks(
         if unit.deploys_remote_kafka or any(map(folders.leads_to_kafka, (unit.module, unit.folder)))
     ]
     for unit in units:
-        supplied = supplied_variables.with_unit(unit, workspace, chosen)
+        declared = supplied_variables.with_declared(workspace, chosen)
+        supplied = supplied_variables.with_unit(unit, workspace, declared)
         root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
         if unit.deploys_remote_kafka and not unit.published:
             inputs = supplied.fallback | supplied.overriding
@@ -193,6 +194,7 @@ def root_folders(files: Sequence[SourceFile], folders: ModuleGraph) -> list[str]
             is_trial = environment_word(folder).lower() in DEVELOPMENT
             others = reached[folder] - {folder}
             called |= {callee for callee in others if not (is_trial and _is_production(callee))}
+    called -= {"" if path == "." else path for path in folders.workspace.declared.paths}
     return [folder for folder in named if folder not in called and folders.leads_to_kafka(folder)]
 
 

@@ -62,6 +62,19 @@ def variables(workspace: Workspace) -> SuppliedVariables:
     return SuppliedVariables(first, last)
 
 
+def with_declared(workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
+    """Add the variable files of a declared cluster, whatever their names, and its variables."""
+    values, declared = {**chosen.overriding}, workspace.declared
+    for path in declared.var_files:
+        values |= load_file(path, workspace)
+    for name, data in declared.variables.items():
+        typed = Value(data, (), Provenance.SUPPLIED) if isinstance(data, int) else None
+        value = chosen.overriding.get(name) if typed is None else typed
+        if value is not None:
+            values[name] = _without_secrets(name, value, is_withheld=False)
+    return SuppliedVariables(values, chosen.fallback, declared.var_files)
+
+
 def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
     """Add the inputs and variable files of a Terragrunt unit.
 

@@ -10,7 +10,11 @@ from kafkalint.core.regex import regex
 from kafkalint.readers.cloud.supplied_values import Values
 from kafkalint.readers.cloud.terraform import is_variables
 from kafkalint.readers.cloud.terraform.module_files import Configuration
-from kafkalint.readers.cloud.terraform.supplied_variables import SuppliedVariables, load_file
+from kafkalint.readers.cloud.terraform.supplied_variables import (
+    SuppliedVariables,
+    load_file,
+    with_declared,
+)
 from kafkalint.readers.interface import Workspace
 from kafkalint.workspace import tfvars
 from kafkalint.workspace.environment_files import environment_word, for_production
@@ -32,6 +36,9 @@ def variable_sets(
 
     If no file is named for production and the module needs none, production may use its defaults.
     """
+    if (module.folder or ".") in workspace.declared.paths:
+        yield with_declared(workspace, chosen)
+        return
     files = {} if workspace.var_files() else dict(_candidates(module, workspace))
     for path in list(files)[MAX_FILES:]:
         workspace.leave_out(path, InputError(_TOO_MANY))

@@ -281,7 +281,7 @@ class Units:
             replace(release, unit=replace(release.unit, files=(*release.unit.files, *own)))
             for release in declared
         ]
-        if self._selection.values:
+        if self._selection.values or (folder or ".") in self._files.declared.paths:
             self._output.values_files.update(self._selection.values)
             supplied = [releases.load_layer(path, self._files) for path in self._selection.values]
             chosen = [] if is_dependency else [self._release(folder, supplied)]

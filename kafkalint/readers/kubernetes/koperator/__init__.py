@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import Traits, reader
+from kafkalint.readers.kubernetes import MANIFEST_READERS
 from kafkalint.syntax.manifest_files import is_named_manifest
 
 NAME = "koperator"
@@ -16,3 +17,4 @@ def claims(path: str, content: bytes) -> bool:
 
 
 read = reader("kafkalint.readers.kubernetes.koperator.clusters")
+TRAITS = Traits(context=MANIFEST_READERS)

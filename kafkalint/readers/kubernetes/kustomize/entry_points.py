@@ -29,6 +29,7 @@ def find(discovered: Discovery, loader: Loader) -> list[Kustomization]:
     by_flux = [*_flux_kustomizations(discovered, local, loader)]
     overlays = [item for item in by_flux if not _only_lists(item)]
     applied = {item.folder for item in by_flux if _only_lists(item)}
+    applied |= {*loader.workspace.declared.paths} - {item.folder for item in overlays}
     candidates = [item for item in local if not _lists_environments(item, loader)]
     reached = {item: set(loader.closure(item)) for item in (*candidates, *overlays)}
     used = {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.readers.interface import Traits, reader
+from kafkalint.readers.kubernetes import MANIFEST_READERS
 from kafkalint.readers.kubernetes.helm import helmfile_environment
 from kafkalint.syntax.manifest_files import is_named_manifest
 
@@ -26,5 +27,6 @@ def claims(path: str, content: bytes) -> bool:
 read = reader(f"{__name__}.clusters", lambda file: "kafka.strimzi.io" in file.text.plain)
 # Topics, users and the operator are often in other overlays or releases than their Kafka.
 TRAITS = Traits(
-    group=lambda file: None if file.text.built else helmfile_environment(file) or file.unit
+    context=MANIFEST_READERS,
+    group=lambda file: None if file.text.built else helmfile_environment(file) or file.unit,
 )

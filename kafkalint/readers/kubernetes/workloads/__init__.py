@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import SourceFile, reader
+from kafkalint.readers.interface import SourceFile, Traits, reader
+from kafkalint.readers.kubernetes import MANIFEST_READERS
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization, is_named_manifest
 
@@ -50,3 +51,4 @@ def may_run_server(file: SourceFile) -> bool:
 
 
 read = reader("kafkalint.readers.kubernetes.workloads.clusters", may_run_server)
+TRAITS = Traits(context=MANIFEST_READERS)

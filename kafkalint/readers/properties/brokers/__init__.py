@@ -18,4 +18,4 @@ def refusal(content: bytes) -> tuple[str, str]:
 
 
 read = reader("kafkalint.readers.properties.brokers.clusters")
-TRAITS = Traits(binary_notice=refusal, is_mountable=True)
+TRAITS = Traits(context=("zoo.cfg",), binary_notice=refusal, is_mountable=True)

@@ -1,0 +1,204 @@
+"""Clusters that `.kafkalint.yaml` declares, and piped input, as units of their own."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from unittest import mock
+
+import pytest
+from folders import commit, write
+
+from kafkalint.audit import Options, audit_paths, find_configuration, pipeline
+from kafkalint.cli import run
+from kafkalint.engine.findings import Report
+
+MODULE = """\
+variable "brokers" { default = 2 }
+variable "transport" { default = "TLS" }
+variable "wanted" { default = true }
+resource "aws_msk_cluster" "bus" {
+  count                  = var.wanted == true ? 1 : 0
+  cluster_name           = "bus"
+  number_of_broker_nodes = var.brokers
+  encryption_info {
+    encryption_in_transit {
+      client_broker = var.transport
+    }
+  }
+}
+"""
+TERRAFORM = {"msk/main.tf": MODULE, "msk/dev.tfvars": "brokers = 1\n", "eu.vars": "brokers = 3\n"}
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: bus}
+spec:
+  kafka:
+    replicas: 3
+    listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+    config:
+      default.replication.factor: 3
+      unclean.leader.election.enable: true
+"""
+TOPIC = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata: {name: clicks, labels: {strimzi.io/cluster: bus}}
+spec: {partitions: 1, replicas: 1}
+"""
+BROKER = "broker.id=1\nzookeeper.connect=zk:2181\nunclean.leader.election.enable=true\n"
+BROKERS = {"a/server.properties": BROKER, "b/server.properties": BROKER}
+ALERTS = "groups:\n- name: a\n  rules:\n  - {alert: Lag, expr: kafka_consumergroup_lag > 9}\n"
+RULE = "unclean-leader-election-enabled"
+
+
+@pytest.fixture(autouse=True)
+def _in_temporary_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def declare(files: dict[str, str], clusters: str, rest: str = "") -> None:
+    write(Path(), {**files, ".kafkalint.yaml": f"clusters: {{{clusters}}}\n{rest}"})
+
+
+def audit(path: str = ".", cluster: str = "") -> Report:
+    return audit_paths(
+        [path], Options("auto", cluster=cluster, configuration=find_configuration([path]))
+    )
+
+
+def statuses(requirement: str, report: Report) -> dict[str, str]:
+    return {x.id: report.checklist_of(x)[requirement].status for x in report.clusters}
+
+
+def test_each_entry_has_only_its_own_inputs() -> None:
+    declare(
+        TERRAFORM,
+        "eu: {path: msk, var-files: [eu.vars]}, plain: {path: msk}, "
+        "small: {path: msk, var-files: [eu.vars], variables: {brokers: 2, wanted: true}}",
+    )
+
+    assert statuses("quorum", audit()) == {"eu": "met", "plain": "not-met", "small": "not-met"}
+
+
+def test_chart_gets_its_values_and_is_not_discovered_again() -> None:
+    chart = {
+        "chart/Chart.yaml": "apiVersion: v2\nname: bus\n",
+        "chart/values.yaml": "copies: 1\n",
+        "chart/templates/kafka.yaml": KAFKA.replace("factor: 3", "factor: {{ .Values.copies }}"),
+    }
+    declare({**chart, "site/eu.yaml": "copies: 3\n"}, "eu: {path: chart, values: [site/eu.yaml]}")
+
+    assert statuses("replication", audit()) == {"eu": "met"}
+
+
+def test_topics_in_another_directory_count() -> None:
+    declare({"infra/kafka.yaml": KAFKA, "apps/topic.yaml": TOPIC}, "eu: {path: infra}")
+
+    assert statuses("replication", audit()) == {"eu": "not-met"}
+
+
+def test_alerts_and_declarations_count_only_for_their_entry() -> None:
+    declare(
+        {**BROKERS, "ops/lag.yml": ALERTS},
+        "a: {path: a, alerts: [ops]}, b: {path: b, declared: {monitoring: Datadog}}",
+    )
+
+    report = audit()
+
+    assert [len(cluster.alerts) for cluster in report.clusters] == [1, 0]
+    assert [report.checklist_of(x)["monitoring"].status for x in report.clusters] == [
+        "not-met",
+        "met",
+    ]
+
+
+@pytest.mark.parametrize(("rest", "option"), [("discover: false", ""), ("", "a")])
+def test_alerts_of_a_cluster_that_is_left_out_count_for_no_other(rest: str, option: str) -> None:
+    declare({**BROKERS, "b/lag.yml": ALERTS}, "a: {path: a}", rest)
+
+    assert [(x.id, x.alerts) for x in audit(cluster=option).clusters] == [("a", ())]
+
+
+@pytest.mark.parametrize("path", ["msk", "msk/main.tf", "eu.vars"])
+def test_a_path_selects_the_entries_that_use_it(path: str, tmp_path: Path) -> None:
+    declare(TERRAFORM | BROKERS, "eu: {path: msk, var-files: [eu.vars]}, a: {path: a}")
+
+    assert statuses("quorum", audit(str(tmp_path / path))) == {"eu": "met"}
+
+
+def test_paths_are_relative_to_the_configuration(monkeypatch: pytest.MonkeyPatch) -> None:
+    declare(TERRAFORM, "eu: {path: msk, var-files: [eu.vars]}")
+    commit()
+    monkeypatch.chdir("msk")
+
+    assert statuses("quorum", audit()) == {"eu": "met"}
+
+
+@pytest.mark.parametrize(
+    "entry",
+    [
+        "{path: gone}",
+        "[gone/*.properties]",
+        "{path: msk, var-files: [gone.tfvars]}",
+        "{path: msk, var-files: [broken.vars]}",
+        "{path: msk, variables: {wanted: false}}",
+    ],
+)
+def test_entry_that_cannot_be_read_as_declared_makes_the_audit_incomplete(entry: str) -> None:
+    declare({**TERRAFORM, **BROKERS, "broken.vars": "brokers = [\n"}, f"eu: {entry}")
+
+    assert audit().incomplete
+
+
+@pytest.mark.parametrize(
+    "entry", ["{environment: test}", "{path: ../x}", "{path: a, values: [/etc/x]}", "{paths: a}"]
+)
+def test_invalid_entry_is_a_usage_error(entry: str, capsys: pytest.CaptureFixture[str]) -> None:
+    declare(BROKERS, f"eu: {entry}")
+
+    assert run(["check"]) == 2
+    assert ".kafkalint.yaml:1:" in capsys.readouterr().err
+
+
+def test_fix_edits_and_verifies_only_the_selected_cluster() -> None:
+    declare(BROKERS, "a: {path: a}, b: {path: b}")
+    (finding,) = (x for x in audit(cluster="a").findings if x.rule.id == RULE)
+
+    with mock.patch.object(pipeline, "read", wraps=pipeline.read) as read:
+        assert finding.solution.edits
+    run(["fix", "--write", "--cluster", "a"])
+
+    assert {path[0] for call in read.call_args_list for path in call.args[0].paths} == {"a"}
+    assert ["=true" in Path(path).read_text() for path in BROKERS] == [False, True]
+
+
+@pytest.mark.parametrize("command", [["explain", RULE], ["why", "NotEnoughReplicas"], ["fix"]])
+def test_commands_reject_an_unknown_cluster(
+    command: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
+    declare(BROKERS, "a: {path: a}")
+
+    assert run([*command, "--cluster", "c"]) == 2
+    assert "no cluster 'c'" in capsys.readouterr().err
+
+
+def test_change_of_a_declared_input_is_compared_with_the_base() -> None:
+    declare(TERRAFORM, "eu: {path: msk, var-files: [eu.vars]}")
+    base = commit()
+    arguments = ["check", "--since", base, "--suppressions-from", base]
+    Path("eu.vars").write_text("brokers = 3  # one in each zone\n")
+    commit()
+    assert run(arguments) == 0
+
+    Path("eu.vars").write_text("brokers = 2\n")
+    commit()
+    assert run(arguments) == 1
+
+
+def test_piped_input_does_not_see_the_working_directory() -> None:
+    declare({"topic.yaml": TOPIC, **BROKERS}, "a: {path: a}", "discover: false")
+
+    report = audit_paths(["-"], Options(stdin=KAFKA.encode(), configuration=find_configuration([])))
+
+    assert [*statuses("replication", report).values()] == ["met"]
