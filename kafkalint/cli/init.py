@@ -15,6 +15,7 @@ from kafkalint.engine.findings import AUTO
 from kafkalint.reporters._language import plural
 from kafkalint.workspace import disk
 
+BASELINE = "kafkalint-baseline.json"
 ALERTS = "kafka-alerts.yml"
 
 
@@ -23,7 +24,7 @@ ALERTS = "kafka-alerts.yml"
 def command(what: str) -> int:
     """Write a .kafkalint.yaml for this directory.
 
-    The file lists kafkalint's assumptions about your deployments, for you to review.
+    The file declares each discovered cluster and marks the guesses, for you to review.
 
     With `alerts`, write Prometheus alerting rules instead, using the metrics that these
     deployments export.
@@ -33,23 +34,24 @@ def command(what: str) -> int:
     if disk.exists(NAME):
         raise UsageError("exists already", path=NAME, remedy="delete it first to begin anew")
     report = audit_paths(["."], Options(environment=AUTO))
-    if not report.clusters:
+    if not report.kafka_clusters:
         click.echo("kafkalint: no file here describes a Kafka cluster", err=True)
         return 3
     try:
         disk.write(NAME, starter_configuration.text(report))
     except OSError as problem:
         raise UsageError(f"cannot be written: {disk.error_message(problem)}", path=NAME) from None
-    numbers = Counter(report.environment_of(cluster).name for cluster in report.clusters)
+    numbers = Counter(report.environment_of(cluster).name for cluster in report.kafka_clusters)
     counts = ", ".join(
         f"{plural(number, 'cluster')} for {name}" for name, number in numbers.items()
     )
     click.echo(f"Wrote {NAME}: {counts}. Correct the lines marked as a guess.")
+    click.echo("The clusters have new names and IDs, so rewrite an existing baseline.")
     if report.active:
-        file = starter_configuration.BASELINE
         click.echo(
             f"\n{plural(len(report.active), 'finding')}. To accept them and report only new ones:\n"
-            f"  kafkalint check --write-baseline {file}"
+            f"  kafkalint check --write-baseline {BASELINE}\n"
+            f"Then add `baseline: {BASELINE}` to {NAME}."
         )
     return 0
 

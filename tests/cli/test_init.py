@@ -49,17 +49,26 @@ def test_written_configuration_changes_no_environment(
     before = environments(capsys)
     assert len(before) == 5
     assert run(["init"]) == 0
-    assert written()["environments"] == {
-        "production": ["/deploy/", "/odd \\[dir\\]: x/compose.yml"],
-        "development": ["/compose.yml"],
+    assert written()["clusters"]["a-compose"] == {
+        "path": "deploy/a/compose.yml",
+        "environment": "production",
     }
-    assert written()["exclude"] == ["/tests/fixtures/"]
-    assert environments(capsys) == {
-        path: name for path, name in before.items() if "fixtures" not in path
+    assert len(written()["clusters"]) == 5
+    assert "baseline" not in written()
+    assert environments(capsys) == before
+
+
+def test_each_variable_file_gets_an_entry(tree: Tree) -> None:
+    module = 'variable "n" {}\nresource "aws_msk_cluster" "a" { number_of_broker_nodes = var.n }\n'
+    tree({"msk/main.tf": module, "msk/prod.tfvars": "n = 3", "msk/qa.tfvars": "n = 2"})
+    assert run(["init"]) == 0
+    assert written()["clusters"] == {
+        "prod": {"path": "msk", "var-files": ["msk/prod.tfvars"], "environment": "production"},
+        "qa": {"path": "msk", "var-files": ["msk/qa.tfvars"], "environment": "test"},
     }
 
 
-def test_alerts_elsewhere_watch_the_clusters(tree: Tree) -> None:
+def test_distant_alerts_are_suggested_in_a_comment(tree: Tree) -> None:
     rule = "{alert: Lag, expr: kafka_consumergroup_lag > 1000}"
     alerts = f"groups: [{{name: kafka, rules: [{rule}]}}]\n"
     tree(
@@ -69,7 +78,7 @@ def test_alerts_elsewhere_watch_the_clusters(tree: Tree) -> None:
         }
     )
     assert run(["init"]) == 0
-    assert written()["alerts"] == ["ops/prometheus/rules/kafka/lag/a.yml"]
+    assert "# alerts: [ops/prometheus/rules/kafka/lag/a.yml]" in Path(".kafkalint.yaml").read_text()
 
 
 def test_text_of_a_file_stays_in_its_comment(tree: Tree) -> None:

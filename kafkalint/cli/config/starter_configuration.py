@@ -1,95 +1,138 @@
-"""Generation of an initial `.kafkalint.yaml` from an audit."""
+"""The `.kafkalint.yaml` that `kafkalint init` writes: an entry for each discovered cluster."""
 
 from __future__ import annotations
 
 import json
-from collections import defaultdict
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from collections import Counter
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
 
+from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import ENVIRONMENTS, Report
+from kafkalint.engine.findings import AUTO, Report
+from kafkalint.model import Cluster
 from kafkalint.readers.assembly.brokerless import UNATTACHED
-from kafkalint.workspace.exclusion import TEST_DATA
 
-BASELINE = "kafkalint-baseline.json"
-"""The default name of the baseline file."""
+_PLAIN = regex(r"(?a)[\w.][\w./+-]*")
+_WORD = regex(r"[a-z0-9]+")
+_GENERIC = frozenset(
+    "chart charts config deploy docker env environments envs hosts ini inventories inventory j2 "
+    "json module modules overlays properties roles server templates tfvars tpl values vars yaml "
+    "yml".split()
+)
+"""Words in paths that do not tell clusters apart."""
 
-_SPECIAL = regex(r"([\\*?\[\]!#])")
-_PLAIN = regex(r"/[\w./-]*")
 
-
-class Guess(NamedTuple):
-    """The inferred environment of the clusters at a path, with the reason."""
-
-    path: str  # of a folder, it ends with "/"
-    environment: str
-    reason: str
+@dataclass(frozen=True)
+class _Entry:
+    path: str | tuple[str, ...]
+    var_files: tuple[str, ...] = ()
+    values: tuple[str, ...] = ()
+    clusters: tuple[Cluster, ...] = ()
+    is_active: bool = True
 
 
 def text(report: Report) -> str:
-    """Render an initial `.kafkalint.yaml` for the clusters and findings of `report`."""
-    lines = ["# What holds for every check with kafkalint. Correct what is marked as a guess.", ""]
-    lines += _section("environments", _environments(report))
-    folders = sorted({match[1] for path in _paths(report) if (match := TEST_DATA.match(path))})
-    lines += _section("exclude", [f"  - {_pattern(path)}/  # guess: test data" for path in folders])
-    if any(cluster.nodes for cluster in report.clusters):
-        alerts = [x.path for x in report.notices if x.message == UNATTACHED.format("alerts")]
-        lines += _section("alerts", [f"  - {json.dumps(path)}  # guess" for path in alerts])
-    lines += ["fail-on: high  # lowest severity that fails a check", ""]
-    if report.active:
-        lines += ["# Findings that are accepted; --write-baseline writes them."]
-        lines += [f"baseline: {BASELINE}", ""]
-    lines += [
-        "# severity:",
-        "#   image-unpinned: low",
-        "# zones:  # the machines of each zone, if no broker.rack names it",
-        "#   a: [kafka-1.example.com]",
-        "# live:  # for `kafkalint live orders`",
-        "#   orders: {bootstrap: 'kafka-1:9092', command-config: client.properties}",
-    ]
+    """Return a configuration with which a check has the statuses and findings of `report`.
+
+    This is verified by auditing with it. An entry that changes the result becomes a list of files,
+    and if that changes it too, a comment, so that its cluster is still discovered.
+    """
+    entries = _named(_entries(report.kafka_clusters))
+    while changed := _changed(entries, report):
+        for name in changed:
+            entries[name] = _fallback(entries[name])
+    return _render(entries, report)
+
+
+def _entries(clusters: Iterable[Cluster]) -> list[_Entry]:
+    groups: dict[_Entry, list[Cluster]] = {}
+    for cluster in clusters:
+        inputs = (cluster.unit.var_files, cluster.unit.values) if cluster.unit else ((), ())
+        groups.setdefault(_Entry(cluster.entry_point, *inputs), []).append(cluster)
+    return [replace(entry, clusters=(*group,)) for entry, group in groups.items()]
+
+
+def _named(entries: Sequence[_Entry]) -> dict[str, _Entry]:
+    """Name each entry by the shortest end of its path that no other has."""
+    candidates = {entry: [*_candidate_names(entry)] for entry in entries}
+    uses = Counter(name for names in candidates.values() for name in {*names})
+    return {
+        next((name for name in names if uses[name] == 1), f"{names[-1]}.{number}"): entry
+        for number, (entry, names) in enumerate(candidates.items(), 1)
+    }
+
+
+def _candidate_names(entry: _Entry) -> Iterator[str]:
+    parts = "/".join([str(entry.path), *entry.var_files[-1:], *entry.values[-1:]]).split("/")
+    words = [[x for x in _WORD.findall(part.lower()) if x not in _GENERIC] for part in parts]
+    words = [*filter(None, words)] or [["kafka"]]
+    for start in reversed(range(len(words))):
+        yield "-".join(dict.fromkeys(word for part in words[start:] for word in part))
+
+
+def _fallback(entry: _Entry) -> _Entry:
+    first, *others = entry.clusters
+    if others or first.unit or not isinstance(entry.path, str):
+        return replace(entry, is_active=False)
+    alerts = {item.anchor.path for item in (*first.alerts, *first.scrape_targets)}
+    files = (path for path in first.files if path not in alerts and Path(path).exists())
+    return replace(entry, path=tuple(dict.fromkeys(files)) or (entry.path,))
+
+
+def _changed(entries: Mapping[str, _Entry], report: Report) -> list[str]:
+    """Return the names of the entries whose clusters differ from the discovered ones."""
+    content = _render(entries, report).encode()
+    parsed = configuration.parse(configuration.NAME, str(Path.cwd()), content)
+    after = audit_paths(["."], Options(AUTO, configuration=parsed))
+
+    def differs(name: str, before: Sequence[Cluster]) -> bool:
+        ids = {cluster.id for cluster in before}
+        now = (x for x in after.clusters if x.declaration == name or x.id in ids)
+        return _results(report, before) != _results(after, now)
+
+    return [name for name, x in entries.items() if x.is_active and differs(name, x.clusters)]
+
+
+def _results(report: Report, clusters: Iterable[Cluster]) -> Counter[Hashable]:
+    return Counter(
+        (
+            report.environment_of(cluster).name,
+            *(row.status for row in report.checklist_of(cluster).values()),
+            frozenset((finding.rule.id, finding.code) for finding in report.findings_of(cluster)),
+        )
+        for cluster in clusters
+    )
+
+
+def _render(entries: Mapping[str, _Entry], report: Report) -> str:
+    lines = ["# The Kafka clusters of this repository. Correct what is marked as a guess.", ""]
+    lines += ["clusters:" if any(x.is_active for x in entries.values()) else "# clusters:"]
+    for name, entry in entries.items():
+        prefix = "  " if entry.is_active else "  # "
+        if not entry.is_active:
+            lines += [f"{prefix}Left to discovery, because this entry would change its result:"]
+        lines += [f"{prefix}{_yaml(name)}:", *(f"{prefix}  {x}" for x in _keys(entry, report))]
+    lines += ["", "fail-on: high  # lowest severity that fails a check"]
+    lines += ["# discover: false  # audit only the clusters above"]
+    if alerts := tuple(x.path for x in report.notices if x.message == UNATTACHED.format("alerts")):
+        lines += [f"# alerts: {_yaml(alerts)}  # guess: these may watch the clusters above"]
     return "\n".join(lines) + "\n"
 
 
-def guesses(report: Report) -> list[Guess]:
-    """Return the inferred environments, merged per top-level directory if they agree."""
-    by_folder: defaultdict[str, list[Guess]] = defaultdict(list)
-    for cluster in report.clusters:
-        chosen = report.environment_of(cluster)
-        if cluster.path and cluster.nodes and not TEST_DATA.match(cluster.path):
-            folder, slash, _ = cluster.path.partition("/")
-            by_folder[folder + slash].append(Guess(cluster.path, chosen.name, chosen.reason))
-    result = []
-    for folder, inside in sorted(by_folder.items()):
-        if len({guess.environment for guess in inside}) == 1 and len(inside) > 1:
-            result.append(inside[0]._replace(path=folder))
-        else:
-            result += sorted(set(inside))
-    return result
+def _keys(entry: _Entry, report: Report) -> Iterator[str]:
+    yield f"path: {_yaml(entry.path)}"
+    for key, paths in (("var-files", entry.var_files), ("values", entry.values)):
+        if paths:
+            yield f"{key}: {_yaml(paths)}  # guess: by name and location"
+    first, *others = map(report.environment_of, entry.clusters)
+    if all(other.name == first.name for other in others):
+        yield f"environment: {first.name}  # guess: {report.hide(visible(first.reason))}"
 
 
-def _environments(report: Report) -> Iterator[str]:
-    all_guesses = guesses(report)
-    for name in ENVIRONMENTS:
-        matching = [guess for guess in all_guesses if guess.environment == name]
-        if matching:
-            yield f"  {name}:"
-        for guess in matching:
-            reason = report.hide(visible(guess.reason))  # an address from a file, for example
-            yield f"    - {_pattern(guess.path)}  # guess: {reason}"
-
-
-def _paths(report: Report) -> Iterator[str]:
-    return (cluster.path for cluster in report.clusters)
-
-
-def _section(key: str, lines: Iterable[str]) -> list[str]:
-    lines = list(lines)
-    return [f"{key}:", *lines, ""] if lines else []
-
-
-def _pattern(path: str) -> str:
-    """Return a YAML scalar with a pattern that matches only this path."""
-    pattern = "/" + _SPECIAL.sub(r"\\\1", path)
-    return pattern if _PLAIN.fullmatch(pattern) else json.dumps(pattern)
+def _yaml(value: str | tuple[str, ...]) -> str:
+    if isinstance(value, tuple):
+        return f"[{', '.join(map(_yaml, value))}]"
+    return value if _PLAIN.fullmatch(value) and value != "null" else json.dumps(value)
