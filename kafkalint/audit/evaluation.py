@@ -100,6 +100,7 @@ def evaluate(
         passed=tuple(results.passed),
         notices=[*notices, *sorted(about_suppressions), *results.notices],
         rules=tuple(rule.id for rule in rules),
+        used_paths=files.used_paths(),
         inputs=files.hashes(),
         configured_reason=suppressions.reason_for,
         texts={path: text for path in sorted(shown) if (text := files.content(path)) is not None},

@@ -1,6 +1,7 @@
 """Audits of base revisions, for `--since` and `--suppressions-from`.
 
-Both revisions are audited in full, because a change can cause findings in unchanged files.
+Both revisions are audited in full, because a change can cause findings in unchanged files. If no
+changed file can affect the audit, the report of the head is also that of the base.
 """
 
 from __future__ import annotations
@@ -8,8 +9,10 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Sequence
 from contextlib import chdir
+from itertools import starmap
 from pathlib import Path
 
+from kafkalint import readers
 from kafkalint.audit import Options, audit_paths, load_rules
 from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.core.errors import UsageError
@@ -20,8 +23,12 @@ from kafkalint.engine import acceptance, baseline, effects
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.findings import Report
 from kafkalint.workspace import disk, git
+from kafkalint.workspace.exclusion import is_packed_chart
+from kafkalint.workspace.workspace import as_utf8, report_path
 
 _COMMIT_ID = regex(r"[0-9a-f]{40}")
+_MAX_UNRELATED_FILES = 100
+"""Each costs a Git process, so beyond this number it is cheaper to audit the base."""
 _EMPTY_REPORT = Report("", "")
 
 
@@ -34,11 +41,13 @@ class PullRequest:
 
     def __init__(
         self,
+        head: Report,
         paths: Sequence[str],
         options: Options,
         var_files: Sequence[str] = (),
         load_variables: Callable[[Options, Sequence[str]], Options] = lambda options, _: options,
     ) -> None:
+        self._head = head
         self._paths = paths
         self._options = options
         self._var_files = var_files
@@ -109,14 +118,40 @@ class PullRequest:
     def _compare(self, report: Report, revision: str, commit: str) -> Comparison:
         name = revision[:10] if _COMMIT_ID.fullmatch(revision) else revision
         base = self._report(commit) or _EMPTY_REPORT
-        return Comparison(base, report, name, git.changes(commit) or {})
+        changes = None if base is self._head else git.changes(commit)
+        return Comparison(base, report, name, changes or {})
 
     def _report(self, commit: str) -> Report | None:
         """Return the report of a commit, or None if the checkout does not contain the commit."""
-        if commit not in self._reports:
+        if commit not in self._reports and self._is_unaffected(commit):
+            self._reports[commit] = self._head
+        elif commit not in self._reports:
             with git.temporary_checkout(commit) as root:
                 self._reports[commit] = self._audit(root) if root else None
         return self._reports[commit]
+
+    def _is_unaffected(self, commit: str) -> bool:
+        """Return whether the audit used only tracked files that are the same in a commit."""
+        edited = git.edited_files(commit)
+        if edited is None or len(edited) > _MAX_UNRELATED_FILES or STANDARD_INPUT in self._paths:
+            return False
+        used = {*self._head.used_paths, *self._var_files}
+        if not all(map(git.TrackedFiles().holds, used)):
+            return False
+        used.update(notice.path for notice in self._head.notices if notice.path)
+        used = {os.path.relpath(name) for path in used for name in (path, disk.real_path(path))}
+        folders, claims = {Path(path).parent for path in used}, readers.claims([])
+
+        def is_unrelated(path: str, is_new: bool) -> bool:
+            # Files such as .gitignore and chart archives decide which others are read.
+            if path in used or Path(path).name.startswith(".") or is_packed_chart(path):
+                return False
+            if is_new:  # Its mere existence can matter to the files around it.
+                return path.endswith(".md") or Path(path).parent not in folders
+            before = git.committed(commit, path)
+            return before is not None and not claims(report_path(path), as_utf8(before))
+
+        return all(starmap(is_unrelated, edited.items()))
 
     def _audit(self, root: str) -> Report:
         """Audit the checkout at `root` with the same rules and configuration as the head."""

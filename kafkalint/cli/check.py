@@ -113,7 +113,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         return outcome.deliver(apply_baseline(report, ctx), args, chosen.progress)
     from kafkalint.audit.pull_requests import PullRequest
 
-    pull_request = PullRequest(args.paths, chosen, args.var_files, supply)
+    pull_request = PullRequest(report, args.paths, chosen, args.var_files, supply)
     if args.suppressions_from:
         report = pull_request.limit_suppressions(report, args.suppressions_from)
     if not args.since or not args.suppressions_from:  # else only what is in the base is known

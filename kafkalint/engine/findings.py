@@ -321,6 +321,7 @@ class Report(Record):
         False  # an earlier revision had clusters: to have none now is no mistake
     )
     inputs: Mapping[str, int] = field(default_factory=dict)  # a hash of each loaded file
+    used_paths: frozenset[str] = frozenset()  # those files, and the empty or unreadable ones
     affected: Mapping[Cluster, Checklist | None] | None = None
     """In a comparison, the changed clusters with their checklists in the base; None if added."""
     configured_reason: Callable[[Sequence[str], str, str], str | None] = lambda *_: None

@@ -221,6 +221,24 @@ def changes(revision: str) -> dict[str, str] | None:
     return None if differences is None else {now: then for then, now, _ in differences if now}
 
 
+def edited_files(revision: str) -> dict[str, bool] | None:
+    """Map the tracked files that may differ from `revision` on disk to whether they are new.
+
+    Returns None if a file was deleted or renamed, if a link or submodule changed, or if Git fails.
+    """
+    words = ("diff-index", "--raw", "-z", "--ignore-submodules=dirty", "--end-of-options")
+    output = _run(_root(), *words, revision, "--")
+    if output is None:
+        return None
+    fields, edited = output.split(b"\0")[:-1], {}
+    for head, name in zip(fields[::2], fields[1::2], strict=True):
+        _, mode, _, _, status = head.split()
+        if status not in (b"A", b"M") or mode in (_LINK, _SUBMODULE):
+            return None
+        edited[os.path.relpath(os.path.join(_root(), os.fsdecode(name)))] = status == b"A"
+    return edited
+
+
 def may_have_new_links(revision: str) -> bool:
     """Return whether a link or a submodule was added or changed since `revision`.
 

@@ -279,6 +279,10 @@ class Files:
         """Return the texts of all files that this audit has read."""
         return [text.content for text in self._texts.values() if isinstance(text, Text)]
 
+    def used_paths(self) -> frozenset[str]:
+        """Return the existing files that this audit has read or tried to read."""
+        return frozenset(path for path, text in self._texts.items() if text is not None)
+
     def hashes(self) -> dict[str, int]:
         """Return a hash of each loaded file, for comparisons within this process."""
         return {path: hash(text) for path in self._texts if (text := self.content(path))}
