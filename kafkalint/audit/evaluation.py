@@ -73,7 +73,10 @@ def evaluate(
         env_files=options.inputs.env_files,
     )
     declared = configuration.declared
-    checklists = {id(x): readiness.checklist(x, declared(x), results.notices) for x in clusters}
+    checklists = {
+        id(x): readiness.checklist(x, declared(x), results.notices, configuration.folder)
+        for x in clusters
+    }
     places = [finding.locations for finding in results.findings]
     places += [undecided.locations for undecided in results.undecided]
     shown = {origin.path for origins in places for origin in origins if origin.path}

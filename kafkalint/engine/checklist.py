@@ -31,7 +31,7 @@ class Assessment:
 
     Attributes:
         evidence: The key of the text in `requirements.yaml` that describes what was seen.
-        values: The values for the placeholders of that text.
+        values: The values for the placeholders of that text and of the hint.
         hint: The key of the text that says how to decide an unknown status, or where to find the
             findings for one that is not met; otherwise "".
     """

@@ -15,6 +15,7 @@ from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Undecided, Value, all_of, any_of, derive, negate
 from kafkalint.engine.checklist import Assessment, Checklist, EvidenceValue, Status
+from kafkalint.engine.input_hints import with_input_hints
 from kafkalint.knowledge.platforms import UndocumentedDefault
 from kafkalint.model import Cluster, Listener, Topic
 from kafkalint.model.facts import authorization, nodes, once
@@ -54,7 +55,9 @@ _STORAGE_EVIDENCE = {
 }
 
 
-def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notice]) -> Checklist:
+def checklist(
+    cluster: Cluster, declared: Mapping[str, str], notices: list[Notice], folder: str = ""
+) -> Checklist:
     """Return the status of every requirement; none for resources without their cluster.
 
     Args:
@@ -62,6 +65,7 @@ def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notic
         declared: The user's reasons why requirements are met, by requirement id. They decide only
             those that would be unknown.
         notices: Receives a notice for each evaluation that crashes.
+        folder: The directory of the configuration file, for the paths in hints.
     """
     assessments = {}
     for name in _EVALUATORS if cluster.is_kafka else ():
@@ -71,7 +75,7 @@ def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notic
             if assessment.status is Status.UNKNOWN and is_filled_in(declared.get(name, "")):
                 assessment = _met("declared", reason=declared[name])
         assessments[name] = assessment
-    return assessments
+    return with_input_hints(assessments, cluster, folder)
 
 
 def _assess(name: str, cluster: Cluster) -> Assessment:
@@ -93,9 +97,9 @@ def _general_hint(cluster: Cluster) -> str:
         return "permissions"
     if cluster.platform == "vm" or not brokers(cluster):
         return "files"
-    if cluster.platform == "aiven":
-        return "declare"
-    return "templates" if cluster.platform in _KUBERNETES else "variables"
+    if cluster.platform == "msk" and cluster.anchor.path.endswith((".tf", ".tofu")):
+        return "plan"
+    return "templates" if cluster.platform in (*_KUBERNETES, "helm") else "declare"
 
 
 def _quorum(cluster: Cluster) -> Assessment:

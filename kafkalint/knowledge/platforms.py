@@ -12,6 +12,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from kafkalint.core import package_data
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 
 _NOTHING: Mapping[str, Any] = MappingProxyType({})
@@ -87,7 +88,7 @@ def settings(
     for key, text in known.tiered.items():
         if is_tiered.is_unknown:
             reason = f"{known.title}'s default of {key} depends on tiered storage"
-            values[key] = unknown(f"{reason}: {is_tiered.reason}", *origins)
+            values[key] = unknown(because(reason, is_tiered.reason), *origins)
         elif is_tiered.or_else(False):
             values[key] = _default(known, key, text, *origins)
     for key, by_number in known.by_zones.items():
@@ -117,7 +118,7 @@ def _by_zones(
 ) -> Value[str]:
     if not zones.is_known:
         reason = f"{known.title}'s default of {key} depends on the number of zones"
-        return unknown(f"{reason}: {zones.reason or 'not set'}", *origins)
+        return unknown(because(reason, zones.reason or "not set"), *origins)
     text = by_number.get(str(zones.data))
     if text is None:
         where = "zone" if zones.data == 1 else "zones"

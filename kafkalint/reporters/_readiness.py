@@ -102,7 +102,9 @@ def rows(report: Report, cluster: Cluster) -> list[Row]:
                 _EvidenceFormatter().format(
                     _text("evidence", assessment.evidence), **assessment.values
                 ),
-                _text("hints", assessment.hint) if assessment.hint else "",
+                _text("hints", assessment.hint).format_map(assessment.values)
+                if assessment.hint
+                else "",
                 tuple(dict.fromkeys(finding.rule.id for finding in related)),
                 is_required,
                 is_accepted=is_required and is_violated and not (is_failing or assessment.hint),

@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from kafkalint.core.missing_inputs import InputKind, MissingInput, Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 
@@ -46,6 +47,13 @@ _WORDS = regex(
     re.VERBOSE,
 )
 _LONGEST_WORD = 70  # an upper bound on the length of a match of _WORDS
+_VARIABLES = {
+    InputKind.SHELL_VARIABLE: regex(r"\$\{([A-Za-z_]\w{0,99})\}"),
+    # Facts, host names and loop items differ by host, so that no single value can replace them.
+    InputKind.JINJA_VARIABLE: regex(
+        r"\{\{-? {0,9}(?!ansible_|inventory_|item\b)([A-Za-z_]\w{0,99}) {0,9}(?:\||-?\}\})"
+    ),
+}
 _COMMA = regex(r"\{[^{}]*\}|(,)")
 _BRACED = regex(r"\{[^{}]*\}")
 
@@ -67,6 +75,20 @@ def placeholder(text: str) -> str | None:
     if (word := _WORDS.search(text, 0, start + _LONGEST_WORD)) and word.start() <= start:
         return word[0]
     return text[start:end] or None
+
+
+def variables_in(text: str) -> list[MissingInput]:
+    """Return the placeholders of a text that are plain variables."""
+    return [
+        MissingInput(kind, name)
+        for kind, pattern in _VARIABLES.items()
+        for name in pattern.findall(text)
+    ]
+
+
+def no_value(text: str, subject: str = "") -> str:
+    """Return the reason why a text with placeholders is unknown; `subject` replaces the text."""
+    return Reason(f"{subject or text} has no value in these files", variables_in(text))
 
 
 def blank_to_fill_in(text: str) -> str | None:
@@ -97,7 +119,7 @@ def typed(value: Value[str], parse: Callable[[str], Any | None], what: str) -> V
         return value
     unresolved = placeholder(value.data)
     if unresolved is not None:
-        return unknown(f"{unresolved} has no value in these files", *value.origins)
+        return unknown(no_value(unresolved), *value.origins)
     data = parse(value.data)
     if data is None:
         return unknown(f"{value.data!r} is not a valid {what}", *value.origins)

@@ -438,12 +438,17 @@ readiness:
     no-alerts: 이 파일들에 이 클러스터의 알림이 없음
     alerts-hidden: 실행 중인 클러스터에서는 알림을 알 수 없음
   hints:
-    variables: 빠진 값을 --var-file로 전달하거나 `kafkalint live` 실행
+    variables: .kafkalint.yaml에 `{entry}` 설정
+    more-variables: .kafkalint.yaml의 클러스터 {cluster}에 `{entry}` 추가
+    var-file: 파일에 한 줄씩 {entry} 작성 후 --var-file로 전달
+    plan: "`terraform show -json PLAN | kafkalint check -` 또는 `kafkalint live` 실행"
+    values: "{input}의 값을 FILE에 저장하고 .kafkalint.yaml에 `{entry}` 설정"
+    file: 검사할 파일에 {input} 추가 또는 `kafkalint live` 실행
     templates: "`kafkalint live` 실행, 템플릿이나 오버레이가 정하는 값이면 렌더링된 매니페스트 검사"
     files: 모든 노드의 파일을 함께 검사하거나 `kafkalint live` 실행
     permissions: 모든 브로커가 실행 중일 때 DescribeConfigs 권한으로 `kafkalint live` 실행
     spread: 가용 영역 분산을 필수로 하거나 `kafkalint live` 실행
-    alerts: ".kafkalint.yaml에 `alerts: [DIR]`이나 `declared: {monitoring: REASON}` 설정"
+    alerts: ".kafkalint.yaml에 `alerts: [DIR]`이나 `declared: {{monitoring: REASON}}` 설정"
     against: --against PATH를 추가하거나 직접 선언 (`kafkalint explain REQUIREMENT`)
     declare: "`kafkalint live`를 실행하거나 직접 선언 (`kafkalint explain REQUIREMENT`)"
     check: 파일에서 확인된 내용이며 자세한 내용은 `kafkalint check PATH` 참고

@@ -228,12 +228,17 @@ evidence:
 
 # How to decide a requirement whose status is unknown.
 hints:
-  variables: pass missing values with --var-file, or run `kafkalint live`
+  variables: in .kafkalint.yaml, set `{entry}`
+  more-variables: in .kafkalint.yaml, add `{entry}` to the cluster {cluster}
+  var-file: write {entry} to a file, one per line, and pass it with --var-file
+  plan: run `terraform show -json PLAN | kafkalint check -`, or `kafkalint live`
+  values: save the values of {input} as FILE and, in .kafkalint.yaml, set `{entry}`
+  file: add {input} to the checked files, or run `kafkalint live`
   templates: run `kafkalint live`, or check rendered manifests if a template or overlay sets it
   files: check the files of all nodes together, or run `kafkalint live`
   permissions: run `kafkalint live` with all brokers up and DescribeConfigs granted
   spread: require a spread over zones, or run `kafkalint live`
-  alerts: "in .kafkalint.yaml, set `alerts: [DIR]` or `declared: {monitoring: REASON}`"
+  alerts: "in .kafkalint.yaml, set `alerts: [DIR]` or `declared: {{monitoring: REASON}}`"
   against: add --against PATH, or declare it (`kafkalint explain REQUIREMENT`)
   declare: run `kafkalint live`, or declare it (`kafkalint explain REQUIREMENT`)
   check: the files show this; `kafkalint check PATH` has the details

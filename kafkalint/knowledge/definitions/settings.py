@@ -211,13 +211,14 @@ def parse(key: str, value: Value[str], scope: str = "broker") -> Value[Any]:
     """
     if not value.is_known:
         return value
+    from kafkalint.syntax.placeholders import no_value
     from kafkalint.syntax.placeholders import placeholder as first_placeholder
 
     hidden = value.sensitive or is_sensitive(key)
     placeholder = first_placeholder(value.data)
     if placeholder is not None:
-        shown = "a part of it" if hidden else placeholder
-        return unknown(f"{shown} has no value in these files", *value.origins)
+        reason = no_value("", "a part of it") if hidden else no_value(value.data, placeholder)
+        return unknown(reason, *value.origins)
     try:
         data = validation.read(value.data, type_of(key, scope))
     except validation.NotOfTypeError as problem:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.syntax.numbers import whole_number
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import no_value, placeholder
 
 
 @dataclass(frozen=True)
@@ -47,5 +47,5 @@ def _count(value: Value[str], text: str) -> Value[int]:
     if not text:
         return absent(*value.origins)
     if placeholder(text):
-        return unknown(f"{placeholder(text)} has no value in these files", *value.origins)
+        return unknown(no_value(placeholder(text) or text), *value.origins)
     return Value(whole_number(text) or 0, value.origins)  # kafka-topics.sh wants a number

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.values import Undecided, Value, all_origins, any_of, derive, known, negate
 from kafkalint.model import Cluster, Setting
 from kafkalint.model.facts import fact
@@ -49,7 +50,7 @@ def risky_msk_defaults(cluster: Cluster) -> Value[tuple[str, ...]]:
         for key in _RISKY:
             value = node.settings.get(key)
             if value is None and node.partial:
-                raise Undecided(f"{key} is not set here: {node.partial}", node.anchor)
+                raise Undecided(because(f"{key} is not set here", node.partial), node.anchor)
             is_set = value is not None and value.reason.startswith(f"{key}: ")  # unknown value
             if value is None or is_set or not (value.is_unknown or value.is_default):
                 continue

@@ -7,6 +7,7 @@ from itertools import count, islice
 from typing import Any
 
 from kafkalint.core.hosts import is_loopback
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
@@ -31,7 +32,7 @@ from kafkalint.model.facts.nodes import (
     zookeepers,
 )
 from kafkalint.model.facts.settings.resolution import effective, is_set
-from kafkalint.syntax.placeholders import placeholder, split_list
+from kafkalint.syntax.placeholders import no_value, placeholder, split_list
 
 VOTER = regex(r"^\s*(\d{1,10})@(\[[^\]]+\]|[^:@\s]+):(\d+)\s*$")
 _NUMBERED_VOTER = regex(r"\s*\d+@[^,]+:\d+\s*")
@@ -161,7 +162,7 @@ def _standalone(cluster: Cluster, members: tuple[Node, ...]) -> Value[int]:
     is_whole = is_alone and bool(brokers(cluster)) and not cluster.unknown_nodes_reason
     for node in members:
         if node.partial and not (is_whole and not may_list_servers(node)):
-            return unknown(f"server.N is not set here: {node.partial}", node.anchor)
+            return unknown(because("server.N is not set here", node.partial), node.anchor)
     if is_alone and copies(members[0]).is_known:
         return known(1, *copies(members[0]).origins)
     reason = "no server.N line: each runs standalone"
@@ -191,7 +192,7 @@ def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:
     voters = [Voter(0, host, port, connect.origins[0]) for host, port, _ in literal]
     reason = ""
     if not connect.is_known or len(voters) < len(listed) or not listed:
-        reason = connect.reason or "zookeeper.connect has no value in these files"
+        reason = connect.reason or no_value(connect.or_else(""), "zookeeper.connect")
     elif len(listed) == 1 and not is_loopback(listed[0].host):
         reason = "one ZooKeeper address may stand for a whole ensemble"
     note = "the only ZooKeeper address is on localhost" if len(listed) == 1 else ""
@@ -218,9 +219,9 @@ def node_id(node: Node) -> Value[str]:
         if written is None:
             return absent(node.anchor)
         if written.is_default and node.partial:
-            return unknown(f"myid is not set here: {node.partial}", *written.origins)
+            return unknown(because("myid is not set here", node.partial), *written.origins)
         if gap := placeholder(written.or_else("")):
-            return unknown(f"{gap} has no value in these files", *written.origins)
+            return unknown(no_value(gap), *written.origins)
         return written
     for key in ("node.id", "broker.id"):
         if key in node.settings:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterable
 from typing import Any, Self
 
+from kafkalint.core.missing_inputs import Reason, inputs_of
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value
 from kafkalint.readers.cloud.resource import Reference, used_at
@@ -141,6 +142,8 @@ def concatenate(
     text = None if is_long or (hide and reason) else _joined(pieces_)
     reason = "the text is too long" if is_long else reason
     how = Provenance.UNKNOWN if reason else how
+    if reason:
+        reason = Reason(reason, (item for value, _ in parts for item in inputs_of(value.reason)))
     return Value(text, tuple(dict.fromkeys(where)), how, reason, hide)
 
 

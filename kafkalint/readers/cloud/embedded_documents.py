@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 from kafkalint.core.errors import KafkalintError
+from kafkalint.core.missing_inputs import Reason, because, inputs_of
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
@@ -34,11 +35,11 @@ def read_settings(value: Value[Any], what: str) -> Settings:
         return Settings({})
     if isinstance(value.data, dict):
         if not value.is_known:
-            return Settings(_from_map(value), f"{what}: {value.reason}")
+            return Settings(_from_map(value), because(what, value.reason))
         return Settings(_from_map(value))
     if not isinstance(value.data, str):
         reason = value.reason or "it is defined elsewhere"
-        return Settings({}, f"{what}: {reason}")
+        return Settings({}, because(what, reason))
     return _from_text(value, what)
 
 
@@ -62,7 +63,7 @@ def _from_text(value: Value[Any], what: str) -> Settings:
         return Settings({}, f"{what}: {error}")
     for entry in entries:
         if not value.is_known and has_placeholder_in_key(entry):
-            partial = partial or f"{what}: {value.reason}"
+            partial = partial or because(what, value.reason)
         else:
             settings[entry.key] = _entry(entry, value)
     return Settings(settings, partial)
@@ -74,7 +75,10 @@ def _entry(entry: Property, value: Value[Any]) -> Value[str]:
     if not value.is_known and "${" in text:
         unresolved = placeholder(text)
         reason = f"{unresolved} is not known" if unresolved else value.reason
-        return unknown(f"{entry.key}: {reason}", *origin)
+        own = (
+            x for x in inputs_of(value.reason) if f".{x.name}}}" in text or f"{{{x.name}}}" in text
+        )
+        return unknown(Reason(f"{entry.key}: {reason}", own), *origin)
     how = value.provenance if value.is_known else Provenance.EXPLICIT
     return Value(text, origin, how, sensitive=is_secret(entry.key, text))
 

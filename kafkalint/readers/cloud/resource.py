@@ -13,6 +13,7 @@ from functools import cache
 from heapq import merge
 from typing import Any
 
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.record import Record, field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
@@ -88,7 +89,7 @@ class Resource(Record):
             member = _member(here.data, name)
             if member is None:
                 if self.partial:
-                    return unknown(f"{name} is not set here: {self.partial}", *here.origins)
+                    return unknown(because(f"{name} is not set here", self.partial), *here.origins)
                 return self._absent(here)
             here = member if member.origins else member.at(here.origins)
         is_missing = here.is_absent or (here.is_known and here.data is None)

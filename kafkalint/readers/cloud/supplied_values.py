@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
+from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 from kafkalint.readers.cloud.resource import plain, snake
@@ -63,14 +64,16 @@ def declared_environment(names: Iterable[str], value_of: Callable[[str], Value[A
     return (*environment_files.for_production(words, ""), *words, "")[0]
 
 
-def reconcile_with_default(value: Value[Any], default: Value[Any] | None) -> Value[Any]:
+def reconcile_with_default(name: str, value: Value[Any], default: Value[Any] | None) -> Value[Any]:
     """Return a supplied value, or unknown if production might use a different default."""
     if value.reason != _MAYBE_NOT_PRODUCTION:
         return value
     if default is None or str(_plain(value)).lower() == str(_plain(default)).lower():
         return _with_reason(value, "")
     reason = "a file that may not be for production replaces its default"
-    return unknown(reason, *default.origins[:1], *value.origins[:1])
+    return unknown(
+        lacking(reason, InputKind.PARAMETER, name), *default.origins[:1], *value.origins[:1]
+    )
 
 
 def _with_reason(value: Value[Any], reason: str) -> Value[Any]:
@@ -86,7 +89,8 @@ def merge_alternative_files(alternatives: Iterable[Values]) -> Values:
         for name, value in values.items():
             other = result.setdefault(name, value)
             if _plain(other) != _plain(value):
-                result[name] = unknown(_CONFLICT_REASON, *other.origins[:1], *value.origins[:1])
+                reason = lacking(_CONFLICT_REASON, InputKind.PARAMETER, name)
+                result[name] = unknown(reason, *other.origins[:1], *value.origins[:1])
     return result
 
 

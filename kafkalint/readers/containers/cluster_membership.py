@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator, Sequence
 
 from kafkalint.core.graphs import connected_components
+from kafkalint.core.missing_inputs import because
 from kafkalint.knowledge import versions
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
 from kafkalint.readers.assembly.identity import external_ensemble_reason
@@ -233,7 +234,7 @@ def _unseen_voter(ids: set[str], count: int, member: ContainerMember, names: Net
         if key != QUORUM_KEYS[0] and text_of(member, QUORUM_KEYS[0]):
             continue  # the voters are all controllers, whatever the bootstrap servers are
         if value is not None and value.is_unknown and not text_of(member, "zookeeper.connect"):
-            return f"{key} is unknown: {value.reason}"
+            return because(f"{key} is unknown", value.reason)
         listed = voters(text_of(member, key))
         for address in listed:
             if address.id in ids or is_private_loopback(address, member):
@@ -250,7 +251,7 @@ def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> str:
     if value is None:
         return ""
     if value.is_unknown:
-        return f"zookeeper.connect is unknown: {value.reason}"
+        return because("zookeeper.connect is unknown", value.reason)
     for address in servers(str(value.data))[0]:
         if not is_private_loopback(address, member) and not names.find(address, member):
             return external_ensemble_reason(address.host)

@@ -12,6 +12,7 @@ from kafkalint.model import Topic
 from kafkalint.readers.containers.described_container import DescribedContainer
 from kafkalint.syntax import shell
 from kafkalint.syntax.numbers import whole_number
+from kafkalint.syntax.placeholders import no_value
 from kafkalint.syntax.text import Lines, Text
 
 _TOOL = regex(r"\bkafka-(?:topics|configs)(?:\.sh)?\b")
@@ -110,7 +111,7 @@ def _count(text: str | None, place: Origin) -> Value[int]:
         return absent(place)
     number = whole_number(text)
     if number is None:
-        return unknown(f"{text} has no value in these files", place)
+        return unknown(no_value(text), place)
     return Value(number, (place,))
 
 

@@ -6,11 +6,13 @@ such an image writes by itself is not known, so everything that is not written s
 
 from __future__ import annotations
 
+from kafkalint.core.missing_inputs import Reason
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.knowledge.images.family import Family
+from kafkalint.syntax.placeholders import variables_in
 
 _NEVER = frozenset(
     f"KAFKA_{name}"
@@ -51,6 +53,7 @@ def apply(draft: ImageConfiguration) -> None:
     draft.map_environment()
     for variable, text in draft.family.defaults.items():
         draft.default(draft.property_of(variable) or variable, text)
+    title = draft.family.title
     what = "" if draft.family.name else "is unknown and "
-    draft.partial = f"{draft.family.title} {what}may add settings of its own"
+    draft.partial = Reason(f"{title} {what}may add settings of its own", variables_in(title))
     jvm.read(draft, "KAFKA_JMX_PORT")

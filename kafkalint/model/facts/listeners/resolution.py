@@ -13,6 +13,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from kafkalint.core.hosts import is_loopback
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import versions
@@ -23,7 +24,7 @@ from kafkalint.model.facts.nodes import is_broker, is_kraft
 from kafkalint.model.facts.settings.resolution import effective, is_set
 from kafkalint.model.node import Listener
 from kafkalint.syntax.numbers import whole_number
-from kafkalint.syntax.placeholders import placeholder, split_list
+from kafkalint.syntax.placeholders import no_value, placeholder, split_list
 
 _ENDPOINT = regex(
     r"^\s*([^:/]*)://(\[[^\]]*\]|(?:\$\{[^}]*\}|[^:])*(?::\d+(?=:\d))?)(?::(.*))?$", re.S
@@ -72,7 +73,7 @@ def listeners(node: Node) -> tuple[Listener, ...]:
         by_name.setdefault(point.name, _listener(node, point, bound, names))
     unresolved = unresolved_entry(bound.data)
     if unresolved:
-        reason = f"{unresolved} in listeners has no value in these files"
+        reason = no_value(unresolved, f"{unresolved} in listeners")
         by_name["?"] = _unknown_listener(node, unknown(reason, *bound.origins))
     return tuple(by_name.values())
 
@@ -130,7 +131,7 @@ def listeners_setting(node: Node) -> Value[str]:
     if written is not None:
         return written
     if node.partial:
-        return unknown(f"listeners is not set here: {node.partial}", node.anchor)
+        return unknown(because("listeners is not set here", node.partial), node.anchor)
     older = _legacy_listener(node, ("host.name",), ("port",))
     if older is not None:
         return older
@@ -194,7 +195,7 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
     )
     if shown is None:
         if node.partial:
-            reason = f"advertised.listeners is not set here: {node.partial}"
+            reason = because("advertised.listeners is not set here", node.partial)
             return unknown(reason, node.anchor), unknown(reason, node.anchor)
         return _part(point.host, bound), _port(point.port, bound)
     if shown.is_unknown:
@@ -204,7 +205,7 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
             return _part(other.host, shown), _port(other.port, shown)
     unresolved = unresolved_entry(shown.data)
     if unresolved:
-        reason = f"{unresolved} in advertised.listeners has no value in these files"
+        reason = no_value(unresolved, f"{unresolved} in advertised.listeners")
         return unknown(reason, *shown.origins), unknown(reason, *shown.origins)
     return absent(*shown.origins), absent(*shown.origins)
 
@@ -354,14 +355,14 @@ def _text_value(node: Node, key: str) -> Value[str] | None:
 def _part(text: str, whole: Value[str]) -> Value[str]:
     unresolved = placeholder(text)
     if unresolved:
-        return unknown(f"{unresolved} has no value in these files", *whole.origins)
+        return unknown(no_value(unresolved), *whole.origins)
     return Value(text.strip("[]"), whole.origins, whole.provenance, whole.reason)
 
 
 def _port(text: str, whole: Value[str]) -> Value[int]:
     unresolved = placeholder(text)
     if unresolved:
-        return unknown(f"{unresolved} has no value in these files", *whole.origins)
+        return unknown(no_value(unresolved), *whole.origins)
     number = whole_number(text)
     if number is None:
         reason = f"{text} is not a port"

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import is_kraft
 from kafkalint.model.facts.settings.resolution import effective
-from kafkalint.syntax.placeholders import partition, placeholder, split_list
+from kafkalint.syntax.placeholders import no_value, partition, placeholder, split_list
 
 PROTOCOLS = ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
 KEY = "listener.security.protocol.map"
@@ -29,7 +30,7 @@ def protocol_map(node: Node) -> Value[dict[str, str]]:
     value = node.settings.get(KEY)
     if value is None:
         if node.partial:
-            return unknown(f"{KEY} is not set here: {node.partial}", node.anchor)
+            return unknown(because(f"{KEY} is not set here", node.partial), node.anchor)
         return absent(node.anchor)
     return value.map(_parse)
 
@@ -50,9 +51,7 @@ def protocol_of(node: Node, name: str, bound: Value[str], names: Sequence[str]) 
     """
     unresolved = placeholder(name)
     if unresolved:
-        return unknown(
-            f"the listener name {unresolved} has no value in these files", *bound.origins
-        )
+        return unknown(no_value(unresolved, f"the listener name {unresolved}"), *bound.origins)
     mapping = protocol_map(node)
     if mapping.is_unknown:
         is_from_image = mapping.origins == (node.anchor,)
@@ -78,11 +77,11 @@ def _mapped(node: Node, name: str, bound: Value[str], mapping: Value[dict[str, s
     if text is None:
         unresolved = next(filter(None, map(placeholder, mapping.data)), None)
         if unresolved:
-            return unknown(f"{unresolved} in {KEY} has no value in these files", *origins)
+            return unknown(no_value(unresolved, f"{unresolved} in {KEY}"), *origins)
         return unknown(f"listener {name} has no entry in {KEY}", *origins)
     unresolved = placeholder(text)
     if unresolved:
-        return unknown(f"{unresolved} in {KEY} has no value in these files", *origins)
+        return unknown(no_value(unresolved, f"{unresolved} in {KEY}"), *origins)
     return Value(text, origins, mapping.provenance, mapping.reason)
 
 

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any
 
+from kafkalint.core.missing_inputs import Reason, inputs_of
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, negate, unknown
 from kafkalint.model import Cluster, Container, Directory, Mount, Node
@@ -190,8 +191,12 @@ def _container_storage(directory: Directory, container: Container) -> Value[str]
             return known("emptied", *folder.origins, *([mount.origin] if mount else ()))
     if mount is None and container.partial:
         return unknown(container.partial, directory.node.anchor)
-    if mount is None and any(not other.target.is_known for other in container.mounts):
-        return unknown("a mount's target has no value in these files", directory.node.anchor)
+    targets = [other.target for other in container.mounts if not other.target.is_known]
+    if mount is None and targets:
+        reason = Reason(
+            "a mount's target has no value in these files", inputs_of(targets[0].reason)
+        )
+        return unknown(reason, directory.node.anchor)
     if mount is None:
         text = "anonymous" if deepest else "container"
         # where a mount would be written

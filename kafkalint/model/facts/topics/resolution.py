@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions
@@ -298,7 +299,7 @@ def controller_value(cluster: Cluster, key: str, value: Value[Any], since: str) 
     origins = all_origins([*theirs, value])
     if any(not other.is_known for other in theirs):
         reason = next(other.reason for other in theirs if not other.is_known)
-        return unknown(f"controllers decide {key}: {reason}", *origins)
+        return unknown(because(f"controllers decide {key}", reason), *origins)
     if len({other.data for other in theirs}) > 1:
         return unknown(f"the controllers differ in {key}, which they decide", *origins)
     if not since:

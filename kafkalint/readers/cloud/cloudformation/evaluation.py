@@ -14,6 +14,7 @@ from copy import copy
 from functools import reduce
 from typing import Any, NamedTuple
 
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
 from kafkalint.readers.cloud.assembled_text import concatenate, interpolate, located_text
@@ -335,7 +336,7 @@ def _if(node: Node, scope: Scope, place: Location) -> Value[Any]:
         value = evaluate(first if decided.data else second, scope, place)
         return value.at((*value.origins, *decided.origins))
     reason = f"condition {name.text if isinstance(name, Scalar) else ''} is unknown"
-    why = unknown(f"{reason}: {decided.reason}", *place.origins)
+    why = unknown(because(reason, decided.reason), *place.origins)
     return merge_alternatives(evaluate(first, scope, place), evaluate(second, scope, place), why)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.core.errors import SyntaxProblem
+from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.readers.cloud.cloudformation import is_json, is_template
 from kafkalint.readers.cloud.supplied_values import reconcile_with_default
@@ -60,10 +61,11 @@ class Template:
             origin = default.origin._replace(logical=declared.logical)
             value = Value[object](scalar_text(default.value), (origin,), Provenance.EXPLICIT)
         if argument is not None:
-            argument = reconcile_with_default(argument, value)
+            argument = reconcile_with_default(name, argument, value)
             value = argument.at((*argument.origins, declared))
         if value is None:
-            return unknown(f"the parameter {name} has no default", declared)
+            reason = lacking(f"the parameter {name} has no default", InputKind.PARAMETER, name)
+            return unknown(reason, declared)
         if kind.startswith("AWS::SSM::Parameter::Value"):
             return unknown(f"the parameter {name} comes from Parameter Store", declared)
         if (kind.startswith("List<") or kind == "CommaDelimitedList") and value.is_known:

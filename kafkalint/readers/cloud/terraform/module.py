@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
+from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct, is_sensitive
 from kafkalint.readers.cloud.resource import Reference, map_values, used_at, walk_values
@@ -202,6 +203,8 @@ class Module(EvaluationContext):
         if value is None:
             why = f"{self.published} may change it" if self.published else ""
             reason = why or f"var.{name} is set when Terraform runs"
+            if self.call_arguments is None:
+                reason = lacking(reason, InputKind.PARAMETER, name)
             return tf.unknown_from(reason).at(self._place(block))
         try:
             value = type_constraints.convert(

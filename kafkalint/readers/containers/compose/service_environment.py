@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.missing_inputs import InputKind, MissingInput, Reason
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
@@ -13,7 +14,7 @@ from kafkalint.readers.containers.compose.projects.interpolation import Variable
 from kafkalint.readers.containers.compose.projects.merge import PERHAPS_RESET, pairs
 from kafkalint.readers.containers.compose.projects.project import Project, entry_origin
 from kafkalint.readers.containers.compose.scalars import boolean, stringified
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import placeholder, variables_in
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 _SERVER_HINT = regex(r"(?i)kafka|broker|controller|zoo|zk|confluent|cp-")
@@ -153,7 +154,8 @@ def _load_env_file(
             isinstance(item, Mapping) and boolean(project.plain(item.get("required"))) is False
         )
         where = "has no value here" if placeholder(written) else "does not exist"
-        return "" if optional else f"its env file {written} {where}"
+        inputs = variables_in(written) or [MissingInput(InputKind.FILE, name or written)]
+        return "" if optional else Reason(f"its env file {written} {where}", inputs)
     is_raw = project.plain(item.get("format")) == "raw"
     file_variables = project.env_files.get((text.path, is_raw))
     if file_variables is None or "$" in text.content:

@@ -11,6 +11,7 @@ from functools import cache, cached_property, lru_cache, reduce
 from itertools import islice, product
 from pathlib import Path
 
+from kafkalint.core.missing_inputs import Reason
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
@@ -128,7 +129,10 @@ def in_release(values: ChartValues, release: Release) -> ChartValues:
     """Return the values with the release's unit; unset ones are unknown if a layer is missing."""
     unseen = release.missing and f"{release.missing} may set it, and is not in these files"
     return values._replace(
-        unseen=unseen, unit=release.unit, name=release.name, namespace=release.namespace
+        unseen=Reason(unseen, release.missing_inputs),
+        unit=release.unit,
+        name=release.name,
+        namespace=release.namespace,
     )
 
 

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from kafkalint.core.budget import Budget
 from kafkalint.core.errors import InputError
+from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
@@ -25,6 +26,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
 
 MAX_RELEASES = 100
 """Maximum releases of one chart, and environments of one helmfile."""
+_VALUES_SOURCE = regex(r"\.(?:ya?ml|json)\Z|^(?:ConfigMap|Secret) ")
 _DOT = regex(r"(?<!\\)\.")
 _TYPED = regex(r"(?i)true|false|null|0|[1-9]\d{0,17}")
 """Values that `helm --set` converts from strings even if they are quoted."""
@@ -67,6 +69,20 @@ class Release:
     def missing(self) -> str:
         """The name of the first unavailable layer, or ""."""
         return next((layer.name for layer in self.layers if layer.values is None), "")
+
+    @property
+    def missing_inputs(self) -> list[MissingInput]:
+        """The first unavailable layer, unless it is something that no values file replaces."""
+        if not _VALUES_SOURCE.search(self.missing):
+            return []
+        files = [layer.name if layer.values is not None else "" for layer in self.layers]
+        available = (layer for layer in self.layers if layer.values is not None)
+        # A declaration takes a local chart, and would lose inline values.
+        if self.chart.folder is None or not all(
+            x.name.endswith((".yaml", ".yml")) for x in available
+        ):
+            return [MissingInput(InputKind.FILE, self.missing)]
+        return [MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.folder, tuple(files))]
 
 
 def layer_files(layers: Sequence[Layer], *others: str) -> tuple[str, ...]:

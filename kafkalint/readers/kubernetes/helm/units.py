@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core import crashes
 from kafkalint.core.budget import Budget, BudgetExceeded
+from kafkalint.core.missing_inputs import Reason
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
 from kafkalint.model.unread import UnreadInput
@@ -231,7 +232,9 @@ class Units:
     def _unread_release(self, release: Release) -> tuple[str, str, str] | None:
         """Return the file, the reason and the hint if the deployed values are not all known."""
         if release.missing:
-            reason = f"the values of {release.missing} are unavailable"
+            reason = Reason(
+                f"the values of {release.missing} are unavailable", release.missing_inputs
+            )
             return release.origin.path, reason, "pass them with --values"
         folder = release.chart.folder
         if folder is None or not release.unit.uses_defaults:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
+from kafkalint.core.missing_inputs import missing_file
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model.kubernetes.fields import Field
@@ -142,7 +143,7 @@ def _env_from(field: Field, pod: Pod, resources: Resources) -> tuple[dict[str, V
             name = reference.get("name").word
             entries = resources.data(kind, name, pod.namespace)
             if entries is None:
-                missing = f"the {kind} {name} is not in these files".replace("  ", " ")
+                missing = missing_file(f"the {kind} {name}".strip())
                 continue
             room -= len(entries)
             if room < 0:
@@ -173,7 +174,7 @@ def _entry(kind: str, reference: Field, pod: Pod, resources: Resources) -> Value
     key = reference.get("key").word
     entries = resources.data(kind, name, pod.namespace)
     if entries is None:
-        return unknown(f"the {kind} {name} is not in these files", reference.place)
+        return unknown(missing_file(f"the {kind} {name}"), reference.place)
     if key not in entries:
         return unknown(f"the {kind} {name} has no entry {key} here", reference.place)
     value = entries[key].value

@@ -11,6 +11,7 @@ import re
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.missing_inputs import missing_file
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Mount
@@ -232,7 +233,7 @@ def _add_files(files: PodFiles, name: str, volume: Field, pod: Pod, resources: R
             wanted = (key == "secret" and source.get("secretName").word) or source.get("name").word
             entries = resources.data(kind, wanted, pod.namespace)
             if entries is None:
-                reason = f"the {kind} {wanted} is not in these files"
+                reason = missing_file(f"the {kind} {wanted}")
                 continue
             items = source.get("items").items()
             chosen = {item.get("path").word: item.get("key").word for item in items}

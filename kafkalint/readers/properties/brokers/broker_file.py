@@ -12,7 +12,7 @@ from kafkalint.knowledge import versions
 from kafkalint.model import Node
 from kafkalint.readers.properties.brokers.host_files import HostFiles, release_of
 from kafkalint.readers.properties.file_grouping import Member, mask_node_id, mask_numbers
-from kafkalint.syntax.placeholders import placeholder, split_list
+from kafkalint.syntax.placeholders import no_value, placeholder, split_list
 
 _ANYWHERE = frozenset({"", "0.0.0.0", "::", "[::]"})
 _PER_NODE_KEY = regex(
@@ -174,7 +174,7 @@ class BrokerFile(Member):
         for host, value in self._addresses():
             unresolved = placeholder(host)
             if unresolved is not None:
-                return unknown(f"{unresolved} has no value in these files", *value.origins)
+                return unknown(no_value(unresolved), *value.origins)
             if host.lower() not in _ANYWHERE:
                 return Value(host.strip("[]").lower(), value.origins, Provenance.DERIVED)
         return absent(self.file.anchor)

@@ -100,3 +100,9 @@ def test_archive_beyond_a_limit_is_reported(limit: str, monkeypatch: pytest.Monk
 def test_truncated_archive_is_a_missing_dependency() -> None:
     ARCHIVE.write_bytes(packed(BUS)[:100])
     assert run(["check"]) == 3
+
+
+def test_fix_edits_the_values_of_the_parent() -> None:
+    VALUES.write_text("bus:\n  isr: 1\n")
+    run(["fix", "--write", "--unsafe", *MIN_ISR])
+    assert "isr: 2" in VALUES.read_text()

@@ -1,0 +1,63 @@
+"""The variables and files that would make an unknown value known."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from enum import Enum, auto
+from typing import Self
+
+
+class InputKind(Enum):
+    """The kind of an input. The platform decides whether a placeholder can be supplied."""
+
+    PARAMETER = auto()  # declared by a Terraform root module or a CloudFormation template
+    SHELL_VARIABLE = auto()
+    JINJA_VARIABLE = auto()
+    HELM_VALUES = auto()
+    FILE = auto()  # or a resource such as a ConfigMap
+
+
+@dataclass(frozen=True)
+class MissingInput:
+    """A variable or file.
+
+    Helm values also have their local `chart` and all its `values` files, with "" for missing ones.
+    """
+
+    kind: InputKind
+    name: str
+    chart: str = ""
+    values: tuple[str, ...] = ()
+
+
+class Reason(str):
+    """The reason why a value is unknown, with the inputs that it lacks."""
+
+    inputs: tuple[MissingInput, ...]
+
+    def __new__(cls, text: str, inputs: Iterable[MissingInput] = ()) -> Self:
+        """Create a string that keeps the distinct inputs."""
+        reason = super().__new__(cls, text)
+        reason.inputs = tuple(dict.fromkeys(inputs))
+        return reason
+
+
+def lacking(text: str, kind: InputKind, name: str) -> str:
+    """Return a reason that lacks one input."""
+    return Reason(text, [MissingInput(kind, name)])
+
+
+def missing_file(name: str) -> str:
+    """Return the reason that a file or a resource is not among the checked files."""
+    return lacking(f"{name} is not in these files", InputKind.FILE, name)
+
+
+def inputs_of(reason: object) -> tuple[MissingInput, ...]:
+    """Return the inputs that a reason lacks; none for plain text."""
+    return reason.inputs if isinstance(reason, Reason) else ()
+
+
+def because(text: str, cause: str) -> str:
+    """Return "text: cause" with the inputs of the cause, which formatting would lose."""
+    return Reason(f"{text}: {cause}", inputs_of(cause))

@@ -1,0 +1,140 @@
+"""Hints for requirements that lack a variable or a file."""
+
+from __future__ import annotations
+
+import io
+import json
+
+import pytest
+import yaml
+
+from kafkalint.cli import run
+
+COMPOSE = """\
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    environment:
+      KAFKA_PROCESS_ROLES: broker,controller
+"""
+MSK = """\
+variable "brokers" {}
+variable "copies" {}
+variable "hours" {}
+resource "aws_msk_configuration" "bus" {
+  server_properties = "log.retention.hours=${var.hours}\\ndefault.replication.factor=${var.copies}"
+}
+resource "aws_msk_cluster" "bus" {
+  cluster_name = "bus"
+  number_of_broker_nodes = var.brokers
+  broker_node_group_info { client_subnets = ["a", "b"] }
+  configuration_info { arn = aws_msk_configuration.bus.arn }
+}
+"""
+STACK = """\
+Parameters: {Brokers: {Type: Number}}
+Resources:
+  Bus:
+    Type: AWS::MSK::Cluster
+    Properties: {ClusterName: bus, NumberOfBrokerNodes: !Ref Brokers}
+"""
+BROKER = "broker.id=1\nzookeeper.connect=zk:2181\nlog.dirs="
+RELEASE = {
+    "bus/Chart.yaml": "name: bus\ndependencies:\n"
+    "- {name: kafka, version: 26.8.5, repository: 'https://charts.bitnami.com/bitnami'}\n",
+    "base.yaml": "kafka: {controller: {replicaCount: 3}}\n",
+    "helmfile.yaml": "releases:\n- {name: bus, chart: ./bus, values: [base.yaml, private.yaml]}\n",
+}
+
+
+@pytest.fixture
+def hints(tree, capsys):
+    def by_requirement(files, argument="."):
+        tree(files)
+        run(["check", argument, "--format=json"])
+        (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+        return {row["id"]: row["hint"] for row in cluster["requirements"]}
+
+    return by_requirement
+
+
+def entry_of(hint):
+    (entry,) = yaml.safe_load(hint.split("`")[1])["clusters"].values()
+    return entry
+
+
+@pytest.mark.parametrize(
+    ("path", "content", "requirement", "names"),
+    [
+        ("a, b/compose.yml", COMPOSE + "      KAFKA_AUTHORIZER_CLASS_NAME: $A\n", "acls", ["A"]),
+        ("compose.yml", COMPOSE.replace("apache/kafka:4.1.0", "$IMAGE"), "acls", ["IMAGE"]),
+        ("infra/main.tf", MSK, "replication", ["brokers", "copies"]),
+        ("stack.yaml", STACK, "quorum", ["Brokers"]),
+        ("server.properties.j2", BROKER + "{{ data }}\n", "storage", ["data"]),
+    ],
+    ids=["Compose", "image", "Terraform", "CloudFormation", "Jinja"],
+)
+def test_hint_declares_the_missing_variables(hints, path, content, requirement, names):
+    assert entry_of(hints({path: content})[requirement]) == {
+        "path": path.removesuffix("/main.tf"),
+        "variables": dict.fromkeys(names, "VALUE"),
+    }
+
+
+@pytest.mark.parametrize(
+    ("files", "requirement", "value"),
+    [
+        ({"a/main.tf": MSK, "a/prod.tfvars": "copies = 3\n"}, "quorum", "4"),
+        ({"stack.yaml": STACK}, "quorum", "3"),
+        ({"compose.yml": COMPOSE + "      KAFKA_AUTHORIZER_CLASS_NAME: $A\n"}, "acls", "''"),
+        ({"server.properties.j2": BROKER + "{{ data }}\n"}, "storage", "/data"),
+        (RELEASE | {"FILE": "kafka: {}\n"}, "tls", ""),
+    ],
+)
+def test_following_the_hint_decides_the_requirement(hints, files, requirement, value):
+    entry = hints(files)[requirement].split("`")[1].replace("VALUE", value)
+    assert hints({".kafkalint.yaml": entry})[requirement] is None
+
+
+def test_piped_input_takes_a_variable_file(hints, monkeypatch):
+    monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(STACK.encode())))
+    assert "Brokers=VALUE" in hints({}, "-")["quorum"]
+
+
+def test_hint_extends_an_existing_declaration(hints):
+    files = {"stack.yaml": STACK, ".kafkalint.yaml": "clusters: {orders: {path: stack.yaml}}"}
+    assert "`variables: {Brokers: VALUE}` to the cluster orders" in hints(files)["quorum"]
+
+
+def test_path_is_relative_to_the_configuration(hints):
+    files = {"a/stack.yaml": STACK, "a/.kafkalint.yaml": "fail-on: high"}
+    assert entry_of(hints(files, "a")["quorum"])["path"] == "stack.yaml"
+
+
+def test_hint_repeats_the_variable_file(hints):
+    files = {"main.tf": MSK, "prod.tfvars": "copies = 3\n"}
+    assert entry_of(hints(files)["quorum"])["var-files"] == ["prod.tfvars"]
+
+
+def test_hint_declares_the_missing_values_file(hints):
+    hint = hints(RELEASE)["tls"]
+    assert "private.yaml" in hint
+    assert entry_of(hint) == {"path": "bus", "values": ["base.yaml", "FILE"]}
+
+
+def test_hint_names_a_missing_env_file(hints):
+    files = {"bus/compose.yml": COMPOSE + "    env_file: broker.env\n"}
+    assert "bus/broker.env" in hints(files)["acls"]
+
+
+@pytest.mark.parametrize(
+    ("path", "content", "requirement"),
+    [
+        ("main.tf", MSK.replace("var.brokers", "data.aws_ssm_parameter.n.value"), "quorum"),
+        ("server.properties", BROKER + "${DATA}\n", "storage"),
+        ("server.properties.j2", BROKER + "{{ ansible_user_dir }}\n", "storage"),
+    ],
+    ids=["data source", "not substituted", "fact"],
+)
+def test_no_variable_is_suggested_that_would_not_help(hints, path, content, requirement):
+    assert "var" not in hints({path: content})[requirement]
