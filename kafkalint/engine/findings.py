@@ -136,6 +136,9 @@ class Solver(Protocol):
     def solve(self, finding: Finding) -> Solution:
         """Return the solution of one finding."""
 
+    def outline(self, finding: Finding) -> Solution:
+        """Return a solution with unverified manual steps instead of edits."""
+
     def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]:
         """Return solutions for findings of one rule whose edits do not conflict."""
 

@@ -19,6 +19,7 @@ from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText
 from kafkalint.fixes.source_text import edits as edits_of
 from kafkalint.model import Cluster
 from kafkalint.model.facts import once
+from kafkalint.model.facts.settings.resolution import has_mounted_config, variable_of
 
 Read = Callable[[Sequence[str], Mapping[str, bytes]], Sequence[Cluster]]
 """A function that loads clusters from paths, with some file contents substituted."""
@@ -80,6 +81,22 @@ class Solver:
             self._solutions[finding.identity] = self._solution([finding])
         return self._solutions[finding.identity]
 
+    def outline(self, finding: Finding) -> Solution:
+        """Return a finding's commands, or its changes as manual steps, without reloading."""
+        if finding.fix_template.is_text or finding.cluster.running is not None:
+            return self.solve(finding)
+        wanted = self.changes(finding)
+        if any(guesses(finding, wanted)):
+            return Solution()
+        nodes = {node.name: node for node in finding.cluster.nodes if not has_mounted_config(node)}
+        spelled = (
+            change._replace(key=variable_of(nodes[change.name], change.key) or change.key)
+            if change.target == "set" and change.name in nodes
+            else change
+            for change in wanted
+        )
+        return Solution(manual=self._redact("", _manual_steps(finding, spelled)))
+
     def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]:
         """Return solutions for findings of one rule, combined into one where possible.
 
@@ -130,15 +147,9 @@ class Solver:
         if left and self.is_spent:
             path = shell_words.quote(left[0].anchor.path)
             return Solution(manual=(f"`kafkalint fix {path}` shows the lines to change",))
-        names: dict[str, dict[str, None]] = {}
-        for change in left:
-            names.setdefault(change.assignment, {})[change.name] = None
-        manual_steps = [f"{what} on {', '.join(where)}" for what, where in names.items()]
-        if finding.fix_template.shows_configuration:
-            manual_steps = []  # The advice already shows the platform's configuration.
         review = prover.review(finding)
-        if review.objection:
-            manual_steps = []  # They would do the same harm.
+        # After an objection, manual steps would do the same harm.
+        manual_steps = [] if review.objection else _manual_steps(finding, left)
         return review._replace(edits=tuple(shown), manual=self._redact("", manual_steps))
 
     def _prover_of(self, finding: Finding) -> EditProver:
@@ -213,6 +224,15 @@ class Solver:
 
     def _redact(self, path: str, lines: Iterable[str]) -> tuple[str, ...]:
         return tuple(self._hide(path, line) for line in lines)
+
+
+def _manual_steps(finding: Finding, wanted: Iterable[Change]) -> list[str]:
+    if finding.fix_template.shows_configuration:
+        return []  # The advice already shows the platform's configuration.
+    names: dict[str, dict[str, None]] = {}
+    for change in wanted:
+        names.setdefault(change.assignment, {})[change.name] = None
+    return [f"{what} on {', '.join(where)}" for what, where in names.items()]
 
 
 class _Task(NamedTuple):

@@ -170,9 +170,9 @@ def _survival(cluster: Cluster) -> dict[str, Any]:
 
 def _finding(finding: Finding, report: Report, edits: bool) -> dict[str, Any]:
     solution = Solution()
-    if edits or finding.cluster.running is not None:  # commands need no verification
+    if finding.solver is not None:
         with contained(report.notices, f"writing the fix of {finding.rule.id}"):
-            solution = finding.solution
+            solution = finding.solution if edits else finding.solver.outline(finding)
     manual_steps = "".join(f"\n\n    {change}" for change in solution.manual)
     return {
         "rule": finding.rule.id,

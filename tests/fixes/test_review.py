@@ -95,6 +95,14 @@ def test_formats_without_edits_verify_none(name: str, monkeypatch: pytest.Monkey
     assert run(["check", "--env", "production", "--format", name]) == 1
 
 
+def test_json_without_edits_lists_the_settings_to_change(capsys: Capture) -> None:
+    FILE.write_text(f"{BROKER}log.retention.ms=-1\n")
+
+    run(["check", "--env", "production", "--select", "retention-unbounded", "--format", "json"])
+
+    assert "log.retention.ms=604800000" in json.loads(capsys.readouterr().out)["findings"][0]["fix"]
+
+
 def test_json_and_sarif_carry_effects_and_warning(capsys: Capture) -> None:
     FILE.write_text(f"{BROKER}log.retention.ms=-1\n")
     command = ["check", "--env", "production", "--select", "retention-unbounded", "--format"]
