@@ -58,7 +58,7 @@ class Origin(NamedTuple):
 
     @property
     def is_generated(self) -> bool:
-        """Whether it is in piped output or one-line JSON, where a position helps nobody."""
+        """Whether it is in piped output or one-line JSON, where reports omit the position."""
         span = self.span
         return is_piped(self.path) or bool(
             span and span.line == 1 and span.column >= _MINIFIED_COLUMN

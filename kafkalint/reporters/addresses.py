@@ -64,7 +64,7 @@ class _Manifests:
 def _field_path(node: Node, span: Span) -> str:
     """Return the path of the innermost field that starts at or before `span`."""
     path = ""
-    while node.span != span:
+    while True:
         children: list[tuple[Span, str, Node]] = []
         if isinstance(node, Mapping):
             children = [(entry.key.span, f".{entry.key.text}", entry.value) for entry in node]
@@ -72,7 +72,8 @@ def _field_path(node: Node, span: Span) -> str:
             children = [(item.span, f"[{index}]", item) for index, item in enumerate(node)]
         before = [child for child in children if child[0][:2] <= span[:2]]
         if not before:
-            break
+            return path.removeprefix(".")
         _, step, node = max(before, key=lambda child: child[0])
         path += step
-    return path.removeprefix(".")
+        if step.startswith("[") and node.origin.span == span:  # an item starts at its first key
+            return path.removeprefix(".")

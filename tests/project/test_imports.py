@@ -149,4 +149,4 @@ def reporters(modules: set[str]) -> set[str]:
         for module in modules
         if module.startswith("kafkalint.reporters.")
     }
-    return {name for name in names if not name.startswith("_")} - {"redaction"}
+    return {name for name in names if not name.startswith("_")} - {"addresses", "redaction"}

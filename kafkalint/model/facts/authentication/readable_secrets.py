@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Provenance, Value, absent, known
+from kafkalint.core.values import Origin, Provenance, Value, absent, is_piped, known, unknown
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.model import Cluster, Node, RelatedService, Secret
@@ -163,7 +163,10 @@ def _is_secret(text: str) -> bool:
 @fact
 def is_written(secret: Secret) -> Value[bool]:
     """Return whether the secret is in the configuration, not in an image or a separate file."""
-    return known(secret.value.provenance is Provenance.EXPLICIT, *secret.value.origins)
+    origins, is_explicit = secret.value.origins, secret.value.provenance is Provenance.EXPLICIT
+    if is_explicit and any(is_piped(origin.path) for origin in origins):
+        return unknown("piped output does not show where it is stored; check the sources", *origins)
+    return known(is_explicit, *origins)
 
 
 def _is_guessable(part: tuple[str, str]) -> bool:
