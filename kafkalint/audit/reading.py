@@ -174,7 +174,7 @@ class Parts:
 
     def _undecodable(self, file: discovery.ClaimedFile, problem: InputError) -> Notice:
         for name in file.sources:
-            kind, message = self._traits[name].binary_notice(file.content)
+            kind, message = self._traits[name].binary_notice(file.path, file.content)
             if kind:
                 kind = "unreadable" if file.path in self.named_files else kind
                 return Notice(kind, file.path, problem.line, message)

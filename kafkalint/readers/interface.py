@@ -149,7 +149,7 @@ class Traits(Record):
     """
 
     group: Callable[[SourceFile], Hashable] = lambda file: file.unit
-    binary_notice: Callable[[bytes], tuple[str, str]] = lambda content: ("", "")
+    binary_notice: Callable[[str, bytes], tuple[str, str]] = lambda path, content: ("", "")
     revise_notices: Callable[[Iterable[Notice], Sequence[Cluster]], Iterable[Notice]] = (
         lambda notices, audited: notices
     )

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
+from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
+from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Reading, Traits
@@ -31,6 +34,9 @@ class _Format:
         path: The pattern of its paths.
         markers: Patterns that must all occur outside comments. The first locates the notice.
             The last is searched first, which is fastest if it begins with a rare literal.
+        command: The command that renders it, with `{file}` or `{directory}` for its path.
+        project: The name of the file in whose directory the command must run.
+        way_out: The advice if there is no command.
         kind: "skipped" for files that usually only help to run a cluster described elsewhere.
         outputs: Readers with a path pattern for the files that describe the same cluster. They
             cover the sources below the directory that precedes the match.
@@ -40,6 +46,8 @@ class _Format:
     title: str
     path: str
     markers: tuple[str, ...]
+    command: str = ""
+    project: str = ""
     way_out: str = "use `kafkalint live`"
     kind: str = "unreadable"
     outputs: tuple[tuple[str, str], ...] = ()
@@ -47,14 +55,32 @@ class _Format:
     unless: str = ""
 
     @property
-    def message(self) -> str:
-        return f"{self.action}, but {self.title} are not read; {self.way_out}"
+    def reason(self) -> str:
+        return f"{self.action}, but {self.title} are not read"
+
+    def _advice(self, path: str, workspace: Workspace | None) -> str:
+        if not self.command:
+            return self.way_out
+        command = self.command.format(
+            file=render_commands.word(path, "FILE"),
+            directory=render_commands.word(posixpath.dirname(path) or ".", "DIR"),
+        )
+        if not self.project or workspace is None:
+            return render_commands.run(command)
+        projects = (
+            str(parent)
+            for parent in PurePosixPath(path).parents
+            if str(parent / self.project) in workspace.list(str(parent))
+        )
+        return render_commands.run(command, next(projects, posixpath.dirname(path)))
 
     @cached_property
     def _path(self) -> re.Pattern[str]:
         return re.compile(self.path)
 
-    def notice(self, path: str, content: bytes) -> Notice | None:
+    def notice(
+        self, path: str, content: bytes, workspace: Workspace | None = None
+    ) -> Notice | None:
         """Return the notice for a file if it has this format."""
         if not self._path.search(path):
             return None
@@ -64,7 +90,8 @@ class _Format:
         first, *others = (_compiled(marker).search(code) for marker in self.markers)
         if not first or not all(others) or (self.unless and _compiled(self.unless).search(code)):
             return None
-        return Notice(self.kind, path, code.count(b"\n", 0, first.start()) + 1, self.message)
+        message = f"{self.reason}; {self._advice(path, workspace)}"
+        return Notice(self.kind, path, code.count(b"\n", 0, first.start()) + 1, message)
 
 
 @cache
@@ -111,10 +138,8 @@ _OTHER_USE_OF_IMAGE = (
     r"kafka-(?:topics|console|configs|acls)|connect-distributed|mirror-maker|STRIMZI_|KafkaConnect"
 )
 _COMMAND_TEXT = r"(?:\\\r?\n|[^\n]){0,500}?"
-_CHECK = "kafkalint check --stdin-filename kafka.yaml -"
-_PIPE = f"pipe the manifests to `{_CHECK}`"
-_HELM = f"run `helm template CHART | {_CHECK}`"
-_JSONNET = _Format("Jsonnet files", r"\.(?:j|lib)sonnet\Z", (), f"run `jsonnet FILE | {_CHECK}`")
+_HELM = "helm template CHART -f VALUES"
+_JSONNET = _Format("Jsonnet files", r"\.(?:j|lib)sonnet\Z", (), "jsonnet {file}")
 
 
 def _with_brokers(form: _Format) -> Iterator[_Format]:
@@ -128,7 +153,7 @@ _COMPOSE_TEMPLATE = _Format(
     "templates of Compose files",
     "",
     (r"^[\"']?services[\"']?:|^[ \t]{1,9}(?:environment|image):",),
-    "render it, and run `kafkalint check` on the result",
+    "docker compose -f RENDERED_FILE config",
 )
 _FORMATS = (
     _Format(
@@ -178,34 +203,38 @@ _FORMATS = (
         "CDK for Terraform programs",
         _PROGRAM,
         (_CONSTRUCTOR, r"(?i:cdktf)"),
-        "run `cdktf synth` and check cdktf.out",
+        way_out="run `cdktf synth` and check cdktf.out",
         outputs=(("terraform", r"cdktf\.out/"),),
     ),
     _Format(
         "CDK programs",
         _PROGRAM,
         (_CONSTRUCTOR, r"aws[-_]?cdk|Amazon\.CDK"),
-        "run `cdk synth` and check cdk.out",
+        "cdk synth",
+        "cdk.json",
         outputs=(("cloudformation", r"cdk\.out/"),),
     ),
     _Format(
         "Pulumi programs",
         _PROGRAM,
         (_CONSTRUCTOR, r"[pP]ulumi"),
-        "check the output of `pulumi preview --json`, or use `kafkalint live`",
+        "pulumi preview --json --show-sames",
+        "Pulumi.yaml",
         outputs=(("pulumi", r"(?<![^/])[^/]*\.json\Z"),),
     ),
-    _Format("cdk8s programs", _PROGRAM, (_CONSTRUCTOR, "cdk8s"), _PIPE),
+    _Format(
+        "cdk8s programs", _PROGRAM, (_CONSTRUCTOR, "cdk8s"), "cdk8s synth --stdout", "cdk8s.yaml"
+    ),
     *_with_brokers(_JSONNET),
     replace(_JSONNET, markers=(r"\bkafka\.new\(", "strimzi")),
     replace(_JSONNET, markers=(rf"\bhelm\.template\([^()]{{0,200}}/{_CHART_NAME}[\"']",)),
-    *_with_brokers(_Format("CUE files", r"\.cue\Z", (), f"run `cue export --out yaml | {_CHECK}`")),
+    *_with_brokers(_Format("CUE files", r"\.cue\Z", (), "cue export {file}")),
     *_with_brokers(
         _Format(
             "OpenShift Templates",
             r"\.(?:ya?ml|json)\Z",
             (r"\bobjects\"?:", r"kind\"?: {0,9}[\"']?Template\b"),
-            f"run `oc process --local -o yaml -f FILE | {_CHECK}`",
+            "oc process --local -o yaml -f {file}",
         )
     ),
     _Format(
@@ -215,7 +244,7 @@ _FORMATS = (
             r"\bkind: {1,9}[\"']?(?:Serverless)?Cluster\b",
             r"kafka\.(?:services\.k8s\.aws|aws\.(?:m\.)?(?:upbound|crossplane)\.io)/",
         ),
-        "use `kafkalint live --msk NAME`",
+        way_out="use `kafkalint live --msk NAME`",
     ),
     _Format(
         "its settings",
@@ -226,7 +255,7 @@ _FORMATS = (
             r"^(?:apiVersion|releases):",
             "redpanda",
         ),
-        "only Apache Kafka is checked",
+        way_out="only Apache Kafka is checked",
         kind="skipped",
         action="runs Redpanda",
         unless="CustomResourceDefinition",
@@ -285,7 +314,7 @@ _FORMATS = (
         "Jikkou templates",
         r"\.jinja2?\Z",
         (r"^kind: {1,9}[\"']?KafkaTopic", r"kafka\.jikkou\.io/"),
-        "check the output of `jikkou prepare`",
+        "jikkou prepare -f {file}",
         action="declares topics",
     ),
     _Format(
@@ -310,10 +339,15 @@ _FORMATS = (
         "Kustomize's helmCharts",
         r"(?:^|/)(?:kustomization\.ya?ml|Kustomization)\Z",
         (r"\bhelmCharts[\"']?:", rf"\bname[\"']?:\s*{_CHART}"),
-        f"run `kustomize build --enable-helm | {_CHECK}`",
+        "kustomize build --enable-helm {directory}",
     ),
-    _Format("Kubernetes manifests within Terraform", r"\.t(?:f|ofu)\Z", _STRIMZI, _PIPE),
-    _Format("resources in scripts", _SCRIPT, _STRIMZI, _PIPE),
+    _Format(
+        "Kubernetes manifests within Terraform",
+        r"\.t(?:f|ofu)\Z",
+        _STRIMZI,
+        render_commands.KUBECTL,
+    ),
+    _Format("resources in scripts", _SCRIPT, _STRIMZI, render_commands.KUBECTL),
     _Format(
         "images in variables of Ansible",
         _YAML,
@@ -353,7 +387,9 @@ def claims(path: str, content: bytes) -> bool:
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Return a notice for each requested file."""
     notices = (
-        _notice(file.path, file.text.plain.encode(errors="replace")) for file in files if file.named
+        _notice(file.path, file.text.plain.encode(errors="replace"), workspace)
+        for file in files
+        if file.named
     )
     return Reading(notices=[notice for notice in notices if notice])
 
@@ -377,10 +413,10 @@ def installs_broker_chart(arguments: str) -> bool:
 
 def without_audited(notices: Iterable[Notice], clusters: Sequence[Cluster]) -> Iterator[Notice]:
     """Yield the notices, except those of this reader about the sources of audited clusters."""
-    forms = {form.message: form for form in _FORMATS}
+    forms = {form.reason: form for form in _FORMATS}
     inputs = {path for cluster in clusters if cluster.unit for path in cluster.unit.files}
     for notice in notices:
-        form = forms.get(notice.message)
+        form = forms.get(notice.message.partition("; ")[0])
         if form is None:
             yield notice
         elif notice.path.startswith(tuple(_covered_directories(form, clusters))):
@@ -395,12 +431,12 @@ def _covered_directories(form: _Format, clusters: Sequence[Cluster]) -> Iterator
         yield from (path[: match.start()] for path in paths if (match := re.search(pattern, path)))
 
 
-def _notice(path: str, content: bytes) -> Notice | None:
+def _notice(path: str, content: bytes, workspace: Workspace | None = None) -> Notice | None:
     if not has_keyword(content, _KEYWORDS):
         return None
     if is_program(path) and _NOT_DEPLOYED.search(path):
         return None
-    return next(filter(None, (form.notice(path, content) for form in _FORMATS)), None)
+    return next(filter(None, (form.notice(path, content, workspace) for form in _FORMATS)), None)
 
 
 TRAITS = Traits(revise_notices=without_audited, claims_programs=True)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import io
 from collections.abc import Callable, Iterator, Mapping
 
+from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, LimitExceeded, UnreadableError
 from kafkalint.core.notices import Notice
 from kafkalint.core.visible import visible
@@ -42,7 +43,7 @@ class ChartArchives:
             try:
                 self._members[archive] = dict(self._unpack(archive, self._load(archive)))
             except LimitExceeded as problem:
-                message = f"{problem.message}: check the output of `helm template`"
+                message = f"{problem.message}: {render_commands.helm_archive(archive)}"
                 self._report(Notice("skipped", visible(archive), 0, message))
             except (InputError, OSError):
                 pass  # the same as a dependency that is not vendored

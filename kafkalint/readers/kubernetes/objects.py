@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
+from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
@@ -32,7 +33,9 @@ class BrokenDocument(NamedTuple):
         """Return a "skipped" notice for a template, otherwise an "unreadable" notice."""
         is_template = placeholders.placeholder(self.text.content) is not None
         if is_template and isinstance(self.problem, SyntaxProblem):
-            message = "this template is not read: check the output of `helm template`"
+            chart, separator, _ = f"./{path}".rpartition("/templates/")
+            advice = render_commands.helm(chart.removeprefix("./") if separator else "")
+            message = f"this template is not read: {advice}"
             return Notice("skipped", path, self.problem.line, message)
         return Notice("unreadable", path, self.problem.line, self.problem.message)
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from rich.text import Text
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.render_commands import PIPE_TO_CHECK
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Report
 from kafkalint.reporters import Style, _clusters, _notices, _readiness
@@ -45,6 +46,9 @@ def notices(all_notices: Sequence[Notice], style: Style, paint: Paint) -> Iterat
         kind, message = group[0].kind, group[0].message
         where = listed(map(_notices.notice_location, group), len(group) if style.full else 3)
         text, *commands = message.split("\n") if kind == "permission" else [message]
+        if text.endswith(f"{PIPE_TO_CHECK}`"):  # a wrapped command cannot be copied
+            text, _, command = text[:-1].rpartition(" `")
+            commands = [f"`{command}`"]
         label = paint.text(
             f"{say(_notices.LABELS[kind])}:", "high" if kind in _SERIOUS_NOTICES else "dim"
         )

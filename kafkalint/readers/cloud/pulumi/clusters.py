@@ -6,6 +6,7 @@ import posixpath
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
+from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
@@ -22,10 +23,6 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
 
-PROGRAM = (
-    "a Pulumi program for {} is not evaluated: "
-    "check the output of `pulumi preview --json` or `pulumi stack export`"
-)
 _PROGRAMS = (".ts", ".js", ".mjs", ".py", ".go", ".cs", ".fs", ".java")
 
 
@@ -66,7 +63,11 @@ def read_stacks(
             yield stack
     for runtime, text in languages:
         if posixpath.dirname(text.path) not in described:
-            notices.append(Notice("skipped", text.path, 1, PROGRAM.format(runtime)))
+            advice = render_commands.run(
+                "pulumi preview --json --show-sames", posixpath.dirname(text.path)
+            )
+            message = f"a Pulumi program for {runtime} is not evaluated: {advice}"
+            notices.append(Notice("skipped", text.path, 1, message))
 
 
 def _project_mentions_kafka(project: Text, workspace: Workspace) -> bool:

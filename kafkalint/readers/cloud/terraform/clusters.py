@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 
+from kafkalint.core import render_commands
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
@@ -177,7 +178,8 @@ def _build_stack(root: RootModule) -> Stack | None:
         return module_resources.build_stack(root)
     except BudgetExceeded as problem:
         path = (root.configuration.files or [root.folder])[0]
-        root.notices[Notice("unreadable", path, 0, str(problem))] = None
+        message = f"{problem}; {render_commands.plan(root.folder)}"
+        root.notices[Notice("unreadable", path, 0, message)] = None
         return None
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Span, Value
@@ -34,7 +35,7 @@ def clusters(stack: Stack, notices: list[Notice]) -> Iterator[Cluster]:
         if chart is None and bundle is None:
             is_remote = "://" in name or not release.value("repository").is_absent
             if is_remote and not repository.startswith(".") and is_broker_chart(name):
-                notices.append(installations.unknown_chart(release.anchor))
+                notices.append(installations.unknown_chart(release.anchor, _advice(release)))
             continue
         values = Mapping(release.anchor.path, release.anchor.span or _ANYWHERE)
         unseen = ""
@@ -104,3 +105,13 @@ def _node(value: Value[Any], around: Origin) -> Node:
     data = value.data if value.is_known else "${value}"
     text = str(data).lower() if isinstance(data, bool) else "" if data is None else str(data)
     return Scalar(place.path, span, text)
+
+
+def _advice(release: Resource) -> str:
+    """Return the command for the installed release, because Terraform computes its values."""
+    name, namespace = (
+        render_commands.word(str(release.value(key).or_else("") or ""), key.upper())
+        for key in ("name", "namespace")
+    )
+    option = "" if release.value("namespace").is_absent else f" --namespace {namespace}"
+    return render_commands.run(f"helm get manifest {name}{option}")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from typing import TYPE_CHECKING
 
+from kafkalint.core import render_commands
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.readers.cloud.resource import Resource
@@ -137,6 +138,8 @@ def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
         module.root.partial = module.root.partial or why
     if _deploys_kafka(module, block):
         message = f"module {block.labels[0]} is not evaluated: {why}"
+        if not is_local(source(block)):
+            message += f", or {render_commands.plan(module.root.folder)}"
         module.root.notices[Notice("unreadable", block.origin.path, block.span.line, message)] = (
             None
         )

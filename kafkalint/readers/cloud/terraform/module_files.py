@@ -6,6 +6,7 @@ import posixpath
 from collections.abc import Iterable, Sequence
 from typing import TypeVar
 
+from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.readers.cloud.terraform import is_configuration, is_override, is_variables
@@ -23,8 +24,6 @@ from kafkalint.syntax.hcl.tree import (
 )
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
-
-_JSON = "Terraform in JSON is not read: check the output of `terraform show -json PLANFILE`"
 
 K = TypeVar("K")
 Named = dict[str, Block]
@@ -159,7 +158,8 @@ def _read(path: str, workspace: Workspace, configuration: Configuration) -> Body
         if is_variables(path):
             return read_variables(text)
         if path.endswith(".json"):
-            raise SyntaxProblem(_JSON, path=path)
+            advice = render_commands.plan(posixpath.dirname(path))
+            raise SyntaxProblem(f"Terraform in JSON is not read: {advice}", path=path)
         return hcl.read(text)
     except InputError as problem:
         configuration.notices.append(Notice("unreadable", path, problem.line, problem.message))

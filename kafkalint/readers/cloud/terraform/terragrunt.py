@@ -16,6 +16,7 @@ from os.path import relpath
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from kafkalint.core import render_commands
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
@@ -42,8 +43,8 @@ from kafkalint.syntax import hcl
 from kafkalint.syntax.hcl.tree import Block, Body, Call, Expression
 from kafkalint.syntax.text import Text
 
-_UNREAD = "this Terragrunt unit is not fully evaluated: check the output of `terragrunt show -json`"
-_REMOTE = "the module of this unit is not here; check the output of `terragrunt show -json`"
+_UNREAD = "this Terragrunt unit is not fully evaluated"
+_REMOTE = "the module of this unit is not here"
 _STACK = "terragrunt.stack.hcl"
 _MODULE = regex(
     r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
@@ -55,9 +56,9 @@ _VAR_FILES = ("required_var_files", "optional_var_files")
 _COPIES = frozenset({"include_in_copy", "exclude_from_copy"})
 _KAFKA_DECLARATION = regex(r"(?m)^\s*+(?:resource|module) [^\n]{0,99}(?:msk|kafka)")
 _DECLARES = regex(r"\b(?:resource|module|locals|variable)\b")
-_GENERATED = "this unit generates a part of its module: check the output of `terragrunt show -json`"
+_GENERATED = "this unit generates a part of its module"
 _COMMANDS = ("plan", "apply")
-_IN_JSON = "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
+_IN_JSON = "Terragrunt reads the JSON beside this unit"
 _NO_PATH = regex(r"..:|\0|\$\{|^(?:github\.com|bitbucket\.org)/")
 """A remote address or a string with an unknown part."""
 _MAX_READ_DEPTH = 8
@@ -108,7 +109,7 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
     for file in files:
         try:
             if f"{file.path}.json" in workspace.list(posixpath.dirname(file.path)):
-                raise InputError(_IN_JSON)
+                raise InputError(_with_command(_IN_JSON, file.path))
             if _folder(file):
                 yield _unit(_File(file.text, workspace, Budget()), workspace)
         except InputError as problem:
@@ -123,7 +124,7 @@ def _unit(unit_file: _File, workspace: Workspace) -> Unit:
     parts = [*unit_file.included.values(), unit_file]
     known = [part for part in parts if part]
     if any(part.generates_resources() for part in known):
-        raise InputError(_GENERATED)
+        raise InputError(_with_command(_GENERATED, unit_file.path))
     sources = [
         part.value(source)
         for part in known
@@ -358,9 +359,9 @@ def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[
     """Yield a notice for each Kafka unit that is not evaluated, or only in part."""
     for unit in evaluated:
         if unit.deploys_remote_kafka and not unit.published:
-            yield Notice("unreadable", unit.files[0], 1, _REMOTE)
+            yield Notice("unreadable", unit.files[0], 1, _with_command(_REMOTE, unit.files[0]))
         elif not unit.is_whole and mentions_kafka(f"{unit.module} {unit.remote}".encode()):
-            yield Notice("unresolved", unit.files[0], 1, _UNREAD)
+            yield Notice("unresolved", unit.files[0], 1, _with_command(_UNREAD, unit.files[0]))
     read = {path for unit in evaluated for path in unit.files}
     for file in files:
         if file.path not in read and not is_hidden(file.path) and _names_kafka(file):
@@ -368,7 +369,7 @@ def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[
                 "unreadable" if file.path.endswith(_STACK) else "unresolved",
                 file.path,
                 1,
-                _UNREAD,
+                _with_command(_UNREAD, file.path),
             )
 
 
@@ -381,3 +382,10 @@ def _folder(file: SourceFile) -> list[str]:
     """Return a list with the unit's directory name, or an empty list for an include."""
     folder, name = posixpath.split(file.path)
     return [posixpath.basename(folder)] if name == UNIT else []
+
+
+def _with_command(reason: str, path: str) -> str:
+    directory = posixpath.dirname(path)
+    if path.endswith(_STACK):  # each generated unit has its own plan
+        directory = posixpath.join(directory, ".terragrunt-stack/UNIT")
+    return f"{reason}; {render_commands.plan(directory, 'terragrunt')}"

@@ -47,7 +47,7 @@ _RESOURCE = regex(r"(?m)^apiVersion:.{0,40}(?:argoproj|fluxcd)\.io/")
 _VARIABLE = regex(r"(?<=[-_.])\$(?:\{\w+\}|\(\w+\)|\w+)")
 _KAFKA_NAME = regex(r"(?i)kafka(?![a-z]|[-_](?:ui|connect|exporter|rest)\b)")
 _CHART_NAME = regex(r"bitnami(?:charts|legacy)?/kafka(?![\w-])|cp-kafka(?![\w-])")
-_UNNAMED = "nothing names the chart of these values; for Kafka, check the output of `helm template`"
+_UNNAMED = "nothing names the chart of these values; for Kafka, "
 _PRIVATE = charts.chart(charts.PRIVATE)
 _CP_KAFKA = "cp-kafka"
 _OVERRIDES = "configurationOverrides"
@@ -101,7 +101,12 @@ def is_kafka(reference: ChartReference) -> bool:
 
 
 def bind(
-    reference: ChartReference, written: Mapping, place: Origin, notices: list[Notice], *beside: str
+    reference: ChartReference,
+    written: Mapping,
+    place: Origin,
+    notices: list[Notice],
+    advice: str,
+    *beside: str,
 ) -> list[ChartValues]:
     """Bind values to the referenced chart, adding a notice for an unknown Kafka chart."""
     repository, name, version, _ = reference
@@ -115,13 +120,13 @@ def bind(
         chart = _infer_chart(written, version)  # a mirror of the chart
     bound = list(values_for(chart, written, place, *beside))
     if is_broker_chart(name) and not bound:
-        notices.append(unknown_chart(place))
+        notices.append(unknown_chart(place, advice))
     return bound
 
 
 def of_release(release: Release, notices: list[Notice]) -> Iterator[ChartValues]:
     """Yield the values of a release of a chart from a chart repository."""
-    for values in bind(release.chart, release.values, release.origin, notices):
+    for values in bind(release.chart, release.values, release.origin, notices, release.advice):
         yield in_release(values, release)
 
 
@@ -136,9 +141,9 @@ def in_release(values: ChartValues, release: Release) -> ChartValues:
     )
 
 
-def unknown_chart(place: Origin) -> Notice:
+def unknown_chart(place: Origin, advice: str) -> Notice:
     """Return the notice for a Kafka chart whose templates and defaults are unavailable."""
-    message = "this Kafka chart is not in the repository; check the output of `helm template`"
+    message = f"this Kafka chart is not in the repository; {advice}"
     return Notice("unreadable", place.path, place.line, message)
 
 
@@ -218,16 +223,17 @@ class _Folder:
         path, named = text.path, self._kustomized_chart(text.path)
         if named and not is_kafka(named):
             return []
+        advice = (named or ChartReference()).advice([path])
         is_local = self._has_local_chart_for(written)
         chart = _PRIVATE if is_local else _infer_chart(written)
         # A public chart is inferred from generic keys, a private one from broker properties.
         if chart is not _PRIVATE and not named and not self._says_kafka(text, written):
-            self._notices.append(Notice("skipped", path, 0, _UNNAMED))
+            self._notices.append(Notice("skipped", path, 0, _UNNAMED + advice))
             return []
         bound = list(_stacked(chart, [Layer(path, written)], releases.empty_values(path)))
         overrides = written.mapping(_OVERRIDES) if not bound and not is_local else None
         if overrides and any(map(private_charts.is_broker_only, overrides.entries)):
-            self._notices.append(unknown_chart(written.origin))
+            self._notices.append(unknown_chart(written.origin, advice))
         return bound
 
     def _has_local_chart_for(self, written: Mapping) -> bool:

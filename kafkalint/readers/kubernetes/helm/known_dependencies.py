@@ -6,6 +6,7 @@ import posixpath
 from collections.abc import Collection, Iterator
 from functools import cache
 
+from kafkalint.core import render_commands
 from kafkalint.core.budget import Budget
 from kafkalint.core.notices import Notice
 from kafkalint.knowledge import charts
@@ -73,7 +74,8 @@ class KnownCharts:
             )
             copies = list(installations.values_for(chart, values, values.origin, *files))
             if chart is _PRIVATE and not copies and not enabled and not rendered.texts:
-                self._notices.append(installations.unknown_chart(described.origin))
+                advice = render_commands.helm(folder or ".")
+                self._notices.append(installations.unknown_chart(described.origin, advice))
             yield from copies
 
     def files(self, folder: str) -> tuple[str, ...]:
@@ -92,7 +94,15 @@ class KnownCharts:
         origin = values.entries[key].origin if below else described.origin
         below = with_globals(below or releases.empty_values(origin.path), values)
         chart = releases.ChartReference(*reference)
-        for bound in installations.bind(chart, below, origin, self._notices, *self.files(folder)):
+        parent = render_commands.word(folder or ".", "CHART")
+        is_default = origin.path in self.files(folder)
+        supplied = "" if is_default else f" -f {render_commands.word(origin.path, 'VALUES')}"
+        advice = render_commands.run(
+            f"helm dependency update {parent} >&2 && helm template {parent}{supplied}"
+        )
+        for bound in installations.bind(
+            chart, below, origin, self._notices, advice, *self.files(folder)
+        ):
             is_bundled = bundled_charts.find(*reference) is not None
             marks = (
                 [bundled_charts.KEY] if is_bundled else charts.identifying_paths(bound.chart.name)

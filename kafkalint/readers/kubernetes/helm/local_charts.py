@@ -80,7 +80,6 @@ _DEPLOYMENT = regex(
 _WORKLOAD = regex(r"(?m)^kind: *[\"']?StatefulSet")
 _BROKER_PATH = regex(r"(?:kafka|zookeeper)(?:/templates)?(?:[/_-](?:statefulset|sts))?\.ya?ml\Z")
 _SERVER_IMAGE = regex(r"/(?:cp-)?(?:kafka|zookeeper)\b(?!-)")
-_WAY_OUT = "pass its values with --values, or check the output of `helm template`"
 _MAX_DEPTH = 20
 _WORDS = ("kafka", "zookeeper", "confluent")
 _TEMPLATE = regex(r"/templates/(?!\.)")  # Helm ignores hidden files there
@@ -328,7 +327,7 @@ class _Renderer:
         source = text.plain if (text := self._index.read(path)) else ""
         if _DEPLOYMENT.search(source) or (_WORKLOAD.search(source) and _BROKER_PATH.search(path)):
             extent = "not" if path in self.failed else "only partly"
-            self._cut_short(path, f"this template is {extent} rendered: {problem}; {_WAY_OUT}")
+            self._cut_short(path, f"this template is {extent} rendered: {problem}")
 
     def _definitions(self, charts: Sequence[_Chart]) -> dict[str, tuple[Any, ...]]:
         """Return all named templates. As in Helm, parent charts and earlier files win."""
@@ -391,7 +390,7 @@ class _Renderer:
             return None
         if folder is None:
             if "kafka" in key and str(entry.get("repository")).startswith("file://"):
-                reason = f"its dependency {key} is missing; check the output of `helm template`"
+                reason = f"its dependency {key} is missing"
                 self._cut_short(posixpath.join(parents[-1], "Chart.yaml"), reason)
             return None
         is_wanted = (

@@ -12,6 +12,7 @@ from functools import cached_property, reduce
 from pathlib import Path
 from typing import NamedTuple
 
+from kafkalint.core import render_commands
 from kafkalint.core.budget import Budget
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import InputKind, MissingInput
@@ -19,6 +20,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
 from kafkalint.readers.interface import Workspace
+from kafkalint.readers.kubernetes.helm import is_helmfile
 from kafkalint.readers.kubernetes.helm.chart_values import merged
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
@@ -46,6 +48,16 @@ class ChartReference(NamedTuple):
     name: str = ""
     version: str = ""
     folder: str | None = None
+
+    def advice(self, values: Sequence[str] = (), name: str = "", namespace: str = "") -> str:
+        """Return the advice to check the output of Helm for this chart."""
+        if self.folder is not None:
+            return render_commands.helm(self.folder or ".", values, name, namespace=namespace)
+        url = self.repository if self.repository.startswith(("http://", "https://")) else ""
+        chart = self.name if url or "/" in self.name else posixpath.join(self.repository, self.name)
+        return render_commands.helm(
+            chart, values, name, repo=url, version=self.version, namespace=namespace
+        )
 
 
 @dataclass(frozen=True)
@@ -83,6 +95,18 @@ class Release:
         ):
             return [MissingInput(InputKind.FILE, self.missing)]
         return [MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.folder, tuple(files))]
+
+    @property
+    def advice(self) -> str:
+        """The advice to check the real tool's output for this release."""
+        if is_helmfile(self.unit.entry):
+            return render_commands.helmfile(self.unit.entry, self.unit.environment)
+        files = (
+            name if values is None or values.path == name else ""
+            for name, values in self.layers
+            if values is None or values.entries
+        )
+        return self.chart.advice([*dict.fromkeys(files)], self.name, self.namespace)
 
 
 def layer_files(layers: Sequence[Layer], *others: str) -> tuple[str, ...]:

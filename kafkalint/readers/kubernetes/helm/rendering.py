@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.model import Cluster, Unit
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
 
 
 _SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
-_PACKED = "no cluster could be read from this archive: check the output of `helm template`"
+_PACKED = "no cluster could be read from this archive"
 
 
 @dataclass(frozen=True)
@@ -71,7 +72,8 @@ class Output(Rendering):
             parent = path.rpartition("charts/")[0]
             if f"{parent}Chart.yaml" not in audited_files:
                 is_off = parent.rstrip("/") in self.switched_off
-                yield Notice("skipped", path, 0, _SWITCHED_OFF if is_off else _PACKED)
+                unread = f"{_PACKED}: {render_commands.helm_archive(path)}"
+                yield Notice("skipped", path, 0, _SWITCHED_OFF if is_off else unread)
 
 
 def render(

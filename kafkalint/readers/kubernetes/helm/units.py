@@ -9,7 +9,7 @@ from functools import cache
 from itertools import chain, islice
 from typing import Any, NamedTuple
 
-from kafkalint.core import crashes
+from kafkalint.core import crashes, render_commands
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import Reason
 from kafkalint.core.regex import regex
@@ -197,7 +197,8 @@ class Units:
             ):
                 reason = f"its environment '{helmfile.failures[0]}' cannot be rendered"
                 reason += f" without {helmfile.missing}" if helmfile.missing else ""
-                self._report(helmfile.path, f"{reason}; check the output of `helmfile template`")
+                advice = render_commands.helmfile(helmfile.path, helmfile.failures[0])
+                self._report(helmfile.path, f"{reason}; {advice}")
             for release in helmfile.releases:
                 if release.chart.folder is not None:
                     yield release
@@ -240,7 +241,7 @@ class Units:
         if folder is None or not release.unit.uses_defaults:
             return None
         path = next((file.path for file in self._helmfiles if file.may_release(folder)), "")
-        hint = f"check the output of `{'helmfile' if path else 'helm'} template`"
+        hint = render_commands.helmfile(path) if path else release.chart.advice([""])
         path = path or self._unevaluated.get(folder, "")
         return (path, f"the releases of {path} could not be evaluated", hint) if path else None
 
@@ -255,7 +256,7 @@ class Units:
                     self._report(posixpath.join(folder, "Chart.yaml"), _TOO_MANY)
                     break
         except BudgetExceeded as problem:
-            self._report(folder, f"this chart {problem}; check the output of `helm template`")
+            self._report(folder, f"this chart {problem}; {render_commands.helm(folder or '.')}")
 
     def _if_enabled(self, folder: str, results: Iterator[_Result]) -> Iterator[_Result]:
         """Yield the results; if none has brokers, with Kafka enabled where only defaults forbid."""
@@ -341,9 +342,9 @@ class Units:
         release, chart, known, problems = result
         self._add_clusters(release, known)
         for path, reason in problems:
-            self._report(path, reason)
+            self._report(path, f"{reason}; pass its values with --values, or {release.advice}")
             self._output.unread[release.unit] = UnreadInput(
-                f"{path} is not fully rendered", "check the output of `helm template`"
+                f"{path} is not fully rendered", release.advice
             )
         # Known charts make each value unknown that a missing layer may set.
         unread = None if known and release.missing else self._unread_release(release)

@@ -6,7 +6,7 @@ import posixpath
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
-from kafkalint.core import crashes
+from kafkalint.core import crashes, render_commands
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import NO_CLUSTER, Notice
@@ -43,7 +43,6 @@ _BASES = {"base", "bases"}
 _MAX_STEPS = 8_000_000
 """The limit for all builds together, since any number of overlays can share a large base."""
 _OMITTED = f"{NO_CLUSTER}: its kustomization omits it; pass the file by name to check it"
-_ADVICE = "check the output of `kustomize build`"
 
 
 def build_all(discovered: Discovery, selection: Selection, workspace: Workspace) -> Overlays:
@@ -208,18 +207,19 @@ def _outline(node: tree_node.Node, key: str, budget: Budget) -> Iterator[str]:
 
 def _notices(top: Kustomization, build: Build, texts: Sequence[Text]) -> Iterator[Notice]:
     path = top.root.path
+    advice = render_commands.kustomize(top.folder)
     if build.gaps and any(_DEPLOYMENT.search(text.plain) for text in texts):
         gap = build.gaps[0]
         place = "" if gap.path in ("", path) else f" ({gap.path}:{gap.line})"
         line = 0 if place else gap.line
-        yield Notice("unreadable", path, line, f"{gap.message}{place}; {_ADVICE}")
+        yield Notice("unreadable", path, line, f"{gap.message}{place}; {advice}")
         return
     changes_brokers = any(map(_is_for_brokers, build.unmatched))
     for item in build.unread:
         name = trees.text_of(item)
         if is_remote(name) and (changes_brokers or _BROKER_NAME.search(name)):
             line = item.span.line if item.path == path else 0
-            yield Notice("unreadable", path, line, f"its remote base is not fetched; {_ADVICE}")
+            yield Notice("unreadable", path, line, f"its remote base is not fetched; {advice}")
             return
 
 

@@ -10,7 +10,7 @@ NAME = "server.properties"
 claims = may_be_broker
 
 
-def refusal(content: bytes) -> tuple[str, str]:
+def refusal(path: str, content: bytes) -> tuple[str, str]:
     """Return the notice kind and message for a non-text file that Kafka may still load."""
     if not looks_like_broker(Text("", content.decode("latin-1"))):
         return "", ""

@@ -419,7 +419,7 @@ def test_a_file_in_json_is_named_as_unread(audit: Audit) -> None:
 
     (notice,) = report.notices
     assert (notice.kind, notice.path) == ("unreadable", "main.tf.json")
-    assert "`terraform show -json PLANFILE`" in notice.message
+    assert "terraform show -json tfplan) | kafkalint check -" in notice.message
     assert not report.findings
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalint.core import render_commands
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Traits, reader
 
@@ -11,7 +12,6 @@ _KAFKA_MARKERS = (b"kafka", b"aws_msk", b"confluent_", b"AWS/Kafka", b"eventhub"
 _HEAD = 4096
 _ARCHIVE = b"PK\x03\x04"
 
-PLAN_FILE = "a binary Terraform plan: check the output of `terraform show -json PLANFILE`"
 _BACKUP = regex(r"\.backup$|\.tfstate\.\d+\.backup$")
 
 
@@ -29,12 +29,15 @@ def is_plan_file(content: bytes) -> bool:
     return content.startswith(_ARCHIVE) and content[30:36] == b"tfplan"
 
 
-def refusal(content: bytes) -> tuple[str, str]:
+def refusal(path: str, content: bytes) -> tuple[str, str]:
     """Return the notice kind and message for a binary plan, or empty strings.
 
     The plan counts as skipped because it may be unrelated to Kafka.
     """
-    return ("skipped", PLAN_FILE) if is_plan_file(content) else ("", "")
+    directory, _, name = path.rpartition("/")
+    command = f"terraform show -json {render_commands.word(name, 'PLANFILE')}"
+    message = f"a binary Terraform plan: {render_commands.run(command, directory)}"
+    return ("skipped", message) if is_plan_file(content) else ("", "")
 
 
 read = reader("kafkalint.readers.cloud.terraform.plans.clusters")

@@ -10,6 +10,7 @@ import json
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from kafkalint.core import render_commands
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.package_data import json_table
 from kafkalint.readers.cloud.json_documents import as_list, get_path, load
@@ -22,8 +23,8 @@ _OLD_STATE = (
 _IDENTITY = ("address", "mode", "type", "name")
 _NEW_STATE = "unknown state format {}; the newest known is 4"
 _STREAM = (
-    "the events of `terraform plan -json` lack the arguments of resources: check the output "
-    "of `terraform show -json PLANFILE`"
+    "the events of `terraform plan -json` lack the arguments of resources: "
+    + render_commands.plan("")
 )
 
 
