@@ -1,0 +1,317 @@
+"""`TOOL | kafkalint check -`, with written output and with that of the real tools."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from kafkalint.core import render_commands
+from kafkalint.core.errors import InputError
+from kafkalint.readers import rendered
+from tests.support.tools import require
+
+Tree = Callable[[Mapping[str, str]], Path]
+
+pytestmark = pytest.mark.usefixtures("empty_directory")
+
+SECRET = "wN4qLz81TtRb"
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: ledger}
+spec:
+  kafka:
+    replicas: 3
+    listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+    config: {default.replication.factor: 3, min.insync.replicas: 2}
+  zookeeper: {replicas: 3}
+"""
+TOPIC = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata: {name: refunds, labels: {strimzi.io/cluster: ledger}}
+spec:
+  replicas: 1
+"""
+RESOURCES = [yaml.safe_load(KAFKA), yaml.safe_load(TOPIC)]
+HELM_OUTPUT = f"---\n# Source: bank/templates/topic.yaml\n{TOPIC}---\n{KAFKA}"
+REPLICAS = "KafkaTopic/refunds spec.replicas"
+ONE_REPLICA = "replication-factor-below-two"
+COMPOSE = """\
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_LOG_DIRS: /data
+      KAFKA_DEFAULT_REPLICATION_FACTOR: ${REPLICAS}
+      KAFKA_SSL_KEY_PASSWORD: ${PASSWORD}
+    volumes: [data:/data, ./client.properties:/etc/client.properties]
+volumes: {data: {}}
+"""
+TERRAFORM = """\
+variable "password" { sensitive = true }
+resource "aws_msk_configuration" "ledger" {
+  server_properties = "min.insync.replicas=1"
+}
+resource "aws_msk_cluster" "ledger" {
+  cluster_name           = "ledger"
+  kafka_version          = "3.9.x"
+  number_of_broker_nodes = 3
+  configuration_info {
+    arn      = aws_msk_configuration.ledger.arn
+    revision = aws_msk_configuration.ledger.latest_revision
+  }
+}
+"""
+
+
+@pytest.fixture
+def empty_directory(tree: Tree) -> None:
+    tree({})
+
+
+def check(*arguments: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
+    command = [sys.executable, "-m", "kafkalint", "check", "--env", "production", *arguments]
+    result = subprocess.run(command, input=stdin, capture_output=True, text=True, check=False)
+    assert result.returncode in (0, 1, 3), result.stdout + result.stderr
+    assert SECRET not in result.stdout + result.stderr
+    return result
+
+
+def report_of(*arguments: str, stdin: str = "") -> Any:
+    return json.loads(check(*arguments, "--format", "json", stdin=stdin).stdout)
+
+
+def addresses(report: Any, rule: str) -> list[str]:
+    return [f["locations"][0]["logical"] for f in report["findings"] if f["rule"] == rule]
+
+
+def statuses(report: Any) -> dict[str, str]:
+    (cluster,) = report["clusters"]
+    return {row["id"]: row["status"] for row in cluster["requirements"]}
+
+
+class TestFormats:
+    @pytest.mark.parametrize(
+        ("content", "problem"), [(b" \n", "is empty"), (b'{"error": 1}', "unknown format")]
+    )
+    def test_error_lists_the_formats(self, content: bytes, problem: str) -> None:
+        with pytest.raises(InputError, match=f"{problem}.*terraform show -json.*helm template"):
+            rendered.split(content)
+
+    def test_inserted_secret_is_not_reported_as_stored(self) -> None:
+        report = report_of("-", stdin=COMPOSE.replace("${PASSWORD}", SECRET))
+        assert not addresses(report, "secret-in-plaintext")
+        assert "secret-in-plaintext" in {check["rule"] for check in report["undecided"]}
+
+    def test_utf16_is_recognised(self) -> None:
+        assert rendered.split(KAFKA.encode("utf-16")) == rendered.split(KAFKA.encode())
+
+    @pytest.mark.parametrize(
+        "data",
+        [RESOURCES, {"kind": "List", "items": RESOURCES}, {"bank": {"all": RESOURCES}}],
+        ids=["array", "list", "grouped"],
+    )
+    def test_json_manifests(self, data: object) -> None:
+        assert addresses(report_of("-", stdin=json.dumps(data)), ONE_REPLICA) == [REPLICAS]
+
+    @pytest.mark.parametrize("form", ["plan", "state", "cloudformation"])
+    def test_piped_output_equals_the_saved_file(self, form: str, checkout: Path) -> None:
+        path = min(checkout.glob(f"tests/readers/cloud/deployments/*/{form}/*"))
+        assert statuses(report_of("-", stdin=path.read_text())) == statuses(report_of(str(path)))
+
+
+class TestLocations:
+    def test_every_format_shows_the_template(self) -> None:
+        formats = ["text", "concise", "json", "sarif", "github", "junit", "markdown", "html"]
+        options = [f"--format={name}={name}.out" for name in formats]
+        check("-", "--select", ONE_REPLICA, *options, stdin=HELM_OUTPUT)
+        for name in formats:
+            assert "bank/templates/topic" in Path(f"{name}.out").read_text(), name
+        assert Path("text.out").read_text().startswith("ledger ")
+        assert "file=" not in Path("github.out").read_text()
+
+    def test_source_comment_ends_with_its_document(self) -> None:
+        content = HELM_OUTPUT.replace("insync.replicas: 2", "insync.replicas: 1")
+        (address,) = addresses(report_of("-", stdin=content), "min-isr-too-low")
+        assert address == "Kafka/ledger spec.kafka.config.min.insync.replicas"
+
+    @pytest.mark.parametrize(
+        ("name", "content", "location"),
+        [
+            ("all.yaml", HELM_OUTPUT, f"all.yaml:7:3 (bank/templates/topic.yaml: {REPLICAS})"),
+            ("all.json", json.dumps(RESOURCES), f"all.json ({REPLICAS})"),
+        ],
+        ids=["helm", "one-line"],
+    )
+    def test_saved_output(self, tree: Tree, name: str, content: str, location: str) -> None:
+        tree({name: content})
+        assert f"--> {location}\n" in check(name, "--select", ONE_REPLICA).stdout
+
+    def test_piped_input_has_no_edits(self, tree: Tree) -> None:
+        content = KAFKA.replace("insync.replicas: 2", "insync.replicas: 1")
+        tree({"kafka.yaml": content})
+        options = ("--full", "--select", "min-isr-too-low")
+        assert "  + " in check("kafka.yaml", *options).stdout
+        assert "  + " not in check("-", *options, stdin=content).stdout
+
+
+class TestStrimziStatus:
+    @pytest.mark.parametrize(("spec", "version"), [("", "3.7"), ("    version: 3.8.0\n", "3.8")])
+    def test_supplies_only_an_omitted_version(self, spec: str, version: str) -> None:
+        content = KAFKA.replace("  kafka:\n", f"  kafka:\n{spec}") + "status: {kafkaVersion: 3.7.1}"
+        assert report_of("-", stdin=content)["clusters"][0]["kafka_version"] == version
+
+    @pytest.mark.parametrize(("condition", "is_pinned"), [("Ready", True), ("NotReady", False)])
+    def test_operator_version_is_exact_only_if_ready(self, condition: str, is_pinned: bool) -> None:
+        status = {
+            "operatorLastSuccessfulVersion": "0.38.0",
+            "conditions": [{"type": condition, "status": "True"}],
+        }
+        content = KAFKA.replace("  kafka:\n", "  kafka:\n    quotas: {type: strimzi}\n")
+        report = report_of("-", stdin=content + yaml.safe_dump({"status": status}))
+        assert bool(addresses(report, "strimzi-api-removed")) is is_pinned
+
+    @pytest.mark.parametrize("setting", [f'password="{SECRET}"', f"ssl.key.password={SECRET}"])
+    def test_secret_in_the_message_is_redacted(self, setting: str) -> None:
+        condition = {"type": "NotReady", "status": "True", "message": f"Bad value {setting} here"}
+        content = KAFKA + yaml.safe_dump({"status": {"conditions": [condition]}})
+        assert "Bad value" in check("-", "--format", "concise", stdin=content).stdout
+
+
+class TestCommandsInNotices:
+    def test_each_file_gets_its_command_on_one_line(self, tree: Tree) -> None:
+        tree(
+            {
+                "my app/bus.jsonnet": "{apiVersion: 'kafka.strimzi.io/v1', kind: 'Kafka'}",
+                "aws/cdk.json": "{}",
+                "aws/lib/bus.ts": "import 'aws-cdk-lib';\nnew msk.CfnCluster(this, 'bus');",
+                "prod/kustomization.yaml": "resources: [https://example.com/bases/kafka]",
+                "eu/helmfile.yaml": "releases: [{name: bus, chart: acme/kafka-cluster}]",
+                "eu-west/terragrunt.hcl": 'terraform {\n source = "git::https://a.example/msk"\n}',
+                "argo/bus.yaml": "apiVersion: argoproj.io/v1alpha1\nkind: Application\n"
+                "metadata: {name: bus}\nspec:\n  source: "
+                "{repoURL: 'https://a.example', chart: kafka-ha, targetRevision: 1.2.3}",
+            }
+        )
+        lines = check("--full").stdout.splitlines()
+        commands = {line[3:].removesuffix(" | kafkalint check -`") for line in lines if "|" in line}
+        assert commands == {
+            "jsonnet 'my app/bus.jsonnet'",
+            "(cd aws && cdk synth)",
+            "kustomize build prod",
+            "helmfile -f eu/helmfile.yaml template",
+            "(cd eu-west && terragrunt plan -out=tfplan >&2 && terragrunt show -json tfplan)",
+            "helm template bus kafka-ha --repo https://a.example --version 1.2.3",
+        }
+
+    @pytest.mark.parametrize(
+        "text", ["--post-renderer=x", "a`id`", "$(id)", "a\nb", "https://me:pw@host", "{{ x }}"]
+    )
+    def test_unsafe_argument_becomes_a_placeholder(self, text: str) -> None:
+        assert render_commands.word(text, "FILE") == "FILE"
+
+
+def output_of(advice: str) -> str:
+    """Run the part of a notice's command that precedes the pipe."""
+    command = advice.split("`")[1].removesuffix(" | kafkalint check -")
+    return subprocess.check_output(["sh", "-c", command], text=True)
+
+
+@pytest.mark.conformance
+class TestRealTools:
+    @pytest.mark.parametrize(
+        ("program", "advice"),
+        [
+            ("helm", render_commands.helm("chart", ["eu.yaml"], "bank", namespace="eu")),
+            ("helmfile", render_commands.helmfile("helmfile.yaml", "default")),
+        ],
+        ids=["helm", "helmfile"],
+    )
+    def test_helm(self, tree: Tree, program: str, advice: str) -> None:
+        require(program)
+        tree(
+            {
+                "chart/Chart.yaml": "{apiVersion: v2, name: bank, version: 1.0.0}",
+                "chart/values.yaml": "replicas: 3",
+                "chart/templates/kafka.yaml": KAFKA,
+                "chart/templates/topic.yaml": TOPIC.replace(": 1", ": {{ .Values.replicas }}"),
+                "eu.yaml": "replicas: 1",
+                "helmfile.yaml": "releases: [{name: bank, chart: ./chart, values: [eu.yaml]}]",
+            }
+        )
+        report = report_of("-", stdin=output_of(advice))
+        assert addresses(report, ONE_REPLICA) == [f"bank/templates/topic.yaml: {REPLICAS}"]
+        assert statuses(report) == statuses(report_of("."))
+
+    def test_kustomize(self, tree: Tree) -> None:
+        require("kustomize")
+        kustomization = "namespace: eu\nresources: [all.yaml]"
+        tree({"eu/kustomization.yaml": kustomization, "eu/all.yaml": f"{KAFKA}---\n{TOPIC}"})
+        report = report_of("-", stdin=output_of(render_commands.kustomize("eu")))
+        assert addresses(report, ONE_REPLICA) == ["KafkaTopic/eu/refunds spec.replicas"]
+        assert statuses(report) == statuses(report_of("."))
+
+    @pytest.mark.parametrize("form", ["yaml", "json"])
+    def test_compose(self, tree: Tree, form: str) -> None:
+        require("docker-compose")
+        variables = f"REPLICAS=1\nPASSWORD={SECRET}"
+        tree({"app/compose.yaml": COMPOSE, "app/.env": variables, "app/client.properties": ""})
+        output = output_of(render_commands.run(f"docker-compose config --format {form}", "app"))
+        piped, source = report_of("-", stdin=output), report_of(".")
+        assert SECRET in output
+        assert {f["rule"] for f in piped["findings"]} == {f["rule"] for f in source["findings"]}
+        assert statuses(piped) == statuses(source)
+
+    def test_opentofu(self, tree: Tree, checkout: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        """A stub with a few of the AWS provider's attributes needs no download and no account."""
+        require("tofu")
+        require("go")
+        text, number = ({"type": name, "optional": True} for name in ("string", "number"))
+        cluster = {"cluster_name": text, "kafka_version": text, "number_of_broker_nodes": number}
+        link = {"nesting": "list", "block": {"attributes": {"arn": text, "revision": number}}}
+        configuration = {
+            "server_properties": text,
+            "arn": {"type": "string", "computed": True},
+            "latest_revision": {"type": "number", "computed": True},
+        }
+        resources = {
+            "aws_msk_cluster": {"attributes": cluster, "blocks": {"configuration_info": link}},
+            "aws_msk_configuration": {"attributes": configuration},
+        }
+        tree({"schema": json.dumps({"resources": resources}), "infra/main.tf": TERRAFORM})
+        here = Path.cwd()
+        overrides = f'dev_overrides {{ "hashicorp/aws" = "{here}" }}'
+        Path("tofurc").write_text(f"provider_installation {{\n{overrides}\n}}")
+        subprocess.run(
+            ["go", "build", "-buildvcs=false", "-o", here / "terraform-provider-aws"],
+            cwd=checkout / "maintenance/terraform_plans/provider",
+            env={**os.environ, "CGO_ENABLED": "0"},
+            check=True,
+        )
+        monkeypatch.setenv("TF_CLI_CONFIG_FILE", str(here / "tofurc"))
+        monkeypatch.setenv("RECORDED_SCHEMA", str(here / "schema"))
+        monkeypatch.setenv("RECORDED_NAME", "registry.opentofu.org/hashicorp/aws")
+        monkeypatch.setenv("TF_VAR_password", SECRET)
+        plan = output_of(render_commands.plan("infra", "tofu"))
+        state = output_of(render_commands.run("tofu apply tfplan >&2 && tofu show -json", "infra"))
+        for output in (plan, state):
+            report = report_of("-", stdin=output)
+            assert statuses(report) == statuses(report_of("infra/main.tf"))
+            (address,) = addresses(report, "min-isr-too-low")
+            assert address == "aws_msk_configuration.ledger.server_properties"
+        assert SECRET in plan
+        assert ":1:" not in check("-", "--full", stdin=plan).stdout
