@@ -26,6 +26,7 @@ nav:
       - platforms/canary.md
       - access.md
       - platforms/other-tools.md
+  - Another tool's output: rendered.md
   - Configuration: configuration.md
   - What a change does: changes.md
   - Stopping brokers safely: can-stop.md
