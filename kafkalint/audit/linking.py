@@ -55,7 +55,8 @@ def link(units: Sequence[Parts], options: Options) -> Linked:
             for cluster in named_files.mark_fixtures(kept, named)
         ]
         audited += kept
-        own = (*parts.unit.notices, *unattached, *parts.notices(kept))
+        covered = [x for x in assembled[parts] if x not in distinct[parts]]
+        own = (*parts.unit.notices, *unattached, *parts.notices([*kept, *covered]))
         if declaration := parts.unit.declaration:
             notices += parts.unit.notices or _declared_notices(
                 declaration, kept, own, configuration

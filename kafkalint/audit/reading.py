@@ -134,10 +134,10 @@ class Parts:
         context = self._claimed_paths.difference(self._selected_paths, *(x.files for x in audited))
         # A node is not skipped if another combination of files includes it.
         nodes = {("skipped", n.anchor.path, n.anchor.line) for x in audited for n in x.nodes}
-        found: Iterable[Notice] = self.reading.notices
+        reported: Iterable[Notice] = self.reading.notices
         for traits in self._traits.values():
-            found = traits.revise_notices(found, audited)
-        notices = {x for x in found if x[:3] not in nodes and x.path not in context}
+            reported = traits.revise_notices(reported, audited)
+        notices = {x for x in reported if x[:3] not in nodes and x.path not in context}
         notices.update(x for x in self.files.left_out if not self._excluded.ignores(x.path))
         notices.update(self._notices, *(x.unchecked(audited) for x in self._renderings.values()))
         # Piped input cannot refer to files, so the refusals of the boundary say nothing.

@@ -151,7 +151,7 @@ class _DeclaredUnits:
         """The readers of each file below the configuration's directory."""
         options = self._options
         excluded = Excluded(options.exclude, options.configuration.excluded)
-        found = discovery.discover(
+        result = discovery.discover(
             [self._root], readers.claims([]), excluded, None, options.gitignore
         )
-        return {report_path(os.path.relpath(file.path)): file.sources for file in found.files}
+        return {report_path(os.path.relpath(file.path)): file.sources for file in result.files}

@@ -202,3 +202,10 @@ def test_piped_input_does_not_see_the_working_directory() -> None:
     report = audit_paths(["-"], Options(stdin=KAFKA.encode(), configuration=find_configuration([])))
 
     assert [*statuses("replication", report).values()] == ["met"]
+
+
+def test_start_script_of_a_declared_cluster_does_not_make_the_audit_incomplete() -> None:
+    script = "#!/bin/sh\nexec /opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties\n"
+    declare({"a/server.properties": BROKER, "bin/start.sh": script}, "a: {path: a}")
+
+    assert audit().notices == audit_paths(["."], Options()).notices != []

@@ -22,7 +22,7 @@ _GENERIC = frozenset(
     "json module modules overlays properties roles server templates tfvars tpl values vars yaml "
     "yml".split()
 )
-"""Words in paths that do not tell clusters apart."""
+"""Words in paths that do not distinguish clusters."""
 
 
 @dataclass(frozen=True)
