@@ -46,7 +46,7 @@ def link(units: Sequence[Parts], options: Options) -> Linked:
     }
     audited: list[Cluster] = []
     for parts, clusters in _with_observers(distinct, configuration).items():
-        if not _is_requested(parts, options):
+        if not parts.unit.is_requested:
             continue
         named, selected = parts.named_files, [x for x in clusters if parts.selects(x)]
         kept, unattached = brokerless.select(configuration.applied_to(selected), named)
@@ -68,12 +68,6 @@ def link(units: Sequence[Parts], options: Options) -> Linked:
     # Escape line breaks, so that quoted text cannot pass for advice.
     shown = (notice._replace(message=visible(notice.message)) for notice in sorted({*notices}))
     return Linked(tuple(audited), tuple(shown), units[0].files if units else Files())
-
-
-def _is_requested(parts: Parts, options: Options) -> bool:
-    if declaration := parts.unit.declaration:
-        return options.cluster in ("", declaration.name)
-    return not parts.unit.areas or (options.configuration.discovers and not options.cluster)
 
 
 def _assemble(parts: Parts, options: Options, notices: list[Notice]) -> list[Cluster]:
@@ -131,22 +125,24 @@ class _Coverage:
     def __init__(self, assembled: _Clusters) -> None:
         self._entries: set[tuple[str, str]] = set()
         self._listed: set[str] = set()
+        self._inputs: set[str] = set()
         self._files: set[str] = set()
         for parts, clusters in assembled.items():
             if declaration := parts.unit.declaration:
                 files = {_key(path) for cluster in clusters for path in cluster.files}
                 self._files |= files
                 self._listed.update(files if declaration.is_list else ())
-                self._entries.update(
-                    (cluster.reader, _key(path))
-                    for cluster in clusters
-                    for path in (cluster.entry_point, *declaration.values[-1:])
-                    if not declaration.is_list or cluster.unit
-                )
                 self._listed.update(map(_key, declaration.values))
+                self._inputs.update(map(_key, declaration.input_files))
+                for cluster in clusters:
+                    self._inputs.update(_inputs(cluster))
+                    if cluster.unit or not declaration.is_list:
+                        paths = (cluster.entry_point, *declaration.values[-1:])
+                        self._entries.update((cluster.reader, _key(path)) for path in paths)
 
     def includes(self, cluster: Cluster) -> bool:
-        if not self._files:
+        # A declared entry point with an input that no declaration has is another deployment.
+        if not self._files or not self._inputs.issuperset(_inputs(cluster)[-1:]):
             return False
         paths = (cluster.entry_point, cluster.unit.path if cluster.unit else cluster.path)
         if any((cluster.reader, _key(path)) in self._entries for path in paths):
@@ -155,6 +151,10 @@ class _Coverage:
 
     def has_file(self, path: str) -> bool:
         return _key(path) in self._files
+
+
+def _inputs(cluster: Cluster) -> list[str]:
+    return [*map(_key, cluster.unit.var_files + cluster.unit.values)] if cluster.unit else []
 
 
 def _key(path: str) -> str:

@@ -58,11 +58,17 @@ def _read_edited(
     units: Sequence[Parts], options: Options, names: Sequence[str], contents: Mapping[str, bytes]
 ) -> Sequence[Cluster]:
     """Read the clusters with the files `names` again, or all clusters, with edited contents."""
-    # An edit must not harm the clusters that --cluster leaves out.
-    options = replace(options, cluster="", contents={**options.contents, **contents})
+    options = replace(options, contents={**options.contents, **contents})
     affected = [parts.narrowed(names) if names else parts.unit for parts in units]
+    # The proof must also see the clusters that the report leaves out.
+    requested = (
+        replace(unit, is_requested=True)
+        if unit.declaration or options.configuration.discovers
+        else unit
+        for unit in filter(None, affected)
+    )
     with gc_disabled():
-        edited = [read(unit, options, units[0].files.tracked) for unit in affected if unit]
+        edited = [read(unit, options, units[0].files.tracked) for unit in requested]
         return link(edited, options).clusters
 
 

@@ -136,6 +136,7 @@ class PullRequest:
         if edited is None or len(edited) > _MAX_UNRELATED_FILES or STANDARD_INPUT in self._paths:
             return False
         used = {*self._head.used_paths, *self._var_files}
+        used.update(*(x.input_files for x in self._options.configuration.clusters.values()))
         if not all(map(git.TrackedFiles().holds, used)):
             return False
         used.update(notice.path for notice in self._head.notices if notice.path)
@@ -167,7 +168,7 @@ class PullRequest:
             return os.path.relpath(Path(repository, name) if name else disk.real_path(path), cwd)
 
         names = [options.stdin_filename if path == STANDARD_INPUT else path for path in self._paths]
-        paths = [*map(relative, names)]
+        paths = [relative(name) for name in names if name]  # Piped input has no base.
         var_files = [(relative(path), str(Path(path).absolute())) for path in self._var_files]
         tracked = git.TrackedFiles()
         folder = os.path.normpath(Path(root, os.path.relpath(cwd, repository)))

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from functools import cached_property
 
 from kafkalint import readers
@@ -15,7 +14,7 @@ from kafkalint.audit.options import Inputs, Options
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record, field, replace
-from kafkalint.workspace import discovery, disk, tfvars
+from kafkalint.workspace import discovery, disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import Files, report_path
@@ -33,6 +32,7 @@ class AuditUnit(Record):
         is_exact: Whether `paths` lists all of its files, so that their siblings are no context.
         areas: The paths around which files may be read. Without any, the disk is not visible.
         declaration: The entry of the configuration that defines it.
+        is_requested: Whether its clusters are audited. Others only take part in linking.
         notices: Why it cannot be read.
     """
 
@@ -43,6 +43,7 @@ class AuditUnit(Record):
     is_exact: bool = False
     areas: tuple[str, ...] = ()
     declaration: Declaration | None = None
+    is_requested: bool = True
     notices: tuple[Notice, ...] = ()
 
 
@@ -67,7 +68,10 @@ def discover(paths: Sequence[str], options: Options) -> list[AuditUnit]:
             raise UsageError("--cluster does not apply to standard input")
     if areas := (*on_disk, *contents):
         alerts = options.configuration.alerts
-        selected = AuditUnit(on_disk, options.inputs, contents, alerts, areas=areas)
+        discovers = options.configuration.discovers and not options.cluster
+        selected = AuditUnit(
+            on_disk, options.inputs, contents, alerts, areas=areas, is_requested=discovers
+        )
         units += [selected, *_DeclaredUnits(selected, options)]
     return units
 
@@ -95,12 +99,14 @@ class _DeclaredUnits:
         for declaration in self._options.configuration.clusters.values():
             paths = tuple(self._expand(declaration))
             own = (*paths, *declaration.input_files, *declaration.alerts)
-            if declaration.paths and (
-                declaration.name == self._options.cluster
-                or any(is_within(path, selected) for path in own)
-                or any(is_within(path, own) for path in selected)
-            ):
-                yield self._unit(declaration, paths)
+            is_near = any(is_within(path, selected) for path in own) or any(
+                is_within(path, own) for path in selected
+            )
+            name = self._options.cluster
+            is_requested = name == declaration.name if name else is_near
+            # An edit must not harm any other cluster that uses the file.
+            if paths and (is_requested or is_near or self._options.writes):
+                yield replace(self._unit(declaration, paths), is_requested=is_requested)
 
     def _expand(self, declaration: Declaration) -> Iterator[str]:
         for path in declaration.paths:
@@ -114,10 +120,15 @@ class _DeclaredUnits:
                 location = self._options.configuration.path, declaration.line
                 notice = Notice("unreadable", *location, message)
                 return AuditUnit(declaration=declaration, notices=(notice,))
+        try:
+            variables = self._variables(declaration)
+        except UsageError as problem:
+            notice = Notice("unreadable", problem.path, problem.line, problem.message)
+            return AuditUnit(declaration=declaration, notices=(notice,))
         supplied = self._options.inputs
         inputs = replace(
             supplied,
-            variables={**supplied.variables, **self._variables(declaration)},
+            variables={**supplied.variables, **variables},
             values=(*declaration.values, *supplied.values),
         )
         related = () if declaration.is_list else self._related_files(paths)
@@ -127,9 +138,11 @@ class _DeclaredUnits:
     def _variables(self, declaration: Declaration) -> dict[str, str]:
         variables: dict[str, str] = {}
         for path in declaration.var_files:
-            if not path.endswith(tfvars.ENDINGS):
-                with suppress(UsageError):  # It may be in the syntax of the entry point's tool.
-                    variables |= var_files.read([path], self._options.suppressions_from)
+            try:
+                variables |= var_files.read([path], self._options.suppressions_from)
+            except UsageError:
+                if not var_files.is_terraform(path):  # which the reader loads itself
+                    raise
         for name, value in declaration.variables.items():
             variables[name] = value if isinstance(value, str) else json.dumps(value)
         return variables

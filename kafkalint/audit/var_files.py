@@ -10,6 +10,7 @@ from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.record import replace
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
 from kafkalint.syntax import dotenv
+from kafkalint.syntax.text import Text
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.tfvars import ENDINGS as TERRAFORM
 from kafkalint.workspace.workspace import Files
@@ -42,16 +43,32 @@ def read(paths: Iterable[str], base: str = "") -> dict[str, str]:
             text = files.var_file(path)
             if text is None:
                 raise UsageError("file of --var-file does not exist", path=path)
-            if path.endswith(TERRAFORM):
-                from kafkalint.readers.cloud.terraform.module_files import read_variables
-
-                read_variables(text)
-                continue
-            supplied = {entry.key: entry.value for entry in dotenv.read(text) if entry.is_set}
+            supplied = _assignments(text)
             variables |= _withheld(supplied) if files.is_withheld(path) else supplied
         except InputError as problem:
             raise UsageError(problem.message, path=path, line=problem.line) from None
     return variables
+
+
+def _assignments(text: Text) -> dict[str, str]:
+    """Return the NAME=value lines of a file; none if it is in Terraform's syntax."""
+    from kafkalint.readers.cloud.terraform.module_files import read_variables
+
+    if text.path.endswith(TERRAFORM):
+        read_variables(text)
+        return {}
+    return {entry.key: entry.value for entry in dotenv.read(text) if entry.is_set}
+
+
+def is_terraform(path: str) -> bool:
+    """Return whether a file of any name is a valid Terraform variable file."""
+    from kafkalint.readers.cloud.terraform.module_files import read_variables
+
+    try:
+        text = Files(boundary=Boundary(files=[path])).var_file(path)
+        return text is not None and read_variables(text) is not None
+    except InputError:
+        return False
 
 
 def of_environment(base: str = "") -> dict[str, str]:

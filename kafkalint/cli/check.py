@@ -91,6 +91,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     """
     args = outcome.Arguments(**params)
     outcome.check_output_directories(args.outputs)
+    if args.since and "-" in args.paths and not args.stdin_filename:
+        raise click.UsageError("--since cannot compare piped input: Git has no earlier version.")
     piped = _stdin(args.paths, args.stdin_filename)
 
     from kafkalint.audit import Inputs, audit_paths

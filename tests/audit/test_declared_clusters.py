@@ -27,7 +27,7 @@ resource "aws_msk_cluster" "bus" {
   }
 }
 """
-TERRAFORM = {"msk/main.tf": MODULE, "msk/dev.tfvars": "brokers = 1\n", "eu.vars": "brokers = 3\n"}
+TERRAFORM = {"msk/main.tf": MODULE, "eu.vars": "brokers = 3\n"}
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
 kind: Kafka
@@ -139,6 +139,7 @@ def test_paths_are_relative_to_the_configuration(monkeypatch: pytest.MonkeyPatch
     "entry",
     [
         "{path: gone}",
+        "{path: a, var-files: [broken.env]}",
         "[gone/*.properties]",
         "{path: msk, var-files: [gone.tfvars]}",
         "{path: msk, var-files: [broken.vars]}",
@@ -146,7 +147,10 @@ def test_paths_are_relative_to_the_configuration(monkeypatch: pytest.MonkeyPatch
     ],
 )
 def test_entry_that_cannot_be_read_as_declared_makes_the_audit_incomplete(entry: str) -> None:
-    declare({**TERRAFORM, **BROKERS, "broken.vars": "brokers = [\n"}, f"eu: {entry}")
+    declare(
+        {**TERRAFORM, **BROKERS, "broken.env": 'A="b\n', "broken.vars": "brokers = [\n"},
+        f"eu: {entry}",
+    )
 
     assert audit().incomplete
 
@@ -209,3 +213,30 @@ def test_start_script_of_a_declared_cluster_does_not_make_the_audit_incomplete()
     declare({"a/server.properties": BROKER, "bin/start.sh": script}, "a: {path: a}")
 
     assert audit().notices == audit_paths(["."], Options()).notices != []
+
+
+def test_variable_file_that_no_entry_lists_is_still_discovered() -> None:
+    files = {"msk/dev.tfvars": "brokers = 1\n", "msk/prod.tfvars": "brokers = 3\n"}
+    declare(TERRAFORM | files, "dev: {path: msk, var-files: [msk/dev.tfvars]}")
+
+    assert [x.id.partition("#")[0] for x in audit().clusters] == ["msk/prod.tfvars", "dev"]
+
+
+def test_variable_files_apply_to_a_module_below_the_path() -> None:
+    files = {
+        "aws/msk/main.tf": MODULE,
+        "eu.vars": 'zones = [\n  "a",\n]\ntransport = "PLAINTEXT"\n',
+    }
+    declare(files, "eu: {path: aws, var-files: [eu.vars]}")
+
+    assert statuses("tls", audit()) == {"eu": "not-met"}
+
+
+def test_change_of_a_declared_env_file_is_compared_with_the_base() -> None:
+    service = "image: apache/kafka:4.1.0\n    environment: ['KAFKA_NUM_PARTITIONS=${COUNT}']"
+    files = {"app/compose.yml": f"services:\n  kafka:\n    {service}\n", "eu.env": "COUNT=1\n"}
+    declare(files, "eu: {path: app, var-files: [eu.env]}")
+    base = commit()
+    Path("eu.env").write_text("COUNT=0\n")
+
+    assert run(["check", "--since", base, "--select", "invalid-value"]) == 1

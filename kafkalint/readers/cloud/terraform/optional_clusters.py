@@ -36,7 +36,7 @@ def resolve(deployments: Sequence[Deployment]) -> Iterator[Deployment]:
             and root.supplied.files
             and all(item.uncertain and (root.folder, item.anchor[:2]) in decided for item in own)
         ):
-            message = f"may create a cluster, but {own[0].uncertain}; pass it with --var-file"
+            message = f"may create a cluster, but {own[0].uncertain}; set it in this file"
             root.notices[Notice("unreadable", root.supplied.files[-1], 0, message)] = None
             yield root, None
         else:

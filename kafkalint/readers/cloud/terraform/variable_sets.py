@@ -36,7 +36,7 @@ def variable_sets(
 
     If no file is named for production and the module needs none, production may use its defaults.
     """
-    if (module.folder or ".") in workspace.declared.paths:
+    if workspace.declared.var_files or (module.folder or ".") in workspace.declared.paths:
         yield with_declared(workspace, chosen)
         return
     files = {} if workspace.var_files() else dict(_candidates(module, workspace))

@@ -287,6 +287,8 @@ class Units:
         ]
         if self._selection.values or (folder or ".") in self._files.declared.paths:
             self._output.values_files.update(self._selection.values)
+            if self._files.declared.variables or self._files.declared.var_files:
+                self._report(folder, "a chart takes no variables; declare files in `values`")
             supplied = [releases.load_layer(path, self._files) for path in self._selection.values]
             chosen = [] if is_dependency else [self._release(folder, supplied)]
         elif declared or is_dependency:

@@ -116,7 +116,7 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
         return _member(value, tf.to_text(key.data), scope)
     number = tf.to_integer(key.data)
     if isinstance(data, tf.Set) or not 0 <= number < len(data):
-        raise tf.EvaluationError(f"it has no item {number}")
+        raise tf.EvaluationError(f"a list has no item {number}")
     item: Value[Any] = data[number]
     return item
 
