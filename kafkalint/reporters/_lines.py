@@ -8,7 +8,6 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Report
 
 _SECRET = regex(f"{MASK}+")
-_MOST_CHARACTERS = 2000
 _MOST_BESIDE = 300  # characters
 
 
@@ -40,12 +39,6 @@ class Lines:
         if len(line) - len(excerpt) <= _MOST_BESIDE:
             return line, span
         return f"…{excerpt}…", Span(span.line, 2, span.line, 2 + len(excerpt))
-
-    def snippet(self, path: str, span: Span) -> str:
-        """Return the redacted text of a span; "" if unavailable, too long or multi-line."""
-        text = self.line(path, span.line) if span.line == span.end_line else None
-        snippet = shown((text or "")[span.column - 1 : span.end_column - 1])
-        return snippet if len(snippet) <= _MOST_CHARACTERS else ""
 
 
 def secrets(line: str) -> list[tuple[int, int]]:

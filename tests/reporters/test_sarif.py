@@ -10,13 +10,13 @@ from typing import Any
 import pytest
 from jsonschema import Draft202012Validator
 from multitool import Multitool
-from reports import COMPOSE, PATH, cluster, node, place, report, rule
+from reports import COMPOSE, PATH, place, report
 
 from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
-from kafkalint.core.values import Origin, Value
-from kafkalint.engine.findings import Finding, Report, Severity, Undecided
+from kafkalint.core.values import Origin
+from kafkalint.engine.findings import Report, Undecided
 from kafkalint.reporters import load
 from kafkalint.reporters.sarif.run import MOST_RESULTS
 
@@ -132,24 +132,6 @@ class TestResults:
         (location,) = result["locations"]
         assert location["physicalLocation"]["artifactLocation"]["uri"] == "infra/compose.yml"
         assert location["logicalLocations"][0]["fullyQualifiedName"] == "broker/3"
-
-    def test_a_snippet_hides_secrets(self) -> None:
-        secret = Value("orders-2019", (place(9, 7, 48),), sensitive=True)
-        orders = cluster(node("kafka1", 2, ssl_keystore_password=secret))
-        finding = Finding(
-            rule("default-credentials"),
-            Severity.HIGH,
-            orders,
-            "broker kafka1",
-            "m",
-            "",
-            (place(9, 7, 48),),
-            "f",
-        )
-        run = run_of(replace(report(), clusters=(orders,), findings=(finding,)))
-        region = run["results"][0]["locations"][0]["physicalLocation"]["region"]
-        assert region["snippet"]["text"] == "KAFKA_SSL_KEYSTORE_PASSWORD: ‹hidden›"
-        assert run["redactionTokens"] == ["‹hidden›"]
 
     def test_the_most_severe_are_kept_where_there_are_too_many(self) -> None:
         run = run_of(many(MOST_RESULTS + 3000))

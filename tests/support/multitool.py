@@ -26,7 +26,7 @@ ADVICE = frozenset(
         "SARIF2003",  # version control: told by whoever uploads the report
         "SARIF2006",  # the schema's address could not be reached
         "SARIF2009",  # rule ids as CS2001: ours are words
-        "SARIF2010",  # a snippet: there is none where the text is not at hand or is long
+        "SARIF2010",  # a snippet: viewers show the file, and masking its secrets is slow
         "SARIF2011",  # lines around it: they may hold secrets
         "SARIF2012",  # a help URI: the help itself is in the report
     }

@@ -30,16 +30,12 @@ class LocationFactory:
         subject: str = "",
         message: str = "",
         number: int = -1,
-        is_quoted: bool = False,
     ) -> om.Location:
-        """Convert an origin to a SARIF location; `number` is its related-location ID.
-
-        Only a finding's own line `is_quoted`: one of .env may not show that it holds a password.
-        """
+        """Convert an origin to a SARIF location; `number` is its related-location ID."""
         name = origin.address or origin.logical or subject
         return om.Location(
             id=number,
-            physical_location=self._physical(origin, is_quoted) if origin.path else None,
+            physical_location=self._physical(origin) if origin.path else None,
             logical_locations=[_logical(name, subject)] if name else None,
             message=om.Message(text=message) if message else None,
         )
@@ -65,24 +61,22 @@ class LocationFactory:
             text += "\n"
         return om.Replacement(deleted_region=region, inserted_content=om.ArtifactContent(text=text))
 
-    def _physical(self, origin: Origin, is_quoted: bool) -> om.PhysicalLocation:
+    def _physical(self, origin: Origin) -> om.PhysicalLocation:
         return om.PhysicalLocation(
             artifact_location=om.ArtifactLocation(uri=self._uri(origin.path)),
-            region=self._region(origin, is_quoted),
+            region=self._region(origin),
         )
 
-    def _region(self, origin: Origin, is_quoted: bool) -> om.Region:
+    def _region(self, origin: Origin) -> om.Region:
         """Return the origin's region, or the start of the file if it has no span."""
         if origin.span is None:
             return om.Region(start_line=1, start_column=1, end_line=1, end_column=1)
         line, column, end_line, end_column = origin.span
-        snippet = self._lines.snippet(origin.path, origin.span) if is_quoted else ""
         return om.Region(
             start_line=line,
             start_column=column,
             end_line=end_line,
             end_column=end_column,
-            snippet=om.ArtifactContent(text=snippet) if snippet else None,
         )
 
     def _make_uri(self, path: str) -> str:

@@ -105,7 +105,7 @@ def _result(finding: Finding, rules: Rules, places: LocationFactory) -> om.Resul
         rule_index=rules.index[finding.rule.id],
         level=LEVELS[finding.alarm],
         message=_message(finding.message),
-        locations=[places.location(primary, finding.subject, is_quoted=True)],
+        locations=[places.location(primary, finding.subject)],
         related_locations=[
             places.location(origin, message="This decides it too.", number=number)
             for number, origin in enumerate(further[:MOST_RELATED], 1)
