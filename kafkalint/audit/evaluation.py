@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import nullcontext
 from functools import cache, partial
 
+from kafkalint.audit.addresses import with_addresses
 from kafkalint.audit.options import Options
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
@@ -19,7 +20,6 @@ from kafkalint.fixes.review import Reviewer
 from kafkalint.fixes.solver import Read, Solver
 from kafkalint.model import Cluster
 from kafkalint.readers.assembly.named_files import context_file_filter
-from kafkalint.reporters.addresses import with_addresses
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace.workspace import Files, report_path
 
