@@ -137,7 +137,9 @@ class PullRequest:
             return False
         used = {*self._head.used_paths, *self._var_files}
         used.update(*(x.input_files for x in self._options.configuration.clusters.values()))
-        if not all(map(git.TrackedFiles().holds, used)):
+        # The changes of a nested repository are not among those of this one.
+        repositories = {disk.repository(str(Path(disk.real_path(path)).parent)) for path in used}
+        if repositories - {disk.repository(".")} or not all(map(git.TrackedFiles().holds, used)):
             return False
         used.update(notice.path for notice in self._head.notices if notice.path)
         used = {os.path.relpath(name) for path in used for name in (path, disk.real_path(path))}
