@@ -9,7 +9,7 @@ from kafkalint.core.record import Record
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.fixes.changes import REPLICAS, Change, Process
 from kafkalint.fixes.service_edits import field_of
-from kafkalint.model import Cluster, DeclaredResource, Entity, Node
+from kafkalint.model import Cluster, DeclaredResource, Entity, Node, RelatedService
 from kafkalint.model.facts.nodes import is_broker
 from kafkalint.model.facts.settings.broker_differences import SHARED
 
@@ -150,6 +150,7 @@ def verdict(
         for path, entity, cluster in affected:
             exact, following = _effects(change, path, entity)
             allowed.update(following if exact is None else [exact, *following])
+            allowed.update((*path, "settings", key) for key in _aliases(entity, change.key))
             if cluster != affected[0].cluster:
                 continue
             is_applied = (
@@ -164,6 +165,13 @@ def verdict(
     around = {path[:length] for path in stray for length in range(len(path) + 1)}
     suspects = missing or {x for x in changes if any(at.path in around for at in places.of(x))}
     return Verdict(not missing and not stray, frozenset(suspects))
+
+
+def _aliases(entity: Entity, key: str) -> list[str]:
+    """Return the keys under which a service has one written value, such as a mirror's flows."""
+    settings = entity.settings if isinstance(entity, RelatedService) else {}
+    origins = settings[key].origins if key in settings else ()
+    return [name for name, value in settings.items() if origins and value.origins == origins]
 
 
 def _has_alert(known_facts: Facts, expression: str | None) -> bool:
