@@ -18,7 +18,7 @@ from kafkalint.knowledge.versions import minor, parts
 
 LISTENER_NAME = regex(r"[a-z0-9]{1,11}")
 _RELEASE = regex(r"[0-9]{1,4}\.[0-9]{1,4}\.[0-9]{1,4}")
-_MINOR = regex(r"(\d+\.\d+)[\d.]*")
+_MINOR = regex(r"(?<!\d)(\d+\.\d+)[\d.]*")
 _CONSTRAINT = regex(r"[\d.xX*v<>=!~^|, ]{1,100}")
 _EARLIER, _LATER = "0.22", "1.999"
 """Stand-ins for all releases before and after those in the data."""
