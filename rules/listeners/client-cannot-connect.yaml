@@ -924,7 +924,6 @@ examples:
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
   - bad: compose
     name: from the host, the broker sends a container back to itself
-    by-hand: the broker needs a listener for containers
     text: |
       services:
         kafka:

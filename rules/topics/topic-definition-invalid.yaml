@@ -22,8 +22,6 @@ problems:
     message: Topic {topic.name} has no valid number of partitions.
     fix:
       summary: Set the number of partitions to a whole number of at least 1
-      set:
-        partitions: '{topic.partitions < 1 ? "1" : ""}'
   replicas-invalid:
     title: Replication factor is invalid
     message: Topic {topic.name} has no valid number of replicas.
@@ -200,6 +198,7 @@ examples:
       }
   - bad: main.tf
     name: no partitions, whatever the name
+    by-hand: fixes never change partition counts
     text: |
       variable "name" {}
       # finding: partitions-invalid

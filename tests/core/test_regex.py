@@ -112,7 +112,7 @@ def test_a_mistake_shows_when_it_is_used() -> None:
 def test_a_start_compiles_none_that_nothing_needs() -> None:
     code = (
         "import re, sys\n"
-        "import click, dataclasses, json, locale, shlex, yaml\n"
+        "import click, dataclasses, json, locale, pathlib, shlex, yaml\n"
         "seen = []\n"
         "compile_ = re.compile\n"
         "re.compile = lambda text, flags=0: seen.append(text) or compile_(text, flags)\n"

@@ -55,7 +55,9 @@ class Deployment(NamedTuple):
             contents=contents,
             writes=True,
         )
-        return audit.audit_paths([self.example.check or "."], options)
+        report = audit.audit_paths([self.example.check or "."], options)
+        # ZooKeeper, alerts and consoles without a cluster are audited only by name.
+        return report if report.clusters else audit.audit_paths([*self.files], options)
 
 
 def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:

@@ -467,7 +467,7 @@ FLAWS = {
         ),
         Flaw(
             "a broker that keeps records for another time",
-            config(BROKER, "1", "log.retention.ms", "7200000"),
+            config(BROKER, "1", "log.retention.ms", "1209600000"),
             {"config-drift": ("log.retention.ms of",)},
         ),
         Flaw(

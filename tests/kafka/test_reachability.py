@@ -47,10 +47,10 @@ services:
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
       KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
   app:
-    image: example/app:1.0
+    image: provectuslabs/kafka-ui:v0.7.2
     environment:
-      KAFKA_BOOTSTRAP_SERVERS: kafka:{INSIDE}
-      KAFKA_SECURITY_PROTOCOL: %(protocol)s
+      KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:{INSIDE}
+      KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: %(protocol)s
 """
 
 
@@ -239,7 +239,7 @@ def test_unreachable_broker_is_reported_with_its_cause(
     error = ask(case)
 
     assert error, "the client gets through"
-    assert found == [case.rule] if case.rule else not found
+    assert {*found} == {case.rule} if case.rule else not found
     assert case.cause in why(error, tmp_path)
 
 

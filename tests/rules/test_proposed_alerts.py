@@ -91,7 +91,7 @@ def test_reported_alert_is_silent_where_the_proposed_one_fires(
     rules = {"groups": [{"name": "kafka", "rules": [written]}]}
     Path("rules.yml").write_text(yaml.safe_dump(rules))
     Path("jmx.yml").write_text(outage.rules)
-    report = audit_paths(["."], Options())
+    report = audit_paths(["rules.yml"], Options())
     reported = {finding.rule.id for finding in report.findings if finding.rule.kind == "alert"}
     assert reported & {"alert-ineffective", "alert-metric-not-emitted"}
 

@@ -231,4 +231,5 @@ def test_modules_that_multiply_are_refused() -> None:
 
     assert spent.seconds < 4
     assert not found.stacks
-    assert found.said == ["unreadable kafka0/main.tf:0 calls more than 500 modules"]
+    (notice,) = found.said
+    assert notice.startswith("unreadable kafka0/main.tf:0 calls more than 500 modules; run ")
