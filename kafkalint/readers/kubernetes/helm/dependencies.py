@@ -137,8 +137,10 @@ class ChartIndex:
 
         The data for a known chart also covers its start scripts, which rendering leaves unread.
         """
-        references = ([x.word(key) for key in ("repository", "name", "version")] for x in declared)
+        references = [[x.word(key) for key in ("repository", "name", "version")] for x in declared]
         known = {x[1] for x in references if chart_values.recognise(*x) or bundled_charts.find(*x)}
+        if known:  # The data for Bitnami's Kafka also covers its ZooKeeper as a sibling.
+            known |= {x[1] for x in references if x[1] == "zookeeper" and "bitnami" in x[0]}
         return {
             name: path
             for path in self.below(folder)
