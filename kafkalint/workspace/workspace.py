@@ -280,8 +280,12 @@ class Files:
         return [text.content for text in self._texts.values() if isinstance(text, Text)]
 
     def used_paths(self) -> frozenset[str]:
-        """Return the existing files that this audit has read or tried to read."""
-        return frozenset(path for path, text in self._texts.items() if text is not None)
+        """Return the files within the boundary that this audit has read or tried to read."""
+        return frozenset(
+            path
+            for path, text in self._texts.items()
+            if isinstance(text, Text) or (text and not self._boundary.objection(path))
+        )
 
     def hashes(self) -> dict[str, int]:
         """Return a hash of each loaded file, for comparisons within this process."""

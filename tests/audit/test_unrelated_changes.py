@@ -15,7 +15,7 @@ BROKER = "broker.id=1\nzookeeper.connect=zk:2181\n"
 FILES = {
     "README.md": "Shop\n",
     "vm/server.properties": BROKER,
-    "local/compose.yml": "services: {kafka: {image: apache/kafka, env_file: settings}}\n",
+    "local/compose.yml": "services: {kafka: {image: apache/kafka, env_file: [settings, /x]}}\n",
     "local/settings": "KAFKA_NODE_ID=1\n",
 }
 
