@@ -109,7 +109,7 @@ def test_irrelevant_unknown_operand_is_ignored(
         ("aws_vpc.missing.id", "aws_vpc.missing is not declared"),
         ("module.missing.id", "module.missing is not declared"),
         ("each.key", "each.key cannot be used here"),
-        ("[1][5]", "it has no item 5"),
+        ("[1][5]", "a list has no item 5"),
         ("{}.a", "it has no a"),
         ("upper()", "upper() has invalid arguments"),
         ("null.a", "a null has no a"),
