@@ -31,7 +31,7 @@ from kafkalint.model.facts.durability import mirrored_topics, two_zones_suffice
 from kafkalint.model.facts.effective_access import anonymous_bypasses_acls
 from kafkalint.model.facts.encryption import unencrypted_controller_listeners, uses_tls
 from kafkalint.model.facts.health.running_cluster import has_active_controller
-from kafkalint.model.facts.listeners.container_ports import is_bound_to_loopback
+from kafkalint.model.facts.listeners.container_ports import is_local_access
 from kafkalint.model.facts.listeners.resolution import all_listeners, listeners
 from kafkalint.model.facts.managed import authenticates_only_by_iam
 from kafkalint.model.facts.monitoring import has_metrics_pipeline
@@ -245,7 +245,9 @@ def _tls(cluster: Cluster) -> Assessment:
     if names:
         return _not_met("unencrypted", listeners=tuple(dict.fromkeys(names)))
     _need((*map(uses_tls, reachable), *remote))
-    return _met("encrypted" if reachable else "only-loopback")
+    if not reachable:
+        return _unknown("no-listeners", _general_hint(cluster))
+    return _met("encrypted")
 
 
 def _authentication(cluster: Cluster) -> Assessment:
@@ -266,9 +268,9 @@ def _authentication(cluster: Cluster) -> Assessment:
         listener for listener in reachable if listener.is_client.or_else(True)
     ] or reachable
     methods = {_method(listener) for listener in for_clients}
-    return (
-        _met("authenticated", methods=tuple(sorted(methods))) if methods else _met("only-loopback")
-    )
+    if not methods:
+        return _unknown("no-listeners", _general_hint(cluster))
+    return _met("authenticated", methods=tuple(sorted(methods)))
 
 
 def _method(listener: Listener) -> str:
@@ -368,9 +370,7 @@ def _from_files(name: str, cluster: Cluster, otherwise: str) -> Assessment:
 
 
 def _reachable(candidates: Iterable[Listener]) -> list[Listener]:
-    return [
-        listener for listener in candidates if not is_bound_to_loopback(listener).or_else(False)
-    ]
+    return [listener for listener in candidates if not is_local_access(listener)]
 
 
 def _failing(entities: Iterable[Any], holds: Callable[[Any], Value[bool]]) -> list[Any]:

@@ -3,7 +3,7 @@ title: Listener does not authenticate clients
 impact: exposure
 severity: {production: critical, test: high, development: off}
 escalate:
-  - when: listener.is_bound_to_loopback
+  - when: listener.is_local_access
     severity: {production: low, test: low, development: off}
   - when: listener.node.denies_anonymous
     severity: {production: high, test: medium, development: off}

@@ -3,7 +3,7 @@ title: Client listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_bound_to_loopback
+  - when: listener.is_local_access
     severity: {production: low, test: low, development: off}
   - when: listener.exposure == "public"
     severity: {development: medium}
@@ -292,7 +292,7 @@ examples:
       host.name=kafka0.example.com
       port=9095
   - bad: server.properties
-    name: a listener on loopback is less severe
+    name: the only listener is on loopback
     text: |
       broker.id=0
       log.dirs=/var/lib/kafka

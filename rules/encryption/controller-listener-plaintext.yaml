@@ -3,7 +3,7 @@ title: Controller listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_bound_to_loopback
+  - when: listener.is_local_access
     severity: {production: low, test: off, development: off}
   - when: listener.serves_only_its_node
     severity: {production: medium, test: off}

@@ -3,7 +3,7 @@ title: Inter-broker listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_bound_to_loopback
+  - when: listener.is_local_access
     severity: {production: low, test: off}
   - when: cluster.broker_count == 1
     severity: {test: off}

@@ -33,12 +33,12 @@ requirements:
   tls:
     why: TLS가 없으면 네트워크 경로의 어느 서버든 레코드와 인증 정보를 읽고 변조할 수 있습니다.
     met: 클라이언트, 브로커 간, 컨트롤러 리스너가 모두 암호화됩니다.
-    not-met: 암호화되지 않은 리스너가 있습니다. 루프백 리스너, 단일 노드의 컨트롤러 리스너, ZooKeeper 연결은 제외합니다.
+    not-met: 암호화되지 않은 리스너가 있습니다. 단일 노드의 컨트롤러 리스너와 ZooKeeper 연결은 제외합니다. 루프백 리스너는 모든 브로커 리스너가 루프백일 때만 포함합니다.
   authentication:
     title: 인증
     abbreviation: 인증
     why: 인증이 없으면 모든 클라이언트가 User:ANONYMOUS가 되어 ACL로 구분할 수 없습니다.
-    met: 브로커 간 리스너를 포함한 모든 브로커 리스너가 SASL, 클라이언트 인증서 또는 IAM을 요구합니다. 루프백과 컨트롤러 리스너는 제외합니다.
+    met: 브로커 간 리스너를 포함한 모든 브로커 리스너가 SASL, 클라이언트 인증서 또는 IAM을 요구합니다. 컨트롤러 리스너는 제외합니다. 루프백 리스너는 모든 브로커 리스너가 루프백일 때만 포함합니다.
     not-met: 익명 클라이언트를 받는 리스너가 있습니다.
   acls:
     title: ACL
@@ -94,7 +94,7 @@ evidence:
   min-isr-low-few-replicas: "{least} ({topics}), 안전한 값 2에는 복제 계수 3이 필요함"
   min-isr-reaches-replicas: "{least}, 복제 계수 {replicas} ({topics}): 재시작 한 번에 쓰기가 멈춤"
   too-few-replicas: 복제 계수 {replicas} ({topics}), 안전한 값 2에는 복제 계수 3이 필요함
-  only-loopback: 모든 리스너가 루프백에 바인딩됨
+  no-listeners: 브로커에 클라이언트용 리스너가 없음
   encrypted: 모든 리스너가 암호화됨
   unencrypted: "암호화 없음: {listeners}"
   authenticated: 모든 리스너에서 필수 ({methods})

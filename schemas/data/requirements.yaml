@@ -82,8 +82,8 @@ requirements:
     why: Without TLS, any host on the network path can read and modify records and credentials.
     met: Every client, inter-broker and controller listener is encrypted.
     not-met: >-
-      One is not. Listeners bound to loopback, a single node's controller listener and the
-      connection to ZooKeeper do not count.
+      One is not. A single node's controller listener and the connection to ZooKeeper do not count.
+      Listeners on loopback count only if all broker listeners are on loopback.
     rules:
       - client-listener-plaintext
       - sasl-over-plaintext
@@ -98,7 +98,8 @@ requirements:
     why: Without authentication, all clients are User:ANONYMOUS, and ACLs cannot distinguish them.
     met: >-
       Every broker listener, including the inter-broker one, requires SASL, a client certificate or
-      IAM. Listeners bound to loopback and the controller listener do not count.
+      IAM. The controller listener does not count. Listeners on loopback count only if all broker
+      listeners are on loopback.
     not-met: One accepts anonymous clients.
     rules: [no-client-authentication, tls-listener-without-client-auth, anonymous-client-served]
     also: [inter-broker-plaintext, client-listener-plaintext]
@@ -199,7 +200,7 @@ evidence:
   min-isr-reaches-replicas: "{least} with RF {replicas} for {topics}: one restart stops writes"
   too-few-replicas: RF {replicas} for {topics}; a safe value of 2 needs RF 3
 
-  only-loopback: all listeners are bound to loopback
+  no-listeners: the brokers have no listener for clients
   encrypted: all listeners are encrypted
   unencrypted: none on {listeners}
   authenticated: required on all listeners; clients use {methods}

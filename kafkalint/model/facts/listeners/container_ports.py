@@ -23,9 +23,9 @@ from kafkalint.model import (
     RelatedService,
     platform_of,
 )
-from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, listeners
-from kafkalint.model.facts.nodes import is_broker
+from kafkalint.model.facts.nodes import brokers, is_broker
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
 
@@ -202,6 +202,31 @@ def has_own_network(container: Container | None) -> bool:
 def is_bound_to_loopback(listener: Listener) -> Value[bool]:
     """Return whether the listener binds a loopback address."""
     return listener.host.map(is_loopback)
+
+
+@fact
+def is_local_access(listener: Listener) -> bool:
+    """Return whether the listener is on loopback, beside a broker listener that is not.
+
+    Such a listener serves tools on the same machine, so it needs neither TLS nor authentication.
+    If all broker listeners are on loopback, they serve all clients, and none is exempt.
+    """
+    if not is_bound_to_loopback(listener).or_else(False):
+        return False
+    return not _listens_only_on_loopback(listener.node.cluster)
+
+
+@once
+def _listens_only_on_loopback(cluster: Cluster) -> bool:
+    bindings = [
+        is_bound_to_loopback(listener)
+        for broker in brokers(cluster)
+        for listener in listeners(broker)
+        if not listener.is_controller.or_else(False)
+    ]
+    if cluster.running is not None:  # a broker that is down does not show its bind addresses
+        bindings = [binding for binding in bindings if binding.is_known]
+    return bool(bindings) and all(binding.or_else(False) for binding in bindings)
 
 
 @fact
