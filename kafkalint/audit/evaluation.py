@@ -12,8 +12,8 @@ from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import HIDDEN
-from kafkalint.engine import catalogue, evaluation, readiness
-from kafkalint.engine.findings import Report
+from kafkalint.engine import catalogue, environments, evaluation, readiness
+from kafkalint.engine.findings import AUTO, Report
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.fixes.review import Reviewer
@@ -61,15 +61,19 @@ def evaluate(
         configuration.path,
     )
     is_shown = context_file_filter(files.beside)
+    choice = None
+    if options.environment == AUTO:
+        choice = environments.choose(
+            clusters, configuration.environment, options.inputs.env_files, options.compose_default
+        )
     results = evaluation.evaluate(
         clusters,
         rules,
         options.environment,
         suppressions,
         is_shown,
-        configuration.environment,
+        choice.by_cluster if choice else None,
         options.progress,
-        env_files=options.inputs.env_files,
     )
     declared = configuration.declared
     checklists = {
@@ -94,6 +98,7 @@ def evaluate(
         environment=options.environment,
         chosen_by=options.environment_chosen_by,
         environments=results.environments,
+        compose_default=choice.compose_default if choice else None,
         clusters=clusters,
         checklists=checklists,
         findings=tuple(results.findings),
@@ -130,14 +135,14 @@ def _decided(
     rules: Iterable[Rule], results: evaluation.Evaluation, options: Options
 ) -> frozenset[str]:
     """Return the rules and groups that were evaluated without any undecided check."""
-    environments = {env.name for env in results.environments.values()} or {options.environment}
+    in_use = {env.name for env in results.environments.values()} or {options.environment}
     open_rules = {undecided.rule.id for undecided in results.undecided}
     open_rules.update(rule.id for rule in rules if rule.disabled_codes or rule.group == "changes")
     left_out = {rule.group for rule in rules if rule.id in open_rules}
     names = {
         rule.id
         for rule in rules
-        if rule.id not in open_rules and any(map(rule.severity.get, environments))
+        if rule.id not in open_rules and any(map(rule.severity.get, in_use))
     }
     if not options.select and not options.ignore:
         names |= {rule.group for rule in rules} - left_out

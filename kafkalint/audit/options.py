@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from kafkalint.audit.configuration import Configuration
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.record import Record, field, replace
+from kafkalint.engine.findings import Environment
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
 from kafkalint.readers.cloud.terraform.module_files import read_variables
 from kafkalint.syntax import dotenv
@@ -41,6 +42,8 @@ class Options(Record):
     Attributes:
         environment: The environment of all clusters, or "auto".
         environment_chosen_by: The source of `environment`, as the report shows it.
+        compose_default: The environment that "auto" assumes for Compose without evidence. If None,
+            the other clusters of the run decide.
         select: The rule ids and groups to run.
         ignore: The rule ids and groups to skip.
         cluster: The name of the only declared cluster to audit.
@@ -57,6 +60,7 @@ class Options(Record):
 
     environment: str = "production"
     environment_chosen_by: str = "default"
+    compose_default: Environment | None = None
     select: tuple[str, ...] = ()
     ignore: tuple[str, ...] = ()
     rules_dirs: tuple[str, ...] = ()

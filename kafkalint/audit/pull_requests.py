@@ -19,8 +19,10 @@ from kafkalint.audit.configuration import Configuration, Declaration, is_within
 from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
+from kafkalint.core.visible import visible
 from kafkalint.engine import acceptance, baseline, effects
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.findings import Finding, Report
@@ -58,6 +60,33 @@ class PullRequest:
         self._load_variables = load_variables
         self._reports: dict[str, Report | None] = {}
         self._entries: dict[str, Mapping[str, Declaration]] = {}
+
+    def with_base_assumption(self, revision: str) -> Report:
+        """Return the report of the head, with the environment that the base assumes for Compose.
+
+        Otherwise adding a production cluster would exempt a Compose project from the check, and
+        removing one would make all its findings new.
+        """
+        head = self._head
+        if not any(environment.is_compose_default for environment in head.environments.values()):
+            return head
+        base = self._report(git.merge_base(revision)) or _EMPTY_REPORT
+        before, after = base.compose_default, head.compose_default
+        if not base.kafka_clusters or before is None or after is None or before == after:
+            return head
+        report = audit_paths(self._paths, replace(self._options, compose_default=before))
+        for cluster in report.kafka_clusters:
+            if report.environment_of(cluster).is_compose_default:
+                message = phrase(
+                    "detection.changes-after-merge",
+                    cluster=visible(report.hide(cluster.label)),
+                    before=phrase(f"environment.{before.name}"),
+                    after=phrase(f"environment.{after.name}"),
+                    reason=after.reason,
+                )
+                report.notices.append(Notice("compared", "", 0, message))
+        self._head = report
+        return report
 
     def limit_suppressions(self, report: Report, revision: str) -> Report:
         """Return the report with only the inline suppressions that also apply in `revision`."""

@@ -255,5 +255,7 @@ class Parts:
             for cluster in reading.clusters
             if path in cluster.used_files and self.selects(cluster)
         ]
-        chosen = (configuration.environment(x) or environments.choose(x, env_files) for x in users)
-        return bool(users) and not any(environment.is_production for environment in chosen)
+        chosen = (configuration.environment(x) or environments.detect(x, env_files) for x in users)
+        return bool(users) and not any(
+            environment.is_production for environment in filter(None, chosen)
+        )

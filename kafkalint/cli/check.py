@@ -113,6 +113,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     from kafkalint.audit.pull_requests import PullRequest
 
     pull_request = PullRequest(report, args.paths, chosen, args.var_files, supply)
+    base = args.since or args.suppressions_from
+    report = pull_request.with_base_assumption(base)
     if args.suppressions_from:
         report = pull_request.limit_suppressions(report, args.suppressions_from)
     if not args.since or not args.suppressions_from:  # else only what is in the base is known
@@ -121,7 +123,6 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         report = _label_baseline(report, ctx, args.suppressions_from)
     if args.since:
         report = pull_request.mark_old_findings(report, args.since)
-    base = args.since or args.suppressions_from
     report = pull_request.add_effects(report, base)
     report = pull_request.guard_coverage(report, base)
     fails = partial(outcome.fails, fail_on=args.fail_on)

@@ -171,7 +171,9 @@ def _keys(entry: _Entry, report: Report) -> Iterator[str]:
             yield f"{key}: {_yaml(paths)}  # guess: by name and location"
     first, *others = map(report.environment_of, entry.clusters)
     if all(other.name == first.name for other in others):
-        yield f"environment: {first.name}  # guess: {report.hide(visible(first.reason))}"
+        # Declaring it would turn an advertised localhost into a finding.
+        prefix = "# " if first.is_production and first.is_compose_default else ""
+        yield f"{prefix}environment: {first.name}  # guess: {report.hide(visible(first.reason))}"
 
 
 def _yaml(value: str | tuple[str, ...]) -> str:

@@ -21,6 +21,7 @@ from kafkalint.cli import check, explain, options, outcome
 from kafkalint.cli.outcome import apply_baseline
 from kafkalint.core.errors import KafkalintError, UsageError
 from kafkalint.engine import catalogue
+from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import Edit, Finding, Report
 from kafkalint.engine.problem_type import Severity
 from kafkalint.reporters import Style, _language
@@ -63,7 +64,8 @@ def audit(path: str, texts: Mapping[str, str]) -> Report:
     """
     ctx = check.command.make_context("check", [path])
     contents = {report_path(name): text.encode() for name, text in texts.items()}
-    chosen = outcome.audit_options(ctx, contents=contents)
+    # A production cluster may be among the files that an editor does not have open.
+    chosen = outcome.audit_options(ctx, contents=contents, compose_default=DEVELOPMENT_COMPOSE)
     return _language.localized(apply_baseline(audit_paths([path], chosen), ctx, writes=False))
 
 

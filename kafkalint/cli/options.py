@@ -245,7 +245,8 @@ allow_incomplete_option = click.option(
 require_ready_option = click.option(
     "--require-ready",
     is_flag=True,
-    help="Fail unless every cluster is ready: exit 1 if one is not, 3 if a requirement is unknown.",
+    help="Fail unless every cluster is ready: exit 1 if one is not, 3 if a requirement is unknown "
+    "or no cluster is checked for production.",
 )
 
 display_options = combine_options(full_option, show_option, color_option, language_option)

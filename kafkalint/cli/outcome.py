@@ -25,7 +25,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Verdict
-from kafkalint.reporters import Style, _changes, _language
+from kafkalint.reporters import Style, _changes, _language, _readiness
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.workspace import disk
 
@@ -74,7 +74,8 @@ def deliver(
     result = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
     for unread in report.unread if TERMINAL_OUTPUT not in args.outputs else ():
         click.echo(visible(f"kafkalint: incomplete: {unread.name}: {unread.reason}"), err=True)
-    if result == 3 and TERMINAL_OUTPUT not in args.outputs and not report.unread:
+    is_explained = TERMINAL_OUTPUT in args.outputs and report.incomplete
+    if result == 3 and not is_explained and not report.unread:
         click.echo(f"kafkalint: incomplete: {visible(_why_incomplete(report))}", err=True)
     if TERMINAL_OUTPUT not in args.outputs:  # some formats have no notices
         for line in _changes.acceptance_lines(report, report.gaps):
@@ -191,8 +192,8 @@ def status(
     if any(fails(finding, fail_on) for finding in report.active):
         return 1
     verdicts = {report.verdict_of(cluster) for cluster in report.kafka_clusters if require_ready}
-    if require_ready and not verdicts and not report.has_base:
-        verdicts = {Verdict.UNCONFIRMED}
+    if require_ready and not _readiness.production_clusters(report):
+        verdicts.add(Verdict.UNCONFIRMED)
     if Verdict.NOT_READY in verdicts:
         return 1
     if report.crashes:
@@ -202,6 +203,8 @@ def status(
 
 
 def _why_incomplete(report: Report) -> str:
+    if not report.incomplete and not _readiness.production_clusters(report):
+        return "no cluster was checked for production (--require-ready); see --env"
     if not report.incomplete:
         return "a readiness requirement is unknown (--require-ready)"
     for kinds in (("unreadable", "permission"), ("unresolved", "skipped")):

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from ipaddress import ip_address
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
@@ -20,25 +21,77 @@ _DOCKER_BRIDGE_GATEWAY = "172.17.0.1"
 _LOCAL_HOSTS = frozenset({"", *DOCKER_HOST, DOCKER_MACHINE, _DOCKER_BRIDGE_GATEWAY})
 _LOCAL_DOMAINS = (".localhost", ".docker.internal", ".containers.internal")
 
+DEVELOPMENT_COMPOSE = Environment(
+    "development", phrase("detection.compose-beside"), is_assumed=True, is_compose_default=True
+)
+"""The assumption for Compose without evidence beside a production cluster (guide, section 7)."""
+PRODUCTION_COMPOSE = Environment(
+    "production", phrase("detection.compose-alone"), is_assumed=True, is_compose_default=True
+)
+"""The assumption for Compose without evidence if nothing else is checked for production."""
 
-def choose(cluster: Cluster, env_files: Sequence[str] = ()) -> Environment:
+
+@dataclass(frozen=True)
+class Choice:
+    """The environments of the clusters of one run, and its assumption for Compose."""
+
+    by_cluster: dict[Cluster, Environment]
+    compose_default: Environment
+
+
+def choose(
+    clusters: Sequence[Cluster],
+    configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
+    env_files: Sequence[str] = (),
+    compose_default: Environment | None = None,
+) -> Choice:
+    """Choose the environment of every cluster of a run.
+
+    Args:
+        clusters: All clusters of the run.
+        configured: Returns the environment that the user chose, which outranks detection.
+        env_files: The paths given to `--var-file`.
+        compose_default: The environment of Compose without evidence. If None, it is development
+            beside a production cluster, and otherwise production.
+    """
+    decided: dict[Cluster, Environment] = {}
+    for cluster in clusters:
+        if environment := of_workflow(cluster) or configured(cluster):
+            decided[cluster] = environment
+        elif environment := detect(cluster, env_files):
+            decided[cluster] = environment._replace(is_assumed=True)
+    if compose_default is None:
+        production = (cluster for cluster in decided if decided[cluster].is_production)
+        has_production = any(map(_is_deployment, production))
+        compose_default = DEVELOPMENT_COMPOSE if has_production else PRODUCTION_COMPOSE
+    by_cluster = {cluster: decided.get(cluster, compose_default) for cluster in clusters}
+    return Choice(by_cluster, compose_default)
+
+
+def detect(cluster: Cluster, env_files: Sequence[str] = ()) -> Environment | None:
     """Return the strictest environment for which there is evidence.
 
-    Without evidence, Compose is development and everything else is production. The `env_files`
+    Without evidence, return None for Compose and production for everything else. The `env_files`
     of `--var-file` apply to every project, so their names count only if nothing else does.
     """
     if cluster.running is not None:
         return Environment("production", phrase("detection.running"))
     if evidence := [*_named_environments(cluster), *_compose_in_production(cluster)]:
         return min(evidence, key=lambda hint: _STRICTEST_FIRST.index(hint.name))
-    if platform_of(cluster).is_single_host:
-        for word in map(environment_word, env_files):
-            if word:
-                return Environment(environment_of(word), phrase("detection.var-file", word=word))
-        # Compose is mostly used on developers' machines. Elsewhere, a wrong guess of development
-        # would hide findings, so the default is production.
-        return Environment("development", phrase("detection.compose"))
-    return Environment("production", phrase("detection.default"))
+    if not platform_of(cluster).is_single_host:
+        return Environment("production", phrase("detection.default"))
+    for word in map(environment_word, env_files):
+        if word:
+            return Environment(environment_of(word), phrase("detection.var-file", word=word))
+    return None
+
+
+def _is_deployment(cluster: Cluster) -> bool:
+    """Return whether a cluster is more than a lone property file, or topics without brokers."""
+    nodes = [node for node in cluster.nodes if node.software == "kafka"]
+    if cluster.source.reader == "server.properties" and cluster.unit is None:
+        return len(nodes) > 1
+    return bool(nodes)
 
 
 def of_workflow(cluster: Cluster) -> Environment | None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
 from typing import NamedTuple
@@ -109,33 +109,30 @@ def evaluate(
     environment_name: str,
     suppressions: Suppressions | None = None,
     is_shown: IsShown = lambda cluster, locations: True,
-    configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
+    detected: Mapping[Cluster, Environment] | None = None,
     progress: Callable[[str], None] = lambda step: None,
     render_messages: bool = True,
-    env_files: Sequence[str] = (),
 ) -> Evaluation:
     """Evaluate every rule on every cluster.
 
-    If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
-    Implied findings have an empty message and fix, as do all if `render_messages` is false.
-
-    `progress` receives a description of each step. `env_files` are the paths given to `--var-file`,
-    whose names may indicate the environment.
+    The `detected` environment of a cluster takes precedence over `environment_name`, and is
+    required if that is AUTO. Implied findings have an empty message and fix, as do all if
+    `render_messages` is false. `progress` receives a description of each step.
     """
     suppressions = suppressions or Suppressions()
     results = Evaluation([], [], [], [], [], {})
     for number, cluster in enumerate(clusters, 1):
         is_auto = environment_name == AUTO
-        decided = configured(cluster) if is_auto else Environment(environment_name, "")
-        chosen = (
-            environments.of_workflow(cluster) or decided or environments.choose(cluster, env_files)
-        )
+        if detected:
+            chosen = detected[cluster]
+        else:
+            chosen = environments.of_workflow(cluster) or Environment(environment_name, "")
         if is_auto:
             results.environments[id(cluster)] = chosen
         with crashes.contained(results.notices, "checking it", cluster.anchor.path):
-            own = _ClusterEvaluator(cluster, chosen.name, results.notices, is_shown)
+            own = _ClusterEvaluator(cluster, chosen, results.notices, is_shown)
             own.evaluate_all(rules)
-            other = _with_other(chosen, own, rules) if is_auto and not decided else chosen
+            other = _with_other(chosen, own, rules) if is_auto and chosen.is_assumed else chosen
             results.passed.extend(own.passed)
             for finding in own.findings(suppressions):
                 results.findings.append(
@@ -154,7 +151,8 @@ def evaluate_transition(
     transition: Transition, rules: Sequence[Rule], environment_name: str, notices: list[Notice]
 ) -> list[Finding]:
     """Evaluate the rules for the kind of a transition. Crashes are added to `notices`."""
-    evaluator = _ClusterEvaluator(transition.head, environment_name, notices, lambda *_: True)
+    chosen = Environment(environment_name, "")
+    evaluator = _ClusterEvaluator(transition.head, chosen, notices, lambda *_: True)
     if applicable := [rule for rule in rules if rule.kind == transition.kind]:
         evaluator.evaluate_subject(transition, applicable)
     return [with_message(finding, notices) for finding in evaluator.findings(Suppressions())]
@@ -175,7 +173,7 @@ def _with_other(
     """Add the finding counts that the cluster would have in the alternative environment."""
     other = "development" if chosen.name == "production" else "production"
     counts = evaluator.counts_for(other, [rule for rule in rules if not _is_on(rule, chosen.name)])
-    return chosen._replace(other=other, other_counts=counts, is_assumed=True)
+    return chosen._replace(other=other, other_counts=counts)
 
 
 def _is_on(rule: Rule, environment_name: str) -> bool:
@@ -209,12 +207,13 @@ class _ClusterEvaluator:
     def __init__(
         self,
         cluster: Cluster,
-        environment_name: str,
+        chosen: Environment,
         notices: list[Notice],
         is_shown: IsShown,
     ) -> None:
         self._cluster = cluster
-        self._name = environment_name
+        self._name = chosen.name
+        self._may_be_local = chosen.is_production and chosen.is_compose_default
         self._notices = notices
         self._is_shown = is_shown
         self._entity_anchors = {cluster.anchor, *(node.anchor for node in cluster.nodes)}
@@ -241,7 +240,7 @@ class _ClusterEvaluator:
 
     def counts_for(self, other: str, rules: Sequence[Rule]) -> Counter[Severity]:
         """Count the findings by severity for another environment, also evaluating `rules`."""
-        evaluator = _ClusterEvaluator(self._cluster, other, [], self._is_shown)
+        evaluator = _ClusterEvaluator(self._cluster, Environment(other, ""), [], self._is_shown)
         evaluator.evaluate_all(rules)
         for case in (*self._failed, *self._unreported):
             severity = case.severity_in(other)
@@ -257,7 +256,9 @@ class _ClusterEvaluator:
 
     def evaluate_subject(self, entity: Entity, rules: Sequence[Rule]) -> None:
         """Evaluate rules, which must be for one kind of subject, on an entity of that kind."""
-        scope = environment(cluster=self._cluster, environment=self._name)
+        scope = environment(
+            cluster=self._cluster, environment=self._name, may_be_local=self._may_be_local
+        )
         scope[rules[0].variable] = entity
         subject = _Subject(rules[0].kind, entity, scope)
         variants = [

@@ -291,6 +291,7 @@ class Environment(NamedTuple):
     other: str = ""
     other_counts: Mapping[Severity, int] = {}
     is_assumed: bool = False  # detected rather than chosen by the user
+    is_compose_default: bool = False  # assumed for Compose that has no evidence of its own
 
     @property
     def is_production(self) -> bool:
@@ -353,6 +354,7 @@ class Report(Record):
     rules: tuple[str, ...] = ()  # the ids of the evaluated rules
     texts: Mapping[str, str] = field(default_factory=dict)  # path to content, secrets as MASK
     environments: Mapping[int, Environment] = field(default_factory=dict)
+    compose_default: Environment | None = None  # assumed for Compose without evidence, if AUTO
     checklists: Mapping[int, Checklist] = field(default_factory=dict)  # by `id(cluster)`
     has_base: bool = False  # it is compared with a revision, so having no cluster is no error
     inputs: Mapping[str, int] = field(default_factory=dict)  # a hash of each loaded file

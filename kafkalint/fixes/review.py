@@ -12,7 +12,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.problems import Effect
 from kafkalint.engine import catalogue, effects, evaluation
 from kafkalint.engine.comparison import Comparison
-from kafkalint.engine.findings import Finding, Report, Solution
+from kafkalint.engine.findings import Environment, Finding, Report, Solution
 from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.rule import Rule
 from kafkalint.fixes.changes import REPLICAS, Change
@@ -86,13 +86,16 @@ class Reviewer:
             return Severity.MEDIUM if rule.id in fixed_rules else threshold
 
         audited = next((other for other in self.report.clusters if other.id == base.id), None)
-        environment = self.report.environment_of(audited).name if audited else "production"
+        chosen = self.report.environment_of(audited) if audited else Environment("production", "")
+        environment = chosen.name
         rules = [
             rule
             for rule in self.load_rules()
             if rule.has_variable_severity or (rule.severity.get(environment) or 0) >= least(rule)
         ]
-        after = evaluation.evaluate([head], rules, environment, render_messages=False)
+        after = evaluation.evaluate(
+            [head], rules, environment, detected={head: chosen}, render_messages=False
+        )
         notices += after.notices
         known = {_identity(f) for f in self.report.findings if f.cluster is audited}
         serious = (f for f in after.findings if f.severity >= least(f.rule))
@@ -100,7 +103,9 @@ class Reviewer:
             return []
         # The report lacks the findings of deselected rules and those that yield to others.
         rules = [*{finding.rule: None for finding in suspects}]
-        before = evaluation.evaluate([base], rules, environment, render_messages=False)
+        before = evaluation.evaluate(
+            [base], rules, environment, detected={base: chosen}, render_messages=False
+        )
         old, new = (Report(environment, "", (cluster,)) for cluster in (base, head))
         existed = Comparison(old, new, "", {}).matcher((*before.findings, *before.implied))
         return [

@@ -132,8 +132,17 @@ def verdict_words(report: Report, cluster: Cluster) -> str:
         return say(f"verdict.{verdict}")
     name = environment_name(environment.name)
     return say(
-        "readiness.fit" if verdict is Verdict.READY else "readiness.not-fit", environment=name
+        "readiness.checked-only-for" if verdict is Verdict.READY else "readiness.not-fit",
+        environment=name,
     )
+
+
+def verdict_style(report: Report, cluster: Cluster) -> str:
+    """Return the name of the verdict's style. Only a production cluster is shown in green."""
+    verdict = report.verdict_of(cluster)
+    if verdict is Verdict.READY and not report.environment_of(cluster).is_production:
+        return Verdict.UNCONFIRMED
+    return verdict
 
 
 def tally(report: Report, cluster: Cluster) -> str:
@@ -302,7 +311,7 @@ def environment_reason(environment: Environment) -> str:
     if environment.reason in ("default", "--env", "KAFKALINT_ENV"):
         return ""
     return say(
-        "detection.checked-for",
+        "detection.assumed-for" if environment.is_assumed else "detection.checked-for",
         environment=environment_name(environment.name),
         reason=environment.reason,
     )

@@ -61,7 +61,7 @@ def _lines(report: Report, style: Style) -> Iterator[str]:
     head += _limited(_effects(report, names), ROOM // 4)
     if rows or report.crashes or not report.gaps:
         head += ["", _counts(report, rows)]
-    advice = _advice(report)
+    advice = [*_limited(_assumptions(report, names, style), ROOM // 16), *_advice(report)]
     for notice in (n for n in report.notices if n.kind == "base"):
         head += ["", f"**No base**: {escaped(notice.message)}."]
     head += [""] if rows else []
@@ -105,6 +105,25 @@ def _gaps(report: Report) -> Iterator[str]:
         items.append("- No file describes a Kafka cluster.<br>Fix: correct the checked paths.")
     if items:
         yield from ("", "#### Why the check is incomplete", "", *dict.fromkeys(items))
+
+
+def _assumptions(report: Report, names: Mapping[Cluster, str], style: Style) -> Iterator[str]:
+    """Yield the assumed environments that may decide the result, and how to change them."""
+    names_by_reason: dict[str, list[str]] = {}
+    for cluster in report.kafka_clusters:
+        environment = report.environment_of(cluster)
+        if not environment.is_assumed or cluster.running is not None:
+            continue
+        if report.affected is not None and cluster not in report.affected:
+            continue
+        if environment.is_production and style.exit_status == 0:
+            continue  # It would pass in any environment.
+        reason = _readiness.environment_reason(environment)
+        names_by_reason.setdefault(reason, []).append(names[cluster])
+    lines = [f"{listed(group, 2)}: {reason}" for reason, group in names_by_reason.items()]
+    if lines:
+        shown = [escaped(report.hide(line)) for line in lines]
+        yield from ("", "<br>".join([*shown, say("detection.how-to-change")]))
 
 
 def _advice(report: Report) -> list[str]:

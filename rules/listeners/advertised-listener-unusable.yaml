@@ -35,6 +35,8 @@ problems:
     title: Advertised address works only on the same machine
     severity: {production: high, test: medium, development: off}
     escalate:
+      - when: may_be_local
+        severity: {production: off}
       - when: is_overridable
         severity: {production: low, test: off, development: off}
     message: >-

@@ -25,9 +25,9 @@ status.unknown:
 readiness.no-verdict:
   en: no verdict
   ko: 판정 없음
-readiness.fit:
-  en: fit for {environment}
-  ko: "{environment}에 적합"
+readiness.checked-only-for:
+  en: checked only for {environment}
+  ko: "{environment} 기준으로만 검사함"
 readiness.not-fit:
   en: not fit for {environment}
   ko: "{environment}에 부적합"
@@ -189,6 +189,9 @@ environment.auto:
 detection.checked-for:
   en: "Checked for {environment}: {reason}."
   ko: "{environment} 기준 검사: {reason}."
+detection.assumed-for:
+  en: "Assumed to be for {environment}: {reason}."
+  ko: "{environment} 기준 검사(추정): {reason}."
 detection.assumed:
   en: Environments are assumed
   ko: 환경은 추정한 것입니다
@@ -210,9 +213,19 @@ detection.unit:
 detection.default:
   en: no sign of development
   ko: 개발 환경이라는 단서 없음
-detection.compose:
-  en: Compose with no sign of production
-  ko: 프로덕션이라는 단서가 없는 Compose
+detection.compose-beside:
+  en: Compose beside a production cluster
+  ko: 프로덕션 클러스터와 함께 있는 Compose
+detection.compose-alone:
+  en: Compose with no production cluster beside it
+  ko: 함께 있는 프로덕션 클러스터가 없는 Compose
+detection.changes-after-merge:
+  en: >-
+    {cluster} is assumed to be for {before}, as in the base. After the merge it will be assumed to
+    be for {after}: {reason}. To keep its environment, set `environments` in .kafkalint.yaml.
+  ko: >-
+    {cluster} 클러스터는 기준 리비전과 같이 {before} 기준으로 검사했습니다. 병합 후에는 {after} 기준으로
+    검사합니다: {reason}. 환경을 유지하려면 .kafkalint.yaml에 `environments`를 설정합니다.
 detection.var-file:
   en: the path of --var-file contains '{word}'
   ko: --var-file 경로에 '{word}' 포함

@@ -147,6 +147,7 @@ def scope(kind: str, variable: str) -> Scope | None:
         variable: subject,
         "cluster": entity_type(Cluster),
         "environment": STRING,
+        "may_be_local": BOOL,
     }
 
 

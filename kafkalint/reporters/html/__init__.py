@@ -129,7 +129,7 @@ def _cluster_sections(report: Report) -> Iterator[Printed]:
             "details": [*_readiness.cluster_details(cluster), environment_name(environment.name)],
             "environment": environment,
             "reason": _readiness.environment_reason(environment),
-            "verdict": report.verdict_of(cluster) if cluster.is_kafka else "",
+            "verdict": _readiness.verdict_style(report, cluster) if cluster.is_kafka else "",
             "verdict_words": _readiness.verdict_words(report, cluster),
             "tally": _readiness.tally(report, cluster),
             "state": [*_state.rows(cluster)],

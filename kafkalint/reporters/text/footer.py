@@ -114,7 +114,7 @@ def _verdict(report: Report, paint: Paint) -> Text | None:
     if not clusters:
         return None
     words = [_readiness.verdict_words(report, cluster) for cluster in clusters]
-    verdict = paint.text(words[0].upper(), report.verdict_of(clusters[0]))
+    verdict = paint.text(words[0].upper(), _readiness.verdict_style(report, clusters[0]))
     if len(report.kafka_clusters) + len(report.unread) == 1:
         return verdict
     share = say(

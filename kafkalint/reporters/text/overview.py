@@ -61,7 +61,7 @@ def state(cluster: Cluster, paint: Paint) -> Iterator[str]:
 def verdict(report: Report, cluster: Cluster, paint: Paint) -> Iterator[str]:
     """Yield the verdict with the number of requirements that are met."""
     words = paint.text(
-        _readiness.verdict_words(report, cluster).upper(), report.verdict_of(cluster)
+        _readiness.verdict_words(report, cluster).upper(), _readiness.verdict_style(report, cluster)
     )
     tally = paint.text(_readiness.tally(report, cluster))
     if report.environment_of(cluster).is_production:
@@ -151,8 +151,8 @@ def matrix(
         for unread in report.unread
     ]
     for cluster in clusters:
-        cluster_verdict = report.verdict_of(cluster)
-        mark = paint(VERDICT_MARKS[cluster_verdict], cluster_verdict) if has_verdicts else " "
+        symbol = VERDICT_MARKS[report.verdict_of(cluster)]
+        mark = paint(symbol, _readiness.verdict_style(report, cluster)) if has_verdicts else " "
         name = report.hide(names[cluster]) + _environment_note(report, cluster)
         statuses = [item.status for item in report.checklist_of(cluster).values()]
         rows.append(MatrixRow(mark, name, statuses, worst[cluster]))
