@@ -179,7 +179,7 @@ def _effects(report: Report, names: Mapping[Cluster, str]) -> Iterator[str]:
         title = f"#### Effect on {escaped(report.hide(names[cluster]))}"
         if cluster in report.clusters:
             title += f" ({report.environment_of(cluster).name})"
-            items = items or ["no effect on the running cluster was found"]
+            items = items or ["it changes, but no data loss, outage or restart was found"]
         items += [
             f"{row.mark} {row.requirement.title}: {say(f'status.{old.status}')} → "
             f"**{row.status_word}** ({escaped(row.evidence)})"
