@@ -9,7 +9,7 @@ from functools import cache
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
-from kafkalint.engine.findings import Report
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.readers.kubernetes import objects
 from kafkalint.syntax.text import Text, split_lines
 from kafkalint.syntax.tree_node import Mapping, Node, Sequence
@@ -30,9 +30,13 @@ def with_addresses(report: Report) -> Report:
             for origin in origins
         )
 
+    def addressed(finding: Finding) -> Finding:
+        members = tuple(map(addressed, finding.members))
+        return finding._replace(locations=located(finding.locations), members=members)
+
     return replace(
         report,
-        findings=tuple(f._replace(locations=located(f.locations)) for f in report.findings),
+        findings=tuple(map(addressed, report.findings)),
         undecided=tuple(u._replace(locations=located(u.locations)) for u in report.undecided),
     )
 

@@ -94,12 +94,16 @@ class PullRequest:
         is_suppressed_in_base = comparison.matcher(comparison.base.suppressed)
         message = f"suppression ignored: {revision} does not accept this finding"
         findings, notices = [], set()
-        for finding in report.findings:
-            if finding.is_suppressed_inline and not is_suppressed_in_base(finding):
-                location = finding.locations[0]
-                notices.add(Notice("suppression", location.path, location.line, message))
-                finding = finding._replace(suppressed=None, is_suppressed_inline=False)
-            findings.append(finding)
+        for shared in report.findings:
+            if not shared.is_suppressed_inline:
+                findings.append(shared)
+                continue
+            for finding in shared.split(is_suppressed_in_base):
+                if not is_suppressed_in_base(finding):
+                    location = finding.locations[0]
+                    notices.add(Notice("suppression", location.path, location.line, message))
+                    finding = finding._replace(suppressed=None, is_suppressed_inline=False)
+                findings.append(finding)
         if self._report(git.commit(revision)) is None:
             consequence = "the whole checkout was checked, and no suppressions count"
             report = _with_missing_base(report, revision, consequence)
@@ -112,14 +116,21 @@ class PullRequest:
         commit = git.merge_base(revision)
         comparison = self._compare(report, revision, commit)
         if self._report(commit) is None:
-            report = _with_missing_base(report, revision, "all findings count as new")
+            report = _with_missing_base(
+                report, revision, "effects are unknown and all findings count as new"
+            )
         implied = (finding for finding in comparison.base.implied if finding.suppressed is None)
         is_old = comparison.matcher((*comparison.base.active, *implied), inherits=True)
+        findings = (part for finding in report.findings for part in finding.split(is_old))
+        report = replace(report, findings=tuple(findings))
         return baseline.mark_known(report, is_old, f"older than {comparison.revision}")
 
     def guard_coverage(self, report: Report, revision: str) -> Report:
         """Return the report, made incomplete if less of production is checked than in the base."""
-        comparison = self._compare(report, revision, git.merge_base(revision))
+        commit = git.merge_base(revision)
+        comparison = self._compare(report, revision, commit)
+        if self._report(commit) is None:
+            report = _with_missing_base(report, revision, "the effects of the change are unknown")
         suffix = f" (nor is it read in {comparison.revision})"
         notices = [
             notice._replace(kind="compared", message=notice.message + suffix)

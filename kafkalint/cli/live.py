@@ -239,7 +239,7 @@ def _audit_with_history(
         history = compare(base, snapshot, report.hide)
         return replace(report, histories=dict.fromkeys(report.clusters, history))
     if is_replaced:
-        report.notices.append(Notice("base", since, 0, phrase("history.first-snapshot")))
+        report.notices.append(Notice("compared", since, 0, phrase("history.first-snapshot")))
     elif since:
         report.notices.append(Notice("unreadable", since, 0, "the snapshot does not exist"))
     return report

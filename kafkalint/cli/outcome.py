@@ -207,7 +207,7 @@ def _why_incomplete(report: Report) -> str:
         return "no cluster was checked for production (--require-ready); see --env"
     if not report.incomplete:
         return "a readiness requirement is unknown (--require-ready)"
-    for kinds in (("unreadable", "permission"), ("unresolved", "skipped")):
+    for kinds in (("base",), ("unreadable", "permission"), ("unresolved", "skipped")):
         for notice in report.notices:
             if notice.kind in kinds:
                 place = ":".join(str(part) for part in (notice.path, notice.line) if part)

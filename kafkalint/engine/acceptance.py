@@ -47,7 +47,10 @@ def with_trailers(report: Report, messages: str, policy: Policy) -> Report:
     """
     trailers = _Trailers(report, messages, policy)
     changes = tuple(trailers.decide(change, ()) for change in report.changes)
-    findings = tuple(trailers.decide(x, () if x.effect else changes) for x in report.findings)
+    findings = tuple(
+        trailers.decide(finding, () if finding.effect else changes)
+        for finding in _separately_accepted(report.findings)
+    )
     gaps, accepted = [], {}
     for gap in _all_gaps(report):
         reason, trailer = trailers.decide_gap(gap, changes)
@@ -66,6 +69,15 @@ def with_trailers(report: Report, messages: str, policy: Policy) -> Report:
         notices=[*notices, *trailers.notices()],
         has_commits=bool(messages),
     )
+
+
+def _separately_accepted(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield the findings, and split new ones for which one message and trailer would be wrong."""
+    for finding in findings:
+        if finding.new and finding.suppressed is None:
+            yield from finding.split(lambda own: (own.subject, own.message, own.severity))
+        else:
+            yield finding
 
 
 def _all_gaps(report: Report) -> Iterator[Gap]:
@@ -96,9 +108,7 @@ class _Trailers:
         finding = finding._replace(suppression_entry="")
         is_mandatory = finding.matches(self._policy.mandatory)
         objection = f"{finding.rule.id} is mandatory" if is_mandatory else ""
-        clusters = [
-            x for x in finding.clusters if x not in finding.minor_in or x is finding.cluster
-        ]
+        clusters = finding.clusters
         related = [
             [x for x in effects if x.cluster.id == cluster.id and _shares_line(x, finding)]
             for cluster in clusters

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import posixpath
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
@@ -10,27 +9,28 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import product
 from pathlib import PurePath
-from typing import Any
+from typing import TypeVar
 
-from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import MISSING_PATH, NO_CLUSTER, Notice
 from kafkalint.core.problems import Effect
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
+from kafkalint.engine import pairing
 from kafkalint.engine.evaluation import describe_subject
 from kafkalint.engine.findings import Environment, Finding, Gap, Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.knowledge.versions import release_numbers
-from kafkalint.model import Cluster, Topic, Transition
+from kafkalint.model import Acl, Cluster, DeclaredResource, Topic, Transition
+from kafkalint.model.cluster import Part
 from kafkalint.model.facts.listeners.container_ports import exposure
-from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.managed import has_supported_version
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.volumes import holds_data, shares_storage
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.transition import is_same_model
+
+_Part = TypeVar("_Part", bound=Part | DeclaredResource)
 
 
 @dataclass(frozen=True)
@@ -51,34 +51,22 @@ class Comparison:
     is_left_behind: Callable[[Cluster, str], bool] = lambda base, path: False
 
     @cached_property
-    def base_clusters(self) -> Mapping[Cluster, Cluster]:
-        """The base version of every cluster of the head that is not new."""
-        base_keys = {cluster: _identity(cluster, {}) for cluster in self.base.clusters}
-        head_keys = {cluster: _identity(cluster, self.changes) for cluster in self.head.clusters}
-        index = defaultdict[Hashable, list[Cluster]](list)
-        for cluster, keys in base_keys.items():
-            for key in keys:
-                index[key].append(cluster)
-        candidates = [(key, cluster) for cluster, keys in head_keys.items() for key in keys]
-        pairs: dict[Cluster, Cluster] = {}
-        unmatched = set(base_keys)
-        for key, cluster in sorted(candidates, key=lambda candidate: candidate[0][0]):
-            if cluster in pairs:
-                continue
-            # Switching a cluster on adds it.
-            bases = (base for base in index[key] if cluster.enabled_by or not base.enabled_by)
-            if match := next((base for base in bases if base in unmatched), None):
-                unmatched.remove(match)
-                pairs[cluster] = match
-        return pairs
+    def _pairing(self) -> pairing.Pairing:
+        return pairing.pair(self.base, self.head, self.changes)
 
     @cached_property
-    def _switched_on(self) -> set[Cluster]:
-        """The optional clusters of the base that some unit of the head enables."""
-        added = (x for x in self.head.clusters if x not in self.base_clusters and not x.enabled_by)
-        files = {path for cluster in added for path in _files(cluster, self.changes)}
-        unmatched = {*self.base.clusters} - {*self.base_clusters.values()}
-        return {x for x in unmatched if x.enabled_by and not files.isdisjoint(_files(x, {}))}
+    def base_clusters(self) -> Mapping[Cluster, Cluster]:
+        """The closest base version of every cluster of the head that is not new."""
+        return {head: bases[0] for head, bases in self._pairing.bases.items()}
+
+    @cached_property
+    def _heads(self) -> Mapping[Cluster, list[Cluster]]:
+        """The head versions of every cluster of the base that is kept."""
+        heads: dict[Cluster, list[Cluster]] = {}
+        for head, bases in self._pairing.bases.items():
+            for base in bases:
+                heads.setdefault(base, []).append(head)
+        return heads
 
     def matcher(
         self, base_findings: Iterable[Finding], inherits: bool = False
@@ -90,52 +78,46 @@ class Comparison:
         With `inherits`, so does a problem that an added topic or a later release only inherits.
         """
         severities = defaultdict[Hashable, int](int)
-        for finding in base_findings:
+        for finding in (own for shared in base_findings for own in shared.per_cluster()):
             covered = {False, _is_public(finding)}
-            for cluster, subject in product(finding.clusters, (*_subjects(finding), None)):
-                for is_public in covered:
-                    key = (cluster, finding.rule.id, finding.problem_key, is_public, subject)
-                    severities[key] = max(severities[key], finding.severity)
+            for subject, is_public in product((*_subjects(finding), None), covered):
+                key = (finding.cluster, finding.rule.id, finding.problem_key, is_public, subject)
+                severities[key] = max(severities[key], finding.severity)
 
-        def existed(finding: Finding, head: Cluster) -> bool:
+        def existed(finding: Finding) -> bool:
+            head = finding.cluster
+            if head in self._pairing.leftovers:
+                return True
             base = self.base_clusters.get(head)
             if base is None:
                 return False
             if inherits and finding.rule.is_about_release and _is_no_worse_release(base, head):
                 return True
-            key = (base, finding.rule.id, finding.problem_key, _is_public(finding))
-            added = {x for x in _subjects(finding) if severities[*key, x] < finding.severity}
-            if added and finding.rule.kind == "topic":
-                # A finding that clusters share has the topics of all of them.
-                added -= {x for other in finding.clusters for x in _topics(other)} - {
-                    *_topics(head)
-                }
-                is_cause_old = severities[*key, None] or (
-                    finding.impact != "broken" and _settings(base) == _settings(head)
-                )
-                if inherits and is_cause_old:
+            key = (finding.rule.id, finding.problem_key, _is_public(finding))
+
+            def former_severity(subject: str | None) -> int:
+                return max(severities[old, *key, subject] for old in self._pairing.bases[head])
+
+            added = {x for x in _subjects(finding) if former_severity(x) < finding.severity}
+            if inherits and added and finding.rule.kind == "topic":
+                has_same_defaults = _settings(base) == _settings(head)
+                if former_severity(None) or (finding.impact != "broken" and has_same_defaults):
                     added -= _inheriting_topics(finding, base, head)
             return all(
-                min((severities[*key, peer] for peer in peers), default=0) >= finding.severity
+                min(map(former_severity, peers), default=0) >= finding.severity
                 for peers in (_peer_subjects(subject, head, base) for subject in added)
             )
 
-        def matches(finding: Finding) -> bool:
-            # An added overlay for development does not renew a serious finding of production.
-            exempt = finding.minor_in if finding.severity >= Severity.HIGH else ()
-            return all(existed(finding, x) for x in finding.clusters if x not in exempt)
-
-        return matches
+        return lambda finding: all(map(existed, finding.per_cluster()))
 
     def lost_coverage(self) -> Iterator[Gap]:
         """Yield a gap for every production cluster that is gone, demoted or less decided.
 
         The gaps make the check incomplete: the absence of findings proves nothing there.
         """
-        head_clusters = {base: head for head, base in self.base_clusters.items()}
         for base in self.base.clusters:
-            head = head_clusters.get(base)
-            if base in self._switched_on:
+            head = self._heads[base][0] if base in self._heads else None
+            if base in self._pairing.switched_on:
                 continue
             if self.base.environment_of(base).is_production and (loss := self._loss(base, head)):
                 cause, fix = loss
@@ -192,10 +174,12 @@ class Comparison:
             if head in changed:
                 base = self.base_clusters.get(head)
                 result[head] = self.base.checklist_of(base) if base else None
-        kept = {*self.base_clusters.values(), *self._switched_on}
+        kept = {*self._heads, *self._pairing.switched_on}
         return {with_effects.get(x.id, x): {} for x in self.base.clusters if x not in kept} | result
 
     def _differs(self, head: Cluster) -> bool:
+        if head in self._pairing.leftovers:
+            return False
         base = self.base_clusters.get(head)
         return (
             base is None
@@ -261,7 +245,7 @@ class Comparison:
         missing = MISSING_PATH.format(base.configured.declaration)
         return (
             any(notice.message.endswith(missing) for notice in self.head.notices)
-            and base not in self.base_clusters.values()
+            and base not in self._heads
             and self.base.inputs.keys() <= {*self.head.inputs, *self.changes.values()}
         )
 
@@ -279,10 +263,9 @@ class Comparison:
 
     def transitions(self) -> Iterator[tuple[Transition, Environment]]:
         """Yield the transition of every cluster that may differ, with its base environment."""
-        kept = set(self.base_clusters.values())
-        removed = ((None, base) for base in self.base.clusters if base not in kept)
+        removed = ((None, base) for base in self.base.clusters if base not in self._heads)
         for match, base in (*self._redeployments(), *removed):
-            if base in self._switched_on:
+            if base in self._pairing.switched_on:
                 continue
             # Switching a cluster off removes it.
             head = None if match and match.enabled_by and not base.enabled_by else match
@@ -290,8 +273,9 @@ class Comparison:
                 continue
             if any(stack.prior for stack in (head or base).source.stacks):
                 continue  # a plan has its own base
-            others = (cluster for cluster in self.head.clusters if cluster is not match)
-            transition = Transition.between(base, head and _still_built(base, head), others)
+            others = (cluster for cluster in self._deployed if cluster is not match)
+            deployed = self._share_of(base, match)
+            transition = Transition.between(deployed, head and _still_built(base, head), others)
             transition = replace(
                 transition,
                 must_keep_storage=self._must_keep_storage(base, head),
@@ -299,9 +283,31 @@ class Comparison:
             )
             yield transition, self.base.environment_of(base)
 
+    @cached_property
+    def _deployed(self) -> list[Cluster]:
+        """The clusters of the head that can take over topics or storage."""
+        return [cluster for cluster in self.head.clusters if cluster not in self._pairing.leftovers]
+
+    def _share_of(self, base: Cluster, head: Cluster | None) -> Cluster:
+        """Return the part of the base to compare with one of the clusters that it is split into.
+
+        The first of those also gets the nodes, and the stacks that the head no longer has.
+        """
+        heads = self._heads.get(base, [])
+        if head is None or len(heads) < 2:
+            return base
+
+        def is_own(part: Part | DeclaredResource) -> bool:
+            stack = pairing.stack_of(part) if isinstance(part, Topic | Acl) else ""
+            owners = (other for other in heads if stack in pairing.stack_ids(other))
+            return next(owners, heads[0]) is head
+
+        share = _with_parts(base, is_own)
+        return share if head is heads[0] else replace(share, provisioned=None, managed=head.managed)
+
     def _adopted_topics(self, base: Cluster, head: Cluster | None) -> Iterator[Topic]:
         environment = self.base.environment_of(base).name
-        for other in self.head.clusters if base.declared_topics else ():
+        for other in self._deployed if base.declared_topics else ():
             if other is not head and self.head.environment_of(other).name == environment:
                 former = self.base_clusters.get(other)
                 names = {topic.name for topic in former.declared_topics} if former else ()
@@ -312,20 +318,21 @@ class Comparison:
 
         The head is None if only topics, users or alarms of the cluster remain in the files.
         """
-        for head, base in self.base_clusters.items():
+        for base, (head, *split_off) in self._heads.items():
             environments = self.base.environment_of(base).name, self.head.environment_of(head).name
             is_alike = base.platform == head.platform and environments[0] == environments[1]
             if holds_data(base) and not holds_data(head) and (head.managed or not head.nodes):
                 yield None, base
             elif is_alike or self._is_in_place(base, head):
                 yield head, base
+                yield from ((other, base) for other in split_off)
 
     def _is_in_place(self, base: Cluster, head: Cluster) -> bool:
-        return bool(_locations(base, {}) & _locations(head, self.changes))
+        return bool(pairing.locations(base, {}) & pairing.locations(head, self.changes))
 
     def _must_keep_storage(self, base: Cluster, head: Cluster | None) -> bool:
         is_production = self.base.environment_of(base).is_production
-        for other in self.head.clusters:
+        for other in self._deployed:
             is_eligible = self.head.environment_of(other).is_production or not is_production
             if other is not head and is_eligible and shares_storage(base, other):
                 former = self.base_clusters.get(other)
@@ -347,20 +354,27 @@ def _still_built(base: Cluster, head: Cluster) -> Cluster:
     dropped = paths(base, is_built=True) & paths(head, is_built=False)
     if head.unit is None or not dropped:
         return head
+    return _with_parts(head, lambda part: part.anchor.path not in dropped)
 
-    def kept(parts: tuple[Any, ...]) -> tuple[Any, ...]:
+
+def _with_parts(cluster: Cluster, is_kept: Callable[[Part | DeclaredResource], bool]) -> Cluster:
+    def kept(parts: tuple[_Part, ...]) -> tuple[_Part, ...]:
         # A cluster takes ownership of its parts, and the report still needs the originals.
-        return tuple(replace(part) for part in parts if part.anchor.path not in dropped)
+        return tuple(replace(part) for part in parts if is_kept(part))
 
-    alerts, targets = kept(head.monitoring.alerts), kept(head.monitoring.scrape_targets)
+    monitoring = cluster.monitoring
     return replace(
-        head,
-        nodes=kept(head.nodes),
-        related_services=kept(head.related_services),
-        declared_topics=kept(head.declared_topics),
-        acls=kept(head.acls),
-        resources=kept(head.resources),
-        monitoring=replace(head.monitoring, alerts=alerts, scrape_targets=targets),
+        cluster,
+        nodes=kept(cluster.nodes),
+        related_services=kept(cluster.related_services),
+        declared_topics=kept(cluster.declared_topics),
+        acls=kept(cluster.acls),
+        resources=kept(cluster.resources),
+        monitoring=replace(
+            monitoring,
+            alerts=kept(monitoring.alerts),
+            scrape_targets=kept(monitoring.scrape_targets),
+        ),
     )
 
 
@@ -374,50 +388,6 @@ def _inputs(cluster: Cluster) -> set[str]:
     return {*cluster.used_files, *(part.anchor.path for part in parts)} - {""}
 
 
-def _identity(cluster: Cluster, renames: Mapping[str, str]) -> list[tuple[int, Hashable]]:
-    """Return the keys that identify a cluster across revisions, with rank 0 for the surest."""
-    files, name = _files(cluster, renames), _local_name(cluster)
-    nodes = [node.name for node in cluster.nodes]
-    ranks: tuple[Iterable[Hashable], ...] = (
-        [cluster.id] if cluster.configured.declaration else [],
-        [(*files, name)],
-        [(cluster.unit.path, name)] if cluster.unit else [],  # units share the files of a base
-        product(files[:1], [name]),
-        product(map(posixpath.dirname, files[:1]), [name]),
-        [(cluster.provisioned.stack.path, cluster.name)] if cluster.provisioned else [],
-        sorted(_advertised_hosts(cluster)),
-        product(files, [name]),
-        product(files, nodes),
-        files,
-        [name] if name and name not in nodes else [],
-    )
-    return [(rank, key) for rank, keys in enumerate(ranks) for key in keys]
-
-
-def _files(cluster: Cluster, renames: Mapping[str, str]) -> list[str]:
-    paths = (os.path.relpath(path).replace(os.sep, "/") for path in cluster.files)
-    return [renames.get(path) or path for path in paths]
-
-
-def _locations(cluster: Cluster, renames: Mapping[str, str]) -> set[str]:
-    files = _files(cluster, renames)
-    return {*files, *map(posixpath.dirname, files[:1]), *_advertised_hosts(cluster)}
-
-
-def _local_name(cluster: Cluster) -> str:
-    """Return a cluster's name within its file; an unnamed one has the name of its first node."""
-    return cluster.source_id.partition("#")[2].partition(",")[0]
-
-
-def _advertised_hosts(cluster: Cluster) -> set[str]:
-    hosts = {
-        (listener.advertised_host.or_else("") or "").lower()
-        for node in cluster.nodes
-        for listener in listeners(node)
-    }
-    return {host for host in hosts if "." in host and not is_loopback(host)}
-
-
 def _is_public(finding: Finding) -> bool:
     """Return whether a finding is about a listener that may be reachable from outside."""
     affected = finding.entities("listener")
@@ -425,12 +395,10 @@ def _is_public(finding: Finding) -> bool:
 
 
 def _subjects(finding: Finding) -> set[str]:
-    """Return a finding's subjects without the names of their clusters, which may change."""
-    subjects = set(finding.marks)
-    for cluster in finding.clusters:
-        name = cluster.id if cluster.configured.declaration else _local_name(cluster)
-        subjects = {subject.removesuffix(f" in {name}") for subject in subjects}
-    return subjects
+    """Return a finding's subjects without the name of their cluster, which may change."""
+    cluster = finding.cluster
+    name = cluster.id if cluster.configured.declaration else pairing.local_name(cluster)
+    return {subject.removesuffix(f" in {name}") for subject in finding.marks}
 
 
 def _peer_subjects(subject: str, head: Cluster, base: Cluster) -> list[str]:

@@ -19,7 +19,7 @@ from kafkalint.engine import causes, environments, readiness, vocabulary
 from kafkalint.engine.expression.expression import Evidence, Expression, environment, reset_budget
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.expression.tree import ExpressionError
-from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Undecided
+from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Undecided, merge
 from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
@@ -182,23 +182,16 @@ def _is_on(rule: Rule, environment_name: str) -> bool:
 
 def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
     """Merge findings that several clusters have at one location, keeping the most severe."""
-    merged: dict[object, Finding] = {}
+    groups: dict[object, list[Finding]] = {}
     for finding in sorted(findings, key=lambda f: (-f.severity, causes.sort_key(f))):
         place = finding.locations[0]
         key: object = finding.identity
         if place.path:
             key = (finding.rule.id, finding.problem_key, place, finding.suppressed)
-        known = merged.get(key)
-        if known is None:
-            merged[key] = finding
-        elif finding.cluster in known.clusters:
-            merged[finding.identity] = finding
-        else:
-            marks = tuple(sorted((*known.marks, *finding.marks)))
-            if finding.severity not in _SERIOUS:
-                known = known._replace(minor_in=(*known.minor_in, finding.cluster))
-            merged[key] = known._replace(also_in=(*known.also_in, finding.cluster), marks=marks)
-    return merged.values()
+        if any(member.cluster is finding.cluster for member in groups.get(key, ())):
+            key = finding.identity
+        groups.setdefault(key, []).append(finding)
+    return map(merge, groups.values())
 
 
 class _ClusterEvaluator:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections import defaultdict
-from collections.abc import Callable, Container, Mapping, Sequence
+from collections.abc import Callable, Container, Hashable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from hashlib import sha256
@@ -146,8 +146,8 @@ class Finding(NamedTuple):
     Attributes:
         locations: The origins of the deciding values, the primary one first.
         suppressed: The reason of the suppression that accepts it, or None.
-        also_in: Other clusters with the same problem at the same location, as in a shared module.
-        minor_in: Those of `also_in` in whose environment it is at most medium.
+        members: If several clusters have the problem at the same location, as in a shared module,
+            the finding of each. This one has the cluster and the message of the first.
     """
 
     rule: Rule
@@ -165,8 +165,7 @@ class Finding(NamedTuple):
     subjects: tuple[dict[str, Any], ...] = ()  # the expression scope of each subject
     solver: Solver | None = None
     marks: tuple[str, ...] = ()  # what identifies its subjects across runs, sorted
-    also_in: tuple[Cluster, ...] = ()
-    minor_in: tuple[Cluster, ...] = ()
+    members: tuple[Finding, ...] = ()
     impact: str = "upkeep"
     is_default: bool = False  # something is missing, and nothing written is wrong
     code: str = ""  # of the check's `Problem`; "" for a rule with `require`
@@ -240,6 +239,41 @@ class Finding(NamedTuple):
         return self.problem.fix_for(self.cluster)
 
     @property
+    def also_in(self) -> tuple[Cluster, ...]:
+        """The other clusters that share it."""
+        return tuple(member.cluster for member in self.members[1:])
+
+    def per_cluster(self) -> list[Finding]:
+        """Return a finding for each of its clusters, with that cluster's message and severity."""
+        return [self._with_members([member]) for member in self.members] or [self]
+
+    def for_cluster(self, cluster: Cluster) -> Finding:
+        """Return it with the message and severity that it has in one of its clusters."""
+        if cluster is self.cluster:
+            return self
+        members = sorted(self.members, key=lambda member: member.cluster is not cluster)
+        return self._with_members(members)
+
+    def split(self, key: Callable[[Finding], Hashable]) -> list[Finding]:
+        """Return a finding for each group of its clusters whose own findings have the same key."""
+        groups: dict[Hashable, list[Finding]] = {}
+        for member in self.members:
+            groups.setdefault(key(member), []).append(member)
+        return [self._with_members(group) for group in groups.values()] or [self]
+
+    def _with_members(self, members: Sequence[Finding]) -> Finding:
+        return merge(members)._replace(
+            suppressed=self.suppressed,
+            is_suppressed_inline=self.is_suppressed_inline,
+            new=self.new,
+            is_in_baseline=self.is_in_baseline,
+            solver=self.solver,
+            trailer=self.trailer,
+            must_be_fixed=self.must_be_fixed,
+            is_accepted=self.is_accepted,
+        )
+
+    @property
     def clusters(self) -> tuple[Cluster, ...]:
         """All clusters that it is about."""
         return (self.cluster, *self.also_in)
@@ -259,6 +293,14 @@ class Finding(NamedTuple):
         """A hash of rule, problem and subjects in 32 hexadecimal digits, independent of paths."""
         parts = (self.rule.id, self.problem_key, *self.marks)
         return sha256("\n".join(filter(None, parts)).encode()).hexdigest()[:32]
+
+
+def merge(members: Sequence[Finding]) -> Finding:
+    """Return one finding for the same problem in different clusters, worded like the first."""
+    if len(members) == 1:
+        return members[0]
+    marks = sorted(mark for member in members for mark in member.marks)
+    return members[0]._replace(members=tuple(members), marks=tuple(marks))
 
 
 class Undecided(NamedTuple):
@@ -402,7 +444,7 @@ class Report(Record):
         findings: dict[Cluster, list[Finding]] = {}
         for finding in self.findings:
             for cluster in finding.clusters:
-                findings.setdefault(cluster, []).append(finding)
+                findings.setdefault(cluster, []).append(finding.for_cluster(cluster))
         return findings
 
     def verdict_of(self, cluster: Cluster) -> Verdict:
@@ -415,13 +457,8 @@ class Report(Record):
 
     @cached_property
     def _with_serious_findings(self) -> set[int]:
-        serious = (finding for finding in self.active if finding.alarm >= Severity.HIGH)
-        return {
-            id(cluster)
-            for finding in serious
-            for cluster in finding.clusters
-            if cluster not in finding.minor_in
-        }
+        findings = (own for shared in self.active for own in shared.per_cluster())
+        return {id(finding.cluster) for finding in findings if finding.alarm >= Severity.HIGH}
 
     @cached_property
     def active(self) -> tuple[Finding, ...]:
@@ -464,7 +501,7 @@ class Report(Record):
 
     @property
     def incomplete(self) -> bool:
-        """Nothing to check was found, or a Kafka file could not be read."""
+        """Nothing to check was found, or a Kafka file or the base could not be read."""
         return (not self.clusters and not self.has_base) or any(
-            notice.kind in ("unreadable", "permission") for notice in self.notices
+            notice.kind in ("unreadable", "permission", "base") for notice in self.notices
         )

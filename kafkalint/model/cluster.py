@@ -408,6 +408,7 @@ class StackState(Record):
         released: The addresses that the tool stops managing without deleting the resources.
         imported: The addresses, without instance keys, that adopt existing resources.
         replaced: The addresses that a plan replaces.
+        var_file: The variable file that distinguishes it from other stacks with that path.
         prior: The clusters before a plan is applied; empty for other inputs.
     """
 
@@ -417,7 +418,13 @@ class StackState(Record):
     released: tuple[str, ...] = ()
     imported: tuple[str, ...] = ()
     replaced: frozenset[str] = frozenset()
+    var_file: str = ""
     prior: tuple[Cluster, ...] = ()
+
+    @property
+    def id(self) -> str:
+        """The path that identifies it among all stacks."""
+        return f"{self.path}+{self.var_file}" if self.var_file else self.path
 
     def destination(self, address: str) -> str:
         """Return a deployed resource's address after all moves, without a final `[0]`.
@@ -595,6 +602,7 @@ class Source(FieldGroup):
 
     reader: str = ""  # the package that read it: "terraform", "cloudformation", "compose"…
     stacks: tuple[StackState, ...] = ()  # those that declare it or its parts
+    target_id: str = ""  # the Confluent Cloud ID by which they refer to a cluster defined elsewhere
     is_job_service: bool = False  # a service container of a GitHub workflow job
     is_sample: bool = False  # the unchanged files of a Kafka release, whose nodes are left out
 

@@ -23,6 +23,7 @@ class Unit:
             `environment = "dev"`, or the name of a helmfile environment; "" if there is none.
         uses_defaults: Whether it is a base, module, role or chart that nothing in the repository
             uses. Its users may override the defaults with which it is audited.
+        is_applied: Whether a Flux Kustomization in the files applies it as it is.
         inherited: The files of its bases. Its fixes do not edit them, because that would change
             other units, which may not even be part of the audit.
         enabled_by: The variables or values whose defaults disable its cluster. It is audited as if
@@ -42,6 +43,7 @@ class Unit:
     entry: str = ""
     var_files: tuple[str, ...] = ()
     values: tuple[str, ...] = ()
+    is_applied: bool = False
 
 
 @dataclass(frozen=True)

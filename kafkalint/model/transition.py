@@ -13,7 +13,9 @@ from kafkalint.model.cluster import Cluster, Configured, Source, Topic
 from kafkalint.model.entity import Entity
 from kafkalint.syntax import tree_node
 
-_SOURCES = frozenset({"id", "discovered_id", "files", "default_files", "unit", "conditional"})
+_SOURCES = frozenset(
+    {"id", "discovered_id", "files", "default_files", "unit", "conditional", "var_file"}
+)
 """Attributes that say where something was written."""
 _SURROUNDINGS = frozenset({"index", "resolves", "moves", "released", "imported"})
 """Attributes that also list unrelated things, such as the other services of a Compose file."""

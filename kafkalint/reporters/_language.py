@@ -97,7 +97,7 @@ def localized_finding(report: Report, finding: Finding) -> Finding:
 
 
 def _rendered(finding: Finding) -> Finding:
-    finding = finding._replace(language=_active)
+    finding = finding._replace(language=_active, members=tuple(map(_rendered, finding.members)))
     if not finding.subjects:
         return finding
     defaults = localize(finding.defaults)

@@ -37,7 +37,9 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         by_level[_LEVELS[finding.alarm]].append(finding)
     missing = [notice for notice in report.notices if notice.kind == "base"]
     for notice in missing:
-        stream.write(_command("warning", {"title": "kafkalint"}, visible(notice.message)))
+        stream.write(
+            _command("error", {"title": "The check is incomplete"}, visible(notice.message))
+        )
     if unread := [visible(f"{x.name}: {x.reason}") for x in report.unread]:
         stream.write(_command("error", {"title": "Clusters not audited"}, "\n".join(unread)))
     if gaps := [gap for gap in report.gaps if gap.trailer]:

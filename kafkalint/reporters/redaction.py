@@ -275,6 +275,7 @@ class Redaction:
             item=self._sentence(finding.item),
             outcome=finding.outcome and self._sentence(finding.outcome),
             marks=tuple(map(self._sentence, finding.marks)),
+            members=tuple(map(self._finding, finding.members)),
         )
 
     def _whole_command(self, command: re.Match[str]) -> str:

@@ -292,7 +292,13 @@ def messages_since(commit_id: str) -> str:
 
 
 def missing_revision_message(revision: str) -> str:
-    """Return the message that explains how to fetch a missing revision."""
+    """Return the message that explains how to fetch a missing revision, or its missing files."""
+    if commit(revision):
+        return (
+            f"Git cannot supply all files of commit {revision}, as in a partial clone: remove "
+            "`filter` and `sparse-checkout` from actions/checkout, or run "
+            "`git fetch --refetch --no-filter origin`"
+        )
     return (
         f"commit {revision} is not in this checkout: set `fetch-depth: 0` for actions/checkout, "
         f"or run `git fetch --depth=1 origin {revision}`"

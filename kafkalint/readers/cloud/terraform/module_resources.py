@@ -58,11 +58,13 @@ def build_stack(root: RootModule) -> Stack:
     named = {posixpath.basename(path): path for path in reversed(configuration.files)}
     main = named.get("main.tf") or next(iter(configuration.files), "")
     name = (root.unit.folder if root.unit else root.folder) or "."
-    anchor, state = Origin(main, Span(1, 1, 1, 1)), _state(name, modules)
+    anchor = Origin(main, Span(1, 1, 1, 1))
+    var_file = root.supplied.files[-1] if root.supplied.files else ""
+    state = _state(name, var_file, modules)
     return Stack(name, anchor, resources, files, root.partial, outputs, state=state)
 
 
-def _state(path: str, modules: Iterable[Module]) -> StackState:
+def _state(path: str, var_file: str, modules: Iterable[Module]) -> StackState:
     """Collect the `moved`, `removed` and `import` blocks of all module instances."""
     moves, released, imported = [], [], []
     for module in modules:
@@ -74,7 +76,9 @@ def _state(path: str, modules: Iterable[Module]) -> StackState:
                 imported.append(without_keys(target))
             elif any(_source(inner, "destroy") == "false" for inner in block.body.blocks):
                 released.append(source)
-    return StackState("terraform", path, tuple(moves), tuple(released), tuple(imported))
+    return StackState(
+        "terraform", path, tuple(moves), tuple(released), tuple(imported), var_file=var_file
+    )
 
 
 def _source(block: Block, name: str) -> str:

@@ -43,6 +43,8 @@ from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, envir
 _RECURSION = 20_000
 """The Python recursion limit needed for the deepest allowed expression."""
 
+_CONFLUENT_ID = "lkc-"
+
 _REFERENCES = {
     "kafka": (("provider.kafka",), ("bootstrap_servers",)),
     "confluent-cloud": (("confluent_kafka_topic", "confluent_kafka_acl"), ("kafka_cluster", "id")),
@@ -270,7 +272,7 @@ def _join_shared(described: Sequence[tuple[Cluster, Stack]]) -> Iterator[Cluster
     environment that declare different topics.
     """
     for group in connected_components(described, lambda pair: list(_links(*pair))):
-        parts = [cluster for cluster, _ in group]
+        parts = [_with_target_id(cluster, stack) for cluster, stack in group]
         names = [
             name
             for part in parts
@@ -278,6 +280,13 @@ def _join_shared(described: Sequence[tuple[Cluster, Stack]]) -> Iterator[Cluster
         ]
         is_one = len(names) == len(set(names)) or any(map(_is_unique, _addresses(*group[0])))
         yield from [_merge_shared(parts)] if len(parts) > 1 and is_one else parts
+
+
+def _with_target_id(cluster: Cluster, stack: Stack) -> Cluster:
+    for address in _addresses(cluster, stack):
+        if address.startswith(_CONFLUENT_ID):
+            return replace(cluster, source=replace(cluster.source, target_id=address))
+    return cluster
 
 
 def _links(cluster: Cluster, stack: Stack) -> Iterator[Hashable]:
@@ -300,7 +309,7 @@ def _addresses(cluster: Cluster, stack: Stack) -> list[str]:
 
 
 def _is_unique(address: str) -> bool:
-    is_id = address.startswith("lkc-")
+    is_id = address.startswith(_CONFLUENT_ID)
     domains = tuple(filter(None, (platform.unique_domain for platform in all_platforms())))
     return is_id or address.partition(":")[0].endswith(domains)
 

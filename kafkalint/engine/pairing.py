@@ -1,0 +1,298 @@
+"""Pairing of the clusters of two revisions: which are kept, removed and added."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.engine.findings import Environment, Report
+from kafkalint.model import Acl, Cluster, Topic
+from kafkalint.model.facts.listeners.resolution import listeners
+
+
+@dataclass(frozen=True)
+class Pairing:
+    """The correspondence between the clusters of a base revision and those of the head.
+
+    Attributes:
+        bases: The base versions of every cluster of the head that is not new, the closest first.
+            A cluster has several only if the head joins stacks that the base does not. In the
+            opposite case, several clusters have the same base version.
+        switched_on: The optional or unused clusters of the base that the head deploys.
+        leftovers: The modules, bases and charts of the head that are no longer deployed.
+    """
+
+    bases: Mapping[Cluster, tuple[Cluster, ...]]
+    switched_on: frozenset[Cluster]
+    leftovers: frozenset[Cluster]
+
+
+@dataclass(frozen=True, eq=False)
+class _Identity:
+    """The properties that identify a cluster. Paths are those of the base, before any renaming.
+
+    Attributes:
+        units: The path of its unit, and the former directories of files that moved there.
+        address: Its address or name within the unit.
+        name: The name of its resource; "" if it is only named after its nodes.
+        files: All files of its unit, including modules and bases.
+        entry_files: The files that make its unit an entry point.
+        is_standalone: Whether its files define its nodes directly, as a Compose project does.
+    """
+
+    cluster: Cluster
+    environment: Environment
+    units: frozenset[str]
+    address: str
+    name: str
+    files: frozenset[str]
+    entry_files: frozenset[str]
+    hosts: frozenset[str]
+    is_standalone: bool
+
+    @property
+    def is_unused(self) -> bool:
+        return self.cluster.unit is not None and self.cluster.unit.uses_defaults
+
+
+def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
+    """Pair the clusters of two reports.
+
+    `renames` has the path in the base of every changed file, by its path in the head.
+    """
+    all_old = [_identify(cluster, base, {}) for cluster in base.clusters]
+    all_new = [_identify(cluster, head, renames) for cluster in head.clusters]
+    removed = list(all_old)
+    bases: dict[Cluster, tuple[Cluster, ...]] = {}
+
+    def pair_by(criteria: Iterable[_Criterion], candidates: list[_Identity]) -> list[_Identity]:
+        """Pair the candidates that meet a criterion, and return the others."""
+        for is_same in criteria:
+            for new in candidates:
+                for old in removed:
+                    if is_same(old, new) and not _is_switched_on(old, new):
+                        bases[new.cluster] = (old.cluster,)
+                        removed.remove(old)
+                        break
+            candidates = [new for new in candidates if new.cluster not in bases]
+        return candidates
+
+    added = pair_by(_SAME_UNIT, all_new)
+    leftovers = [new for new in added if any(_is_leftover(old, new, head) for old in all_old)]
+    added = pair_by(_SAME_DEPLOYMENT, [new for new in added if new not in leftovers])
+    switched_on = [old for old in removed if any(_is_switched_on(old, new) for new in added)]
+    for new in all_new:
+        joined = [old.cluster for old in all_old if _is_joined(old, new)]
+        if joined:
+            bases[new.cluster] = tuple(dict.fromkeys((*bases.get(new.cluster, ()), *joined)))
+    return Pairing(
+        bases,
+        frozenset(old.cluster for old in switched_on),
+        frozenset(new.cluster for new in leftovers if new.cluster not in bases),
+    )
+
+
+def local_name(cluster: Cluster) -> str:
+    """Return a cluster's name within its file; an unnamed one has the name of its first node."""
+    return cluster.source_id.partition("#")[2].partition(",")[0]
+
+
+def locations(cluster: Cluster, renames: Mapping[str, str]) -> set[str]:
+    """Return the files, the directory and the advertised hosts of a cluster."""
+    files = _base_paths(cluster.files, renames)
+    return {*files, *map(posixpath.dirname, files[:1]), *_advertised_hosts(cluster)}
+
+
+def stack_of(part: Topic | Acl) -> str:
+    """Return the ID of the stack that declares a topic or an ACL, or "" if none does."""
+    return part.provisioned.stack.id if part.provisioned else ""
+
+
+def stack_ids(cluster: Cluster) -> set[str]:
+    """Return the IDs of the stacks that declare a cluster or its parts."""
+    return {stack.id for stack in cluster.source.stacks}
+
+
+def _identify(cluster: Cluster, report: Report, renames: Mapping[str, str]) -> _Identity:
+    unit = cluster.unit
+    (path,) = _base_paths([unit.path if unit else cluster.path], renames)
+    units = {path}
+    for new_path, old_path in renames.items():
+        if old_path and _directory(new_path) == path:
+            units.add(_directory(old_path))
+    address = local_name(cluster)
+    name = cluster.name if cluster.provisioned else address
+    if any(node.name == name for node in cluster.nodes):
+        name = ""
+    files = (*cluster.files, *(unit.inherited if unit else ()))
+    entry_files = unit.files if unit and unit.files else cluster.own_files
+    return _Identity(
+        cluster,
+        report.environment_of(cluster),
+        frozenset(units),
+        address,
+        name,
+        frozenset(_base_paths(files, renames)),
+        frozenset(_base_paths(entry_files, renames)),
+        frozenset(_advertised_hosts(cluster)),
+        is_standalone=unit is None or cluster.source.reader == "compose",
+    )
+
+
+def _base_paths(paths: Iterable[str], renames: Mapping[str, str]) -> list[str]:
+    relative = (os.path.relpath(path or ".").replace(os.sep, "/") for path in paths)
+    return [renames.get(path) or path for path in relative]
+
+
+def _directory(path: str) -> str:
+    return posixpath.dirname(path) or "."
+
+
+def _advertised_hosts(cluster: Cluster) -> set[str]:
+    hosts = {
+        (listener.advertised_host.or_else("") or "").lower()
+        for node in cluster.nodes
+        for listener in listeners(node)
+    }
+    return {host for host in hosts if "." in host and not is_loopback(host)}
+
+
+def _is_switched_on(old: _Identity, new: _Identity) -> bool:
+    """Return whether the head deploys what was only an option or a module in the base."""
+    if old.files.isdisjoint(new.files):
+        return False
+    if old.cluster.enabled_by:
+        return not new.cluster.enabled_by
+    is_first_use = old.is_unused and not new.is_unused and not _same_unit(old, new)
+    return is_first_use and new.environment.is_production
+
+
+def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
+    """Return whether `new` is a module, base or chart that the unit of `old` used to deploy."""
+    if old.is_standalone or old.is_unused or old.files.isdisjoint(new.entry_files):
+        return False
+    unit = new.cluster.unit
+    if new.cluster.configured.declaration or (unit and unit.is_applied):
+        return False
+    if _same_unit(old, new):
+        return False
+    if new.is_unused:
+        return True
+    if not _includes(old, new) or not old.cluster.is_kafka:
+        return False
+    if unit is None:  # If the kustomization is deleted, its manifests may be applied directly.
+        return old.entry_files <= head.used_paths
+    return old.cluster.entry_point != new.cluster.entry_point
+
+
+def _is_joined(old: _Identity, new: _Identity) -> bool:
+    """Return whether a stack of a cluster with several stacks belongs to the other one too."""
+    before, after = old.cluster, new.cluster
+    if len(before.source.stacks) < 2 and len(after.source.stacks) < 2:
+        return False
+    declarations = {before.configured.declaration, after.configured.declaration} - {""}
+    targets = {before.source.target_id, after.source.target_id} - {""}
+    if len(declarations) > 1 or len(targets) > 1:
+        return False
+    return not _stack_resources(before).isdisjoint(_stack_resources(after))
+
+
+def _stack_resources(cluster: Cluster) -> set[tuple[str, str]]:
+    parts: tuple[Topic | Acl, ...] = (*cluster.declared_topics, *cluster.acls)
+    return {(stack_of(part), part.provisioned.address) for part in parts if part.provisioned}
+
+
+def _includes(outer: _Identity, inner: _Identity) -> bool:
+    return bool(inner.entry_files) and inner.entry_files <= outer.files
+
+
+# The criteria by which two clusters are the same.
+
+_Criterion = Callable[[_Identity, _Identity], bool]
+
+
+def _same_declaration(old: _Identity, new: _Identity) -> bool:
+    return bool(new.cluster.configured.declaration) and old.cluster.id == new.cluster.id
+
+
+def _same_unit(old: _Identity, new: _Identity) -> bool:
+    return not old.units.isdisjoint(new.units)
+
+
+def _same_unit_name(old: _Identity, new: _Identity) -> bool:
+    # The units of one helmfile or ApplicationSet have the same path.
+    before, after = old.cluster.unit, new.cluster.unit
+    return before is not None and after is not None and before.name == after.name
+
+
+def _same_address(old: _Identity, new: _Identity) -> bool:
+    before, after = old.cluster.provisioned, new.cluster.provisioned
+    if before is None or after is None:
+        return old.address == new.address
+    return after.stack.destination(before.address) == after.address.removesuffix("[0]")
+
+
+def _same_name(old: _Identity, new: _Identity) -> bool:
+    return bool(old.name) and old.name == new.name
+
+
+def _same_environment(old: _Identity, new: _Identity) -> bool:
+    return old.environment.name == new.environment.name and old.is_unused == new.is_unused
+
+
+def _same_directory(old: _Identity, new: _Identity) -> bool:
+    return not set(map(_directory, old.entry_files)).isdisjoint(map(_directory, new.entry_files))
+
+
+def _share_host(old: _Identity, new: _Identity) -> bool:
+    return not old.hosts.isdisjoint(new.hosts)
+
+
+def _share_file(old: _Identity, new: _Identity) -> bool:
+    return not old.files.isdisjoint(new.files)
+
+
+def _share_node(old: _Identity, new: _Identity) -> bool:
+    names = {node.name for node in old.cluster.nodes}
+    return any(node.name in names for node in new.cluster.nodes)
+
+
+def _are_standalone(old: _Identity, new: _Identity) -> bool:
+    return old.is_standalone and new.is_standalone
+
+
+def _differ_in_inputs(old: _Identity, new: _Identity) -> bool:
+    """Return whether one unit is the other with an override file, variables or an overlay."""
+    return not _same_unit(old, new) and (_includes(old, new) or _includes(new, old))
+
+
+def _all(*criteria: _Criterion) -> _Criterion:
+    return lambda old, new: all(criterion(old, new) for criterion in criteria)
+
+
+_SAME_UNIT: tuple[_Criterion, ...] = (
+    _same_declaration,
+    _all(_same_unit_name, _same_address),
+    _all(_same_unit, _same_address, _same_environment),
+    _all(_same_unit, _same_address),
+    _all(_same_unit, _same_name),
+)
+"""The criteria for a cluster that stays in its unit, the surest first."""
+
+_SAME_DEPLOYMENT: tuple[_Criterion, ...] = (
+    _all(_same_environment, _share_host),
+    _all(_same_environment, _same_name, _share_file),
+    _all(_same_environment, _are_standalone, _share_file, _share_node),
+    _all(_same_environment, _are_standalone, _same_directory, _same_address),
+    _all(_same_environment, _same_name),
+    # The cluster or all its nodes were renamed in place.
+    _all(_same_environment, _same_unit),
+    _all(_same_environment, _differ_in_inputs),
+    # The edit or the added input changed its environment.
+    _all(_are_standalone, _same_unit),
+    _differ_in_inputs,
+)
+"""The criteria for the remaining clusters that are deployed, the surest first."""
