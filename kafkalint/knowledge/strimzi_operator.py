@@ -57,11 +57,13 @@ class Operator:
     Attributes:
         releases: Minor releases, oldest first; never empty. They may be outside the data.
         pins: Where the files install the operator.
+        constraints: The versions or ranges that the pins ask for, as written.
         follows_latest: Whether it is upgraded to every new release automatically.
     """
 
     releases: tuple[str, ...]
     pins: tuple[Origin, ...] = ()
+    constraints: frozenset[str] = frozenset()
     follows_latest: bool = False
 
     def __str__(self) -> str:
@@ -90,6 +92,13 @@ class Operator:
     def is_at_most(self, release: str) -> bool:
         """Return whether the whole range is `release` or earlier."""
         return _numbers(self.releases[-1]) <= _numbers(release)
+
+    def differs_from(self, other: Operator) -> bool:
+        """Return whether the two are certainly different releases, if only in the patch number."""
+        if set(self.releases).isdisjoint(other.releases):
+            return True
+        are_exact = all(map(_RELEASE.fullmatch, self.constraints | other.constraints))
+        return are_exact and self.constraints.isdisjoint(other.constraints)
 
     def may_run(self, kafka: str) -> bool:
         """Return whether a release in the range may support a Kafka version."""

@@ -10,6 +10,7 @@ from typing import Any
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
+from kafkalint.checks.changes.version_steps import blocking_problem
 from kafkalint.checks.quorum import quorum_config
 from kafkalint.checks.zookeeper import connection_failures
 from kafkalint.core.comparison import differs
@@ -207,10 +208,26 @@ def node_updates(transition: Transition) -> Mapping[Node, tuple[Update, ...]]:
         return {}
     by_node = {}
     for old, new in node_pairs(transition):
-        updates = [*_field_updates(old, new), *_setting_updates(old, new)]
+        updates = [
+            *_field_updates(old, new),
+            *_setting_updates(old, new),
+            *_operator_updates(transition),
+        ]
         rejected = [update for update in updates if update.is_rejected and update.is_certain]
         by_node[old] = tuple(sorted(rejected or updates, key=lambda update: not update.is_certain))
     return by_node
+
+
+def _operator_updates(transition: Transition) -> Iterator[Update]:
+    """Yield the rolling update that follows a change of Strimzi, whose images run the nodes."""
+    old, new = strimzi_kafka(transition.base), strimzi_kafka(transition.head)
+    if old is None or new is None or blocking_problem(transition):
+        return
+    before, after = old.operator, new.operator
+    if before.pins and after.pins and before.constraints != after.constraints:
+        has_own_image = not new.get("spec", "kafka", "image").is_absent
+        is_certain = before.differs_from(after) and not has_own_image
+        yield Update("recreate", "Strimzi", after.pins, is_certain)
 
 
 def _field_updates(old: Node, new: Node) -> Iterator[Update]:

@@ -24,7 +24,7 @@ from kafkalint.model.facts.health.running_cluster import metadata_level, metadat
 from kafkalint.model.facts.nodes import is_kraft
 from kafkalint.model.facts.settings import text_of
 from kafkalint.model.kubernetes.resources import HelmRelease
-from kafkalint.model.kubernetes.strimzi import KRAFT, StrimziResource
+from kafkalint.model.kubernetes.strimzi import KRAFT, OperatedResource
 
 
 @dataclass(frozen=True)
@@ -277,7 +277,7 @@ def _has_old_api(step: Step) -> bool:
     return any(
         api_removed_in(item.manifest.kind, item.manifest.version)
         for item in step.transition.head.resources
-        if isinstance(item, StrimziResource) and item.operator.is_at_least("1.0")
+        if isinstance(item, OperatedResource) and item.operator.is_at_least("1.0")
     )
 
 

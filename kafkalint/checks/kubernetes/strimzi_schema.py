@@ -15,7 +15,7 @@ from kafkalint.knowledge.strimzi_operator import ANY, ITEMS, Schema, api_removed
 from kafkalint.model import DeclaredResource
 from kafkalint.model.facts import once
 from kafkalint.model.kubernetes.objects import Field
-from kafkalint.model.kubernetes.strimzi import OperatedResource, StrimziKafka, StrimziResource
+from kafkalint.model.kubernetes.strimzi import OperatedResource, StrimziKafka
 from kafkalint.syntax import scalar
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
@@ -41,11 +41,11 @@ def outdated(resource: DeclaredResource) -> Problems:
 def removed(resource: DeclaredResource) -> Problems:
     """Yield an API version that no possible operator serves, or the fields of other versions."""
     yield from violations(resource, "field-removed", "field-not-in-operator")
-    if isinstance(resource, StrimziResource):
+    if isinstance(resource, OperatedResource):
         yield from _api_version(resource, "version-removed", is_removed=True)
 
 
-def _api_version(resource: StrimziResource, code: str, is_removed: bool) -> Problems:
+def _api_version(resource: OperatedResource, code: str, is_removed: bool) -> Problems:
     version, operator = resource.manifest.version, resource.operator
     release = api_removed_in(resource.manifest.kind, version)
     if release and operator.is_at_least(release) == is_removed:

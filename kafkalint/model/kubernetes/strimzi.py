@@ -36,7 +36,11 @@ KEPT_BY = {"ephemeral": "pod", "persistent-claim": "volume"}
 class StrimziIndex:
     """The resources of Strimzi's own kinds in all files, in order."""
 
-    def __init__(self, objects: Sequence[KubernetesObject]) -> None:
+    def __init__(
+        self, objects: Sequence[KubernetesObject], installers: Sequence[KubernetesObject]
+    ) -> None:
+        self.installers = installers
+        """The resources and documents that install the operator."""
         self._by_kind: dict[str, list[KubernetesObject]] = {}
         for resource in objects:
             self._by_kind.setdefault(resource.kind, []).append(resource)
@@ -87,7 +91,7 @@ class StrimziIndex:
             kafka = self.closest(member)
             is_stray = kafka is not None and distance(member, kafka) <= 1
             is_described = self._owners[id(member)] or any(
-                other.name == label and _share_environment(member, other)
+                other.name == label and share_environment(member, other)
                 for other in self.of_kind("Kafka")
             )
             if label and not is_described and not is_stray:
@@ -102,7 +106,7 @@ class StrimziIndex:
                 kafka
                 for kafka in self.clusters
                 if share_namespace(kafka, resource) and name in ("", kafka.name)
-                if _share_environment(resource, kafka)
+                if share_environment(resource, kafka)
             ]
             nearest = min(possible, key=lambda kafka: distance(kafka, resource), default=None)
             self._closest[key] = nearest
@@ -138,7 +142,7 @@ def _owners(
         kafka
         for kafka in clusters
         if share_namespace(resource, kafka)
-        and _share_environment(resource, kafka)
+        and share_environment(resource, kafka)
         and (label == kafka.name or _may_name(label, kafka.name, distance(resource, kafka)))
     ]
     named = [kafka for kafka in named if kafka.name == label] or named
@@ -146,7 +150,7 @@ def _owners(
     return [kafka for kafka in named if distance(resource, kafka) == least]
 
 
-def _share_environment(member: KubernetesObject, kafka: KubernetesObject) -> bool:
+def share_environment(member: KubernetesObject, kafka: KubernetesObject) -> bool:
     """Return whether a resource of one unit may be for the `Kafka` of another."""
     if member.unit is kafka.unit:
         return True

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.kubernetes import MANIFEST_READERS
-from kafkalint.readers.kubernetes.helm import helmfile_environment
 from kafkalint.syntax.manifest_files import is_named_manifest
 
 NAME = "strimzi"
@@ -26,7 +25,4 @@ def claims(path: str, content: bytes) -> bool:
 
 read = reader(f"{__name__}.resources", lambda file: "kafka.strimzi.io" in file.text.plain)
 # Topics, users and the operator are often in other overlays or releases than their Kafka.
-TRAITS = Traits(
-    context=MANIFEST_READERS,
-    group=lambda file: None if file.text.built else helmfile_environment(file) or file.unit,
-)
+TRAITS = Traits(context=MANIFEST_READERS, group=lambda file: None)

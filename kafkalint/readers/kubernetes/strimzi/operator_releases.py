@@ -9,28 +9,35 @@ from dataclasses import dataclass
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin
+from kafkalint.core.values import Origin, Span
 from kafkalint.knowledge.strimzi_operator import Operator, matching_releases
+from kafkalint.model import Unit
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
+    GROUP,
     StrimziIndex,
     distance,
     not_ready_condition,
+    share_environment,
     shared_depth,
 )
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
-from kafkalint.syntax import yaml
-from kafkalint.syntax.hcl import reader, tree
-from kafkalint.syntax.text import Text
+from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
 
 KINDS = (
-    *("Application", "Deployment", "HelmChart", "HelmRelease"),
+    *("Application", "ApplicationSet", "Deployment", "HelmChart", "HelmRelease"),
     *("Kustomization", "OCIRepository", "Subscription"),
 )
 """The resource kinds that can install the operator, or that a Flux `chartRef` refers to."""
 _NO_KIND = ""
 _CHART = "strimzi-kafka-operator"
+_VERSION_KEYS = {
+    "chart": ("version", "targetRevision"),  # Flux, Fleet, helmfile and Pulumi; Argo CD
+    "chart_ref": ("chart_version",),  # Ansible
+    "repoURL": ("targetRevision",),  # Argo CD, from an OCI registry or Strimzi's repository
+}
+"""The keys that can name a chart, and the keys beside them that hold its version."""
 _IMAGE = regex(r"strimzi/operator:([\w.]+)")
 _DOWNLOAD = regex(r"strimzi-kafka-operator/(?:releases/download/|\S*[?&]ref=)([\w.]+)")
 
@@ -42,19 +49,26 @@ class _Pin:
     follows_latest: bool = False
 
 
-def operator_of(resource: KubernetesObject, index: StrimziIndex) -> Operator:
-    """Return the releases that the nearest pins, the API version and the Kafka version allow."""
+def operator_of(
+    resource: KubernetesObject, index: StrimziIndex, kafka: KubernetesObject | None = None
+) -> Operator:
+    """Return the releases that the nearest pins, the API version and the Kafka version allow.
+
+    The operator of the resource's cluster `kafka` also serves the resource, wherever its file is.
+    """
+    served = (resource, kafka) if kafka else (resource,)
     candidates = [
         (distance(installer, resource), pin)
-        for installer in index.of_kind(*KINDS, _NO_KIND)
+        for installer in index.installers
+        if not all(_is_of_other_installation(installer, item, index) for item in served)
         for pin in _pins(installer)
-        if not _is_of_other_installation(installer, resource, index)
     ]
     nearest = min((apart for apart, _ in candidates), default=0)
     pins = [pin for apart, pin in candidates if apart == nearest] or _reported(resource)
     operator = Operator(
         matching_releases([pin.constraint for pin in pins]),
         tuple(pin.origin for pin in pins),
+        constraints=frozenset(pin.constraint for pin in pins),
         follows_latest=bool(pins) and all(pin.follows_latest for pin in pins),
     )
     spec = root(resource).get("spec")
@@ -69,34 +83,64 @@ def _reported(resource: KubernetesObject) -> list[_Pin]:
     return [_Pin(version.place, bound + version.word)] if version.is_known else []
 
 
-def other_installers(
-    files: Sequence[SourceFile], workspace: Workspace
-) -> Iterator[KubernetesObject]:
-    """Yield each Chart.yaml, helmfile and Terraform `helm_release` as an object without a kind."""
-    texts = {file.path: file.text for file in files if file.unit is None}
+def find_installers(
+    objects: Sequence[KubernetesObject], files: Sequence[SourceFile], workspace: Workspace
+) -> list[KubernetesObject]:
+    """Return the resources that install the operator, and such documents without a kind."""
+    resources = [item for item in objects if item.kind in KINDS]
+    sources = {file.path: file for file in files if file.unit is None}
     for chart in sorted({file.chart for file in files if file.chart is not None}):
         if text := read_or_none(workspace, posixpath.join(chart, "Chart.yaml")):
-            texts[text.path] = text
-    for text in texts.values():
+            sources[text.path] = SourceFile(text.path, text)
+    for file in sources.values():
+        if _CHART not in file.text.plain:
+            continue
         with suppress(InputError):  # The file's own reader reports it.
-            for document in _documents(text) if _CHART in text.plain else ():
-                yield KubernetesObject("", _NO_KIND, "", "", {}, {}, document)
+            for document in _documents(file, workspace):
+                resources.append(KubernetesObject("", _NO_KIND, "", "", {}, {}, document))
+    return [resource for resource in resources if any(_pins(resource))]
 
 
-def _documents(text: Text) -> Iterator[Mapping]:
-    if not text.path.endswith(".tf"):
-        roots = (document.root for document in yaml.read(text))
-        yield from (node for node in roots if isinstance(node, Mapping) and "kind" not in node)
+def shared_installers(
+    resources: Sequence[KubernetesObject], release: Unit | None, whole: StrimziIndex
+) -> list[KubernetesObject]:
+    """Return the installers of other scopes that serve resources which have none of their own.
+
+    `whole` has the `Kafka` resources and the installers of all scopes.
+    """
+    served = [item._replace(unit=release or item.unit) for item in resources if item.group == GROUP]
+    return [
+        installer
+        for installer in whole.installers
+        if any(
+            share_environment(installer, item)
+            and not _is_of_other_installation(installer, item, whole)
+            for item in served
+        )
+    ]
+
+
+def _documents(file: SourceFile, workspace: Workspace) -> Iterator[Mapping]:
+    if file.path.endswith(".tf"):
+        yield from _terraform_releases(file, workspace)
         return
-    for block in reader.read(text).of_type("resource"):
-        if block.labels[:1] == ("helm_release",):
-            release = Mapping(text.path, block.span)
-            # Only a literal is a pin, because the module's callers can set a variable.
-            for name, attribute in block.body.attributes.items():
-                if isinstance(attribute.value, tree.Literal):
-                    value = Scalar(text.path, attribute.span, str(attribute.value.value))
-                    release.entries[name] = Entry(Scalar(text.path, attribute.span, name), value)
-            yield release
+    for document in yaml.read(file.text):
+        nodes = document.root if isinstance(document.root, tree_node.Sequence) else [document.root]
+        yield from (node for node in nodes if isinstance(node, Mapping) and "kind" not in node)
+
+
+def _terraform_releases(file: SourceFile, workspace: Workspace) -> Iterator[Mapping]:
+    # Most runs need no Terraform evaluator, which is slow to import.
+    from kafkalint.readers.cloud.terraform.chart_versions import chart_versions
+
+    for version in chart_versions(_CHART, file, workspace):
+        origin = version.origins[0]
+        span = origin.span or Span(1, 1, 1, 1)
+        release = Mapping(file.path, span)
+        for key, text in (("chart", _CHART), ("version", version.or_else(""))):
+            value = Scalar(origin.path, span, text)
+            release.entries[key] = Entry(Scalar(origin.path, span, key), value)
+        yield release
 
 
 def _is_of_other_installation(
@@ -129,8 +173,10 @@ def _pins(installer: KubernetesObject) -> Iterator[_Pin]:
         for field in top.find(path):
             if match := pattern.search(field.word):
                 yield _Pin(field.place, match[1])
+    if installer.kind == "Deployment":  # Its label `chart` is no reference to a chart.
+        return
     for chart, version in _charts(top):
-        if posixpath.basename(chart.word) == _CHART:
+        if posixpath.basename(chart.word).removesuffix(".git") == _CHART:
             yield _Pin(version.place, version.word)
 
 
@@ -139,9 +185,25 @@ def _charts(top: Field) -> Iterator[tuple[Field, Field]]:
     spec = top.get("spec")
     for chart in (*top.get("dependencies").items(), *top.get("helmCharts").items()):
         yield chart.get("name"), chart.get("version")
-    for release in (top, spec, spec.get("chart", "spec"), *top.get("releases").items()):
-        yield release.get("chart"), release.get("version")
-    for source in (spec.get("source"), *spec.get("sources").items()):
-        yield source.get("chart"), source.get("targetRevision")
+    for release in _mappings(top):
+        for chart_key, version_keys in _VERSION_KEYS.items():
+            versions = [release.get(key) for key in version_keys]
+            written = (version for version in versions if not version.is_absent)
+            yield release.get(chart_key), next(written, versions[0])
     semver = spec.get("ref", "semver")
     yield spec.get("url"), spec.get("ref", "tag") if semver.is_absent else semver
+
+
+def _mappings(top: Field) -> Iterator[Field]:
+    """Yield every mapping of a document once, even if aliases repeat it."""
+    pending = [top]
+    seen: set[int] = set()
+    while pending:
+        field = pending.pop()
+        if id(field.node) in seen:
+            continue
+        seen.add(id(field.node))
+        if isinstance(field.node, Mapping):
+            yield field
+        pending += field.items()
+        pending += (child for _, child in field.entries())

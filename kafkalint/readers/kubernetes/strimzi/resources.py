@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import Value, known
-from kafkalint.knowledge.strimzi_operator import Operator, matching_releases
-from kafkalint.model import Acl, Cluster, DeclaredResource, Gaps, RelatedService, Topic
+from kafkalint.model import Acl, Cluster, DeclaredResource, Gaps, RelatedService, Topic, Unit
 from kafkalint.model.cluster import TOPIC_ATTRIBUTES
 from kafkalint.model.kubernetes import objects as fields
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
@@ -36,6 +35,7 @@ from kafkalint.model.kubernetes.strimzi import (
 from kafkalint.readers.containers.deployments import client_only_cluster
 from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.kubernetes.helm import helmfile_environment
 from kafkalint.readers.kubernetes.objects import read_operator_resources
 from kafkalint.readers.kubernetes.strimzi import clients as strimzi_clients
 from kafkalint.readers.kubernetes.strimzi import operator_releases
@@ -63,27 +63,51 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the Strimzi clusters in these files, with notices for invalid documents."""
     reading = Reading()
     kinds = ("ConfigMap", "StorageClass", *WORKLOAD_KINDS, *operator_releases.KINDS)
-    manifests = [file for file in files if not file.path.endswith(".tf")]
-    by_folder = read_operator_resources(manifests, reading, GROUP, kinds)
-    objects = [resource for group in by_folder.values() for resource in group]
-    resources = StrimziIndex([*objects, *operator_releases.other_installers(files, workspace)])
-
-    def add(cluster: Cluster, resource: KubernetesObject) -> None:
-        if statuses := tuple(_not_ready(cluster)):
-            cluster = replace(cluster, resources=(*cluster.resources, *statuses))
-        reading.clusters.append(cluster.in_unit(resource.unit) if resource.unit else cluster)
-
-    for kafka in resources.clusters:
-        add(_cluster(kafka, resources), kafka)
-    for client in strimzi_clients.clients(None, resources):
-        service = strimzi_clients.related_service(client)
-        declared, *connectors = _client_resources(client, None, resources)
-        if is_auditable_alone(service) or connectors or client.resource.has("version"):
-            cluster = client_only_cluster([service], "strimzi", (service.anchor.path,))
-            add(replace(cluster, resources=(declared, *connectors)), client.resource)
-    for members in resources.external_cluster_members():
-        add(_external_cluster(members[0].labels[CLUSTER_LABEL], members, resources), members[0])
+    objects: dict[Hashable, list[KubernetesObject]] = {}
+    installers: dict[Hashable, list[KubernetesObject]] = {}
+    for scope, group in _by_scope(files).items():
+        manifests = [file for file in group if not file.path.endswith(".tf")]
+        by_folder = read_operator_resources(manifests, reading, GROUP, kinds)
+        objects[scope] = [resource for folder in by_folder.values() for resource in folder]
+        installers[scope] = operator_releases.find_installers(objects[scope], group, workspace)
+    everything = [resource for resources in objects.values() for resource in resources]
+    all_installers = [installer for own in installers.values() for installer in own]
+    whole = StrimziIndex([item for item in everything if item.kind == "Kafka"], all_installers)
+    for scope, resources in objects.items():
+        release = scope if isinstance(scope, Unit) else None
+        serving = installers[scope] or operator_releases.shared_installers(
+            resources, release, whole
+        )
+        for cluster, resource in _clusters(StrimziIndex(resources, serving)):
+            if statuses := tuple(_not_ready(cluster)):
+                cluster = replace(cluster, resources=(*cluster.resources, *statuses))
+            unit = release or resource.unit
+            reading.clusters.append(cluster.in_unit(unit) if unit else cluster)
     return reading
+
+
+def _by_scope(files: Sequence[SourceFile]) -> dict[Hashable, list[SourceFile]]:
+    """Group the files whose resources can refer to each other: a Helm release is by itself."""
+    groups: dict[Hashable, list[SourceFile]] = {}
+    for file in files:
+        scope = None if file.text.built else helmfile_environment(file) or file.unit
+        groups.setdefault(scope, []).append(file)
+    return groups
+
+
+def _clusters(index: StrimziIndex) -> Iterator[tuple[Cluster, KubernetesObject]]:
+    """Yield each cluster with its main resource."""
+    for kafka in index.clusters:
+        yield _cluster(kafka, index), kafka
+    for client in strimzi_clients.clients(None, index):
+        service = strimzi_clients.related_service(client)
+        declared, *connectors = _client_resources(client, None, index)
+        depends_on_release = client.resource.has("version") or declared.operator.pins
+        if is_auditable_alone(service) or connectors or depends_on_release:
+            cluster = client_only_cluster([service], "strimzi", (service.anchor.path,))
+            yield replace(cluster, resources=(declared, *connectors)), client.resource
+    for members in index.external_cluster_members():
+        yield _external_cluster(members[0].labels[CLUSTER_LABEL], members, index), members[0]
 
 
 def _not_ready(cluster: Cluster) -> Iterator[NotReadyStatus]:
@@ -96,8 +120,9 @@ def _not_ready(cluster: Cluster) -> Iterator[NotReadyStatus]:
 
 def _client_resources(
     client: KafkaClient, kafka: DescribedKafka | None, index: StrimziIndex
-) -> Iterator[DeclaredResource]:
-    manifest, operator = client.resource, operator_releases.operator_of(client.resource, index)
+) -> Iterator[OperatedResource]:
+    manifest = client.resource
+    operator = operator_releases.operator_of(manifest, index, kafka.resource if kafka else None)
     yield StrimziClient.of(
         manifest, kafka=kafka, index=index, operator=operator, target=client.target
     )
@@ -136,8 +161,8 @@ def _member_resources(
     name: str, members: Sequence[KubernetesObject], index: StrimziIndex
 ) -> Iterator[DeclaredResource]:
     files = {member.root.path for member in members}
-    operator = Operator(matching_releases())  # It is installed with the cluster, elsewhere.
     for member in members:
+        operator = operator_releases.operator_of(member, index)
         yield StrimziResource.of(member, kafka=None, index=index, operator=operator)
     for other in index.of_kind("KafkaTopic", "KafkaUser"):
         if (

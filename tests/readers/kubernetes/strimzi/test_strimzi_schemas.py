@@ -112,6 +112,16 @@ PINS = {
     "main.tf": 'resource "helm_release" "operator" {\n chart = "CHART"\n version = "PIN"\n}\n',
     "oci.yaml": FLUX + "kind: OCIRepository\nspec: {url: 'oci://r/CHART', ref: {semver: 'PIN'}}",
     "source.yaml": FLUX + "kind: HelmChart\nspec: {chart: CHART, version: 'PIN'}",
+    "fleet.yaml": "helm: {chart: CHART, version: 'PIN'}",
+    "site.yml": "- tasks: [{kubernetes.core.helm: {chart_ref: s/CHART, chart_version: 'PIN'}}]",
+    "set.yaml": (
+        "apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nmetadata: {name: operator}\n"
+        "spec: {template: {spec: {source: {repoURL: 'oci://r/CHART', targetRevision: 'PIN'}}}}"
+    ),
+    "root.tf": (
+        'provider "helm" {}\nvariable "release" { default = "PIN" }\n'
+        'resource "helm_release" "operator" {\n chart = "CHART"\n version = var.release\n}\n'
+    ),
 }
 
 
@@ -142,6 +152,24 @@ def test_every_release_of_a_range_must_fail(tmp_path: Path, constraint: str, exp
     files = {"kafka.yaml": kafka("version: 4.1.0"), **pinned("oci.yaml", constraint)}
 
     assert ("version-not-in-operator" in outcome(tmp_path, files)) == bool(expected)
+
+
+SERVED = {
+    "topic of another cluster": (
+        "kind: KafkaTopic\nmetadata: {name: orders, labels: {strimzi.io/cluster: shared}}\nspec: {}"
+    ),
+    "bridge": "kind: KafkaBridge\nmetadata: {name: http}\nspec: {bootstrapServers: 'bus:9092'}",
+}
+
+
+@pytest.mark.parametrize("name", SERVED)
+def test_operator_serves_resources_without_their_cluster(tmp_path: Path, name: str) -> None:
+    resource = f"apiVersion: kafka.strimzi.io/v1beta2\n{SERVED[name]}"
+
+    assert (
+        outcome(tmp_path, {"app.yaml": resource, **pinned("oci.yaml", "1.0.1")})
+        == "version-removed"
+    )
 
 
 def test_starting_csv_is_only_a_floor(tmp_path: Path) -> None:
