@@ -1,0 +1,277 @@
+"""Which clusters of two revisions are the same, as the check of a pull request shows it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+from folders import commit, git, write
+
+from kafkalint.cli import run
+
+MODULE = """\
+variable "name" { default = "bus" }
+resource "aws_msk_cluster" "this" {
+  cluster_name           = var.name
+  kafka_version          = "3.9.x"
+  number_of_broker_nodes = 2
+}
+"""
+PROVIDER = 'provider "aws" { region = "eu-west-1" }\n'
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: bus}
+spec:
+  kafka:
+    replicas: 3
+    listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+    storage: {type: persistent-claim, size: 10Gi}
+  zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 1Gi}}
+"""
+NAMESPACE = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n"
+COMPOSE = """\
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    volumes: [/srv/kafka:/tmp/kraft-combined-logs]
+"""
+APPLICATION = """\
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: bus}
+spec:
+  source: {repoURL: "https://git.example.com/shop.git", path: chart}
+"""
+CHART = {"chart/Chart.yaml": "name: bus\nversion: 1.0.0\n", "chart/templates/kafka.yaml": KAFKA}
+
+
+def call(name: str, label: str = "") -> str:
+    return f'module "{label or name}" {{\n  source = "../modules/msk"\n  name = "{name}"\n}}\n'
+
+
+def topics(cluster_id: str, *names: str) -> str:
+    default = f'default = "{cluster_id}"' if cluster_id else ""
+    blocks = [
+        f'resource "confluent_kafka_topic" "{name}" {{\n  topic_name = "{name}"\n'
+        "  kafka_cluster { id = var.cluster }\n}\n"
+        for name in names
+    ]
+    return "".join([f'provider "confluent" {{}}\nvariable "cluster" {{ {default} }}\n', *blocks])
+
+
+def kustomized(directory: str) -> dict[str, str]:
+    return {
+        f"{directory}/kafka.yaml": KAFKA,
+        f"{directory}/kustomization.yaml": "resources: [kafka.yaml]",
+        "prod/namespace.yaml": NAMESPACE,
+        "prod/kustomization.yaml": f"resources: [namespace.yaml, ../{directory}]",
+    }
+
+
+@dataclass(frozen=True)
+class Result:
+    status: int
+    new_rules: set[str]
+    effects: list[tuple[str, str]]
+    comment: str
+
+
+Check = Callable[..., Result]
+
+
+@pytest.fixture
+def check(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> Check:
+    """Return a function that checks a change. An empty text deletes a file."""
+    monkeypatch.chdir(tmp_path)
+
+    def checked(base: Mapping[str, str], head: Mapping[str, str], accept: str = "") -> Result:
+        write(Path(), base)
+        revision = commit()
+        write(Path(), head)
+        for path in (path for path, text in head.items() if not text):
+            git("rm", "-f", path)
+        commit()
+        if accept:
+            git(
+                "commit", "--allow-empty", "-m", f"Kafkalint-Accept: {accept}: agreed with the team"
+            )
+        status = run(
+            ["check", "--since", revision, "--format=json", "--format=markdown=comment.md"]
+        )
+        report = json.loads(capsys.readouterr().out)
+        assert not [notice for notice in report["notices"] if notice["kind"] == "bug"]
+        return Result(
+            status,
+            {finding["rule"] for finding in report["findings"] if finding["new"]},
+            [(change["effect"], change["subject"]) for change in report["changes"]],
+            Path("comment.md").read_text(),
+        )
+
+    return checked
+
+
+WITHOUT_KAFKA = {"prod/kustomization.yaml": "resources: [namespace.yaml]"}
+REMOVALS = {
+    "module call": (
+        {"modules/msk/main.tf": MODULE, "prod/main.tf": PROVIDER + call("bus")},
+        {"prod/main.tf": PROVIDER},
+    ),
+    "root of a module with a provider": (
+        {"modules/msk/main.tf": PROVIDER + MODULE, "prod/main.tf": call("bus")},
+        {"prod/main.tf": ""},
+    ),
+    "Terragrunt unit": (
+        {
+            "modules/msk/main.tf": MODULE,
+            "prod/terragrunt.hcl": 'terraform { source = "../modules/msk" }',
+        },
+        {"prod/terragrunt.hcl": ""},
+    ),
+    "base": (kustomized("base"), WITHOUT_KAFKA),
+    "base with any name": (kustomized("messaging"), WITHOUT_KAFKA),
+    "manifest": (
+        {
+            "prod/kafka.yaml": KAFKA,
+            "prod/namespace.yaml": NAMESPACE,
+            "prod/kustomization.yaml": "resources: [namespace.yaml, kafka.yaml]",
+        },
+        WITHOUT_KAFKA,
+    ),
+    "manifest in a subdirectory": (
+        {
+            "prod/bus/kafka.yaml": KAFKA,
+            "prod/namespace.yaml": NAMESPACE,
+            "prod/kustomization.yaml": "resources: [namespace.yaml, bus/kafka.yaml]",
+        },
+        WITHOUT_KAFKA,
+    ),
+    "release of a chart": ({**CHART, "apps/bus.yaml": APPLICATION}, {"apps/bus.yaml": ""}),
+}
+
+
+@pytest.mark.parametrize("name", REMOVALS)
+def test_cluster_is_removed_although_its_files_stay(check: Check, name: str) -> None:
+    result = check(*REMOVALS[name])
+    assert (result.status, result.new_rules) == (1, {"cluster-removed"})
+    assert "new cluster" not in result.comment
+
+
+@pytest.mark.parametrize("name", REMOVALS)
+def test_one_trailer_accepts_the_removal(check: Check, name: str) -> None:
+    assert check(*REMOVALS[name], accept="deletes-data cluster bus").status == 0
+
+
+def test_first_call_of_a_module_adds_a_cluster(check: Check) -> None:
+    result = check({"modules/msk/main.tf": MODULE}, {"prod/main.tf": PROVIDER + call("orders")})
+    assert "broker-count-below-three" in result.new_rules
+    assert not result.effects
+    assert "no longer found" not in result.comment
+
+
+def test_base_that_flux_applies_directly_stays_deployed(check: Check) -> None:
+    flux = (
+        "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n"
+        "metadata: {name: bus}\nspec: {path: ./messaging}\n"
+    )
+    assert check(kustomized("messaging"), {**WITHOUT_KAFKA, "flux/bus.yaml": flux}).status == 0
+
+
+@pytest.mark.parametrize(("other", "name"), [("dev", "orders"), ("prod-us", "billing")])
+def test_cluster_of_another_root_does_not_replace_it(check: Check, other: str, name: str) -> None:
+    base = {
+        "modules/msk/main.tf": MODULE,
+        "prod/main.tf": PROVIDER + call("orders", "kafka"),
+        f"{other}/main.tf": PROVIDER,
+    }
+    head = {"prod/main.tf": PROVIDER, f"{other}/main.tf": PROVIDER + call(name, "kafka")}
+    assert "cluster-removed" in check(base, head).new_rules
+
+
+def test_moved_block_and_renamed_directory_keep_the_cluster(check: Check) -> None:
+    base = {"modules/msk/main.tf": MODULE, "prod/main.tf": PROVIDER + call("orders")}
+    head = {
+        "prod/main.tf": "",
+        "production/main.tf": PROVIDER + call("orders", "kafka"),
+        "production/moved.tf": "moved {\n  from = module.orders\n  to = module.kafka\n}\n",
+    }
+    result = check(base, head)
+    assert (result.status, result.effects) == (0, [])
+
+
+@pytest.mark.parametrize(("before", "after"), [("", "lkc-7q2x"), ("lkc-7q2x", "")])
+@pytest.mark.parametrize("deleted", [(), ("returns",)])
+def test_stacks_that_one_revision_joins_are_compared_one_by_one(
+    check: Check, before: str, after: str, deleted: tuple[str, ...]
+) -> None:
+    base = {
+        "sales/main.tf": topics("lkc-7q2x", "orders"),
+        "stock/main.tf": topics(before, "items", *deleted),
+    }
+    result = check(base, {"stock/main.tf": topics(after, "items")})
+    assert result.effects == [("deletes-data", f"topic {name}") for name in deleted]
+    assert result.status == len(deleted)
+
+
+def test_stack_that_moves_to_another_cluster_loses_its_topics(check: Check) -> None:
+    base = {
+        "sales/main.tf": topics("lkc-7q2x", "orders"),
+        "stock/main.tf": topics("lkc-7q2x", "items"),
+    }
+    result = check(base, {"stock/main.tf": topics("lkc-9z4k", "items")})
+    assert result.effects == [("deletes-data", "topic items")]
+
+
+def test_added_calls_of_a_module_get_their_own_messages_and_trailers(check: Check) -> None:
+    base = {"modules/msk/main.tf": MODULE, "prod/main.tf": call("audit")}
+    comment = check(base, {"prod/main.tf": call("audit") + call("orders") + call("stock")}).comment
+    assert "audit" not in comment
+    for name in ("orders", "stock"):
+        assert f"Kafkalint-Accept: broker-count-below-three cluster {name}: " in comment
+
+
+def test_compose_keeps_the_assumption_of_the_base(check: Check) -> None:
+    head = {"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE.replace("/srv/kafka", "/srv/new")}
+    result = check({"compose.yml": COMPOSE}, head)
+    assert "data-left-behind" in result.new_rules
+    assert "After the merge it will be assumed to be for development" in result.comment
+
+
+def test_removing_production_does_not_renew_the_findings_of_compose(check: Check) -> None:
+    result = check({"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE}, {"prod/kafka.yaml": ""})
+    assert result.new_rules == {"cluster-removed"}
+
+
+@pytest.mark.parametrize("cluster", [{"kafka.yaml": KAFKA}, CHART], ids=["manifest", "chart"])
+@pytest.mark.parametrize(("release", "status"), [("0.45.1", 0), ("0.46.0", 1)])
+def test_operator_upgrade_affects_the_cluster(
+    check: Check, cluster: dict[str, str], release: str, status: int
+) -> None:
+    operator = APPLICATION.replace(
+        "path: chart", "chart: strimzi-kafka-operator, targetRevision: 0.45.0"
+    )
+    head = {"apps/strimzi.yaml": operator.replace("0.45.0", release)}
+    result = check({**cluster, "apps/strimzi.yaml": operator}, head)
+    assert result.status == status
+    assert [effect for effect, _ in result.effects] == ["refused" if status else "restarts"]
+
+
+def test_missing_file_of_the_base_makes_the_check_incomplete(
+    check: Check, capsys: pytest.CaptureFixture[str]
+) -> None:
+    base = {
+        "prod/kafka.yaml": KAFKA,
+        "dev/compose.yml": "services: {kafka: {image: apache/kafka:4.1.0}}",
+        "notes.txt": "first",
+    }
+    check(base, {"prod/kafka.yaml": "", "notes.txt": "second"}, accept="incomplete check")
+    blob = git("rev-parse", "HEAD~2:notes.txt")
+    Path(".git/objects", blob[:2], blob[2:]).unlink()
+
+    assert run(["check", "--since", "HEAD~2", "--format=markdown"]) == 3
+    assert "partial clone" in capsys.readouterr().out
