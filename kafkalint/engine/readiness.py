@@ -284,9 +284,10 @@ def _acls(cluster: Cluster) -> Assessment:
     if iam_only.or_else(False):
         return _met("iam-only")
     members = nodes.serving_brokers(cluster)
-    # A running cluster shows its authorizer even if it hides the settings of its brokers.
-    enabled = [authorization.is_authorizing(cluster)]
-    enabled += [own for node in members if (own := authorization.has_authorizer(node)).is_known]
+    enabled = [authorization.has_authorizer(node) for node in members]
+    if cluster.running is not None:  # It shows its authorizer even if brokers hide their settings.
+        enabled = [value for value in enabled if value.is_known]
+    enabled.insert(0, authorization.is_authorizing(cluster))
     violations = {
         "no-authorizer": negate(all_of(enabled)),
         "allows-everyone": all_of(
