@@ -1,0 +1,194 @@
+"""The same cluster gets the same status on every platform that can express it."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+from folders import write
+from portable_cluster import (
+    ALLOW_EVERYONE,
+    AUTHORIZER,
+    BROKERS,
+    CLIENTS,
+    CONTROLLER,
+    LOG_DIRS,
+    MIN_ISR,
+    OFFSETS_REPLICAS,
+    RACK,
+    REPLICAS,
+    SNAPSHOT_FILE,
+    SUPER_USERS,
+    UNRESOLVED,
+    WRITERS,
+    Spec,
+)
+
+from kafkalint.cli import run
+from kafkalint.engine import requirements
+
+MET, NOT_MET, UNKNOWN = "met", "not-met", "unknown"
+
+ALL = frozenset(WRITERS)
+FILES = ALL - {"snapshot"}
+SELF_MANAGED = ALL - {"msk"}
+PER_BROKER = SELF_MANAGED - {"strimzi"}  # each broker has its own settings
+SEVERAL_HOSTS = ALL - {"compose"}
+
+
+def every(key: str, value: str) -> Spec:
+    return Spec(everywhere={key: value})
+
+
+def last(key: str, value: str) -> Spec:
+    return Spec(last={key: value})
+
+
+PLAINTEXT = {CLIENTS: "PLAINTEXT"}
+ALL_ON_LOOPBACK = Spec(everywhere=PLAINTEXT, bind={CLIENTS: "localhost", BROKERS: "127.0.0.1"})
+ONE_ON_LOOPBACK = Spec(everywhere=PLAINTEXT, bind={CLIENTS: "localhost"})
+ANONYMOUS = {**PLAINTEXT, SUPER_USERS: "User:ANONYMOUS"}
+
+
+def one_beside_unresolved(key: str, value: str) -> Spec:
+    return Spec(everywhere={key: UNRESOLVED}, last={key: value})
+
+
+TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
+    "quorum": {
+        "three of each": (Spec(), MET, ALL),
+        "two brokers": (Spec(brokers=2, voters=2, zones=("a", "b")), NOT_MET, ALL),
+        "one broker does not vote": (Spec(voters=2), NOT_MET, SELF_MANAGED),
+        "a fourth broker does not vote": (Spec(brokers=4), MET, SELF_MANAGED),
+        "unresolved": (Spec(brokers=None), UNKNOWN, FILES - {"compose"}),
+    },
+    "zones": {
+        "three": (Spec(), MET, SEVERAL_HOSTS),
+        "one machine": (Spec(), NOT_MET, ALL - SEVERAL_HOSTS),
+        "two": (Spec(brokers=4, zones=("a", "b")), NOT_MET, ALL),
+        "one": (Spec(zones=("a",)), NOT_MET, SELF_MANAGED),
+        "two voters in one": (Spec(brokers=4, zones=("a", "a", "b", "c")), NOT_MET, SELF_MANAGED),
+        "no racks": (every(RACK, ""), NOT_MET, SELF_MANAGED),
+        "one broker shares a zone": (last(RACK, "a"), NOT_MET, SELF_MANAGED),
+        "one broker has no rack": (Spec(brokers=4, last={RACK: ""}), NOT_MET, PER_BROKER),
+        "unresolved": (
+            Spec(brokers=6, everywhere={RACK: UNRESOLVED}),
+            UNKNOWN,
+            FILES & SEVERAL_HOSTS,
+        ),
+    },
+    "replication": {
+        "three": (Spec(), MET, ALL),
+        "two": (every(REPLICAS, "2"), MET, ALL),
+        "one": (every(REPLICAS, "1"), NOT_MET, ALL),
+        "one for offsets": (every(OFFSETS_REPLICAS, "1"), NOT_MET, ALL),
+        "one on one broker": (last(REPLICAS, "1"), NOT_MET, PER_BROKER),
+        "one beside unresolved": (one_beside_unresolved(REPLICAS, "1"), NOT_MET, PER_BROKER),
+        "unresolved": (every(REPLICAS, UNRESOLVED), UNKNOWN, ALL),
+        "unresolved on one broker": (last(REPLICAS, UNRESOLVED), UNKNOWN, PER_BROKER),
+    },
+    "min-isr": {
+        "two of three": (Spec(), MET, ALL),
+        "one of three": (every(MIN_ISR, "1"), NOT_MET, ALL),
+        "three of three": (every(MIN_ISR, "3"), NOT_MET, ALL),
+        "two of two": (every(REPLICAS, "2"), NOT_MET, ALL),
+        "any of two": (Spec(everywhere={REPLICAS: "2", MIN_ISR: UNRESOLVED}), NOT_MET, FILES),
+        "one on one broker": (last(MIN_ISR, "1"), NOT_MET, PER_BROKER),
+        "unresolved": (every(MIN_ISR, UNRESOLVED), UNKNOWN, ALL),
+        "unresolved on one broker": (last(MIN_ISR, UNRESOLVED), UNKNOWN, PER_BROKER),
+    },
+    "tls": {
+        "everywhere": (Spec(), MET, ALL),
+        "not for clients": (every(CLIENTS, "PLAINTEXT"), NOT_MET, ALL),
+        "only SASL": (every(CLIENTS, "SASL_PLAINTEXT"), NOT_MET, SELF_MANAGED),
+        "not for brokers": (every(BROKERS, "PLAINTEXT"), NOT_MET, ALL - {"strimzi"}),
+        "not for controllers": (every(CONTROLLER, "PLAINTEXT"), NOT_MET, PER_BROKER),
+        "not for the only controller": (
+            Spec(1, 1, last={CONTROLLER: "PLAINTEXT"}),
+            MET,
+            PER_BROKER,
+        ),
+        "not on one broker": (Spec(last=PLAINTEXT), NOT_MET, PER_BROKER),
+        "all on loopback": (ALL_ON_LOOPBACK, NOT_MET, PER_BROKER),
+        "one on loopback": (ONE_ON_LOOPBACK, MET, PER_BROKER),
+        "unresolved": (every(CLIENTS, UNRESOLVED), UNKNOWN, ALL),
+        "unresolved on one broker": (last(CLIENTS, UNRESOLVED), UNKNOWN, PER_BROKER),
+    },
+    "authentication": {
+        "SASL": (Spec(), MET, ALL),
+        "certificates": (every(CLIENTS, "SSL"), MET, SELF_MANAGED),
+        "not for clients": (every(CLIENTS, "PLAINTEXT"), NOT_MET, ALL),
+        "not for brokers": (every(BROKERS, "PLAINTEXT"), NOT_MET, PER_BROKER),
+        "not for controllers": (every(CONTROLLER, "PLAINTEXT"), MET, PER_BROKER),
+        "not on one broker": (Spec(last=PLAINTEXT), NOT_MET, PER_BROKER),
+        "optional on one broker": (last("ssl.client.auth", "requested"), NOT_MET, PER_BROKER),
+        "all on loopback": (ALL_ON_LOOPBACK, NOT_MET, PER_BROKER),
+        "one on loopback": (ONE_ON_LOOPBACK, MET, PER_BROKER),
+        "unresolved": (every(CLIENTS, UNRESOLVED), UNKNOWN, ALL),
+        "unresolved on one broker": (last(CLIENTS, UNRESOLVED), UNKNOWN, PER_BROKER),
+    },
+    "acls": {
+        "denied by default": (Spec(), MET, ALL),
+        "no authorizer": (every(AUTHORIZER, ""), NOT_MET, SELF_MANAGED),
+        "no authorizer on one broker": (last(AUTHORIZER, ""), NOT_MET, PER_BROKER),
+        "everyone allowed": (every(ALLOW_EVERYONE, "true"), NOT_MET, ALL),
+        "everyone allowed on one broker": (last(ALLOW_EVERYONE, "true"), NOT_MET, PER_BROKER),
+        "anonymous super user": (Spec(everywhere=ANONYMOUS), NOT_MET, SELF_MANAGED),
+        "anonymous super user on one broker": (Spec(last=ANONYMOUS), NOT_MET, PER_BROKER),
+        "unresolved": (every(ALLOW_EVERYONE, UNRESOLVED), UNKNOWN, ALL),
+        "unresolved on one broker": (last(AUTHORIZER, UNRESOLVED), UNKNOWN, PER_BROKER),
+    },
+    "storage": {
+        "persistent": (Spec(), MET, FILES),
+        "disks of a running cluster": (Spec(), UNKNOWN, ALL - FILES),
+        "temporary": (every(LOG_DIRS, "/tmp/kafka"), NOT_MET, SELF_MANAGED),
+        "temporary on one broker": (last(LOG_DIRS, "/tmp/kafka"), NOT_MET, SELF_MANAGED),
+        "unresolved on one broker": (last(LOG_DIRS, UNRESOLVED), UNKNOWN, SELF_MANAGED),
+    },
+    "monitoring": {
+        "three alerts": (Spec(), MET, FILES),
+        "none for replicas": (Spec(alerts=("offline", "lag")), NOT_MET, FILES),
+        "none for offline partitions": (Spec(alerts=("replicas", "lag")), NOT_MET, FILES),
+        "none for lag": (Spec(alerts=("replicas", "offline")), NOT_MET, FILES),
+        "none for one broker": (Spec(alerted_brokers=2), NOT_MET, ALL - SELF_MANAGED),
+        "no alerts in the input": (Spec(alerts=()), UNKNOWN, ALL),
+    },
+}
+"""The cluster, its status and the platforms that can express it, by requirement and case."""
+
+CASES = [
+    (requirement, case, platform)
+    for requirement, cases in TABLE.items()
+    for case, (_, _, platforms) in cases.items()
+    for platform in sorted(platforms)
+]
+
+
+@pytest.mark.parametrize(("requirement", "case", "platform"), CASES)
+def test_status(
+    requirement: str,
+    case: str,
+    platform: str,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    spec, expected, _ = TABLE[requirement][case]
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, WRITERS[platform](spec))
+    command = ["check"] if platform in FILES else ["live", "--from-snapshot", SNAPSHOT_FILE]
+
+    run([*command, "--env", "production", "--format", "json"])
+
+    report = json.loads(capsys.readouterr().out)
+    (cluster,) = report["clusters"]
+    row = next(row for row in cluster["requirements"] if row["id"] == requirement)
+    assert row["status"] == expected, row["evidence"]
+    assert bool(row["hint"]) == (expected == UNKNOWN)
+    assert not [notice for notice in report["notices"] if notice["kind"] == "bug"]
+
+
+@pytest.mark.parametrize("requirement", requirements.load())
+def test_table_has_every_status(requirement: str) -> None:
+    assert {status for _, status, _ in TABLE[requirement].values()} == {MET, NOT_MET, UNKNOWN}
