@@ -44,7 +44,7 @@ SAYING: dict[str, dict[str, str]] = {
         "no-monitoring": "no-metrics-pipeline alert-missing-under-replicated "
         "alert-missing-offline-partitions alert-missing-consumer-lag msk-monitoring-level-default",
         "single-az": "brokers-in-too-few-zones",
-        "secrets-in-clear": "secret-in-plaintext default-credentials cc-credentials-in-resource",
+        "secrets-in-clear": "secret-in-plaintext default-credentials",
     },
     "checkov": {
         "no-logs": "CKV_AWS_80",

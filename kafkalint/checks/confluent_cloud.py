@@ -5,12 +5,10 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.comparison import differs
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
+from kafkalint.core.values import all_origins, unknown
 from kafkalint.model import Cluster
-from kafkalint.model.facts import fact
 from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.managed import Credential, Grant
-from kafkalint.syntax.placeholders import placeholder
 
 _ADMIN_ROLE = regex(r"(?:Organization|Environment|CloudCluster)Admin")
 # Our list of names for deployment accounts, which need an administrator role to create resources.
@@ -54,12 +52,3 @@ def role_binding(grant: Grant) -> Problems:
     for role in roles:
         if role == "OrganizationAdmin" or (_ADMIN_ROLE.fullmatch(role) and not manages):
             yield Problem("admin-role", all_origins((grant.actions, grant.principals)), role=role)
-
-
-@fact
-def has_readable_secret(credential: Credential) -> Value[bool]:
-    """Return whether the credential's secret is in the file in clear text."""
-    secret = credential.secret
-    if secret.is_known and secret.provenance is not Provenance.SUPPLIED:
-        return secret.map(lambda text: bool(text.strip()) and placeholder(text) is None)
-    return known(False, *secret.origins)

@@ -48,7 +48,6 @@ class Credential(Entity):
     owner_kind: Value[str] = absent()
     owner: Value[str] = absent()
     encryption_key: Value[str] = absent()
-    secret: Value[str] = absent()  # what is written in the clear
     json_keys: Value[tuple[str, ...]] = absent()  # of a SCRAM secret's content
     omitted_by: Value[str] = absent()  # an association that sets the list of secrets without it
     scope: Value[str] | None = None

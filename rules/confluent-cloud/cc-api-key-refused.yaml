@@ -14,7 +14,7 @@ why: >-
 problems:
   cloud-api-key:
     title: Cloud API key is used as a Kafka API key
-    message: The {credential.name} use {credential.label}, which has no managed_resource.
+    message: Resource {credential.name} uses {credential.label}, which has no managed_resource.
     fix:
       summary: Use an API key whose managed resource is the Kafka cluster
       platforms:
@@ -30,7 +30,7 @@ problems:
             }
   other-cluster:
     title: API key belongs to another cluster
-    message: The {credential.name} use {credential.label}, which is for {actual}.
+    message: Resource {credential.name} uses {credential.label}, which is for {actual}.
     fix: Use an API key whose managed resource is {expected}.
 ko:
   title: 이 Kafka 클러스터에서 쓸 수 없는 API 키입니다

@@ -7,7 +7,7 @@ from typing import Any
 
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import platforms
-from kafkalint.model import Cluster, Gaps
+from kafkalint.model import Cluster, Gaps, RelatedService
 from kafkalint.model.managed import Credential, Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
@@ -19,10 +19,27 @@ _NAMED_BY = {
     "confluent_api_key": "managed_resource",
     "confluent_role_binding": "",
 }
-"""The block that names each resource's cluster; role bindings go to the first cluster."""
+"""The block that names each resource's cluster; other resources go to the first cluster."""
+_SECRET = ("credentials", "secret")
+_LINK_ENDS = ("source", "destination", "local", "remote")
+_SECRET_ARGUMENTS: dict[str, list[tuple[str, ...]]] = {
+    "confluent_cluster_link": [(f"{end}_kafka_cluster", *_SECRET) for end in _LINK_ENDS],
+    "confluent_connector": [
+        ("config_sensitive", "kafka.api.secret"),
+        ("config_nonsensitive", "kafka.api.secret"),
+    ],
+    "confluent_kafka_acl": [_SECRET],
+    "confluent_kafka_cluster_config": [_SECRET],
+    "confluent_kafka_mirror_topic": [("kafka_cluster", *_SECRET)],
+    "confluent_kafka_topic": [_SECRET],
+    "confluent_schema": [_SECRET],
+    "confluent_schema_registry_cluster_config": [_SECRET],
+    "confluent_subject_config": [_SECRET],
+}
+"""The paths of the arguments that take an API secret, by resource type."""
 _SERVICE = "confluent-cloud"
 _CLUSTERS = platforms.platform(_SERVICE).cluster_types
-TYPES = frozenset({*_CLUSTERS, "provider.confluent", *_NAMED_BY})
+TYPES = frozenset({*_CLUSTERS, "provider.confluent", *_NAMED_BY, *_SECRET_ARGUMENTS})
 _TIERS = ("basic", "standard", "enterprise", "freight", "dedicated")
 _ZONES = {"SINGLE_ZONE": 1, "LOW": 1, "MULTI_ZONE": 3, "HIGH": 3}
 _ALWAYS_PUBLIC = ("basic", "standard")
@@ -40,11 +57,11 @@ def clusters(stack: Stack) -> Iterator[Cluster]:
 
 def _clusters(stack: Stack) -> Iterator[Cluster]:
     described = list(stack.of_type(*_CLUSTERS))
-    left = list(stack.of_type(*_NAMED_BY))
+    left = [part for part in stack.resources if part.type in _NAMED_BY or _api_secrets(part)]
     for number, cluster in enumerate(described):
         attached = []
         for part in left:
-            block = _NAMED_BY[part.type]
+            block = _NAMED_BY.get(part.type, "")
             alone = number == 0 if block != "kafka_cluster" else len(described) == 1
             if belongs_to(part.value(block, "id"), cluster, alone):
                 attached.append(part)
@@ -55,6 +72,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
         yield Cluster(
             **_kafka.external_cluster_fields(stack, title, _SERVICE, left),
             **_topics_and_acls(left),
+            related_services=tuple(_secret_holders(left)),
             gaps=Gaps(unknown_nodes_reason=_kafka.ELSEWHERE, unknown_acls_reason=_kafka.MORE_ACLS),
             platform=_SERVICE,
             managed=Managed(_SERVICE, grants=_grants(left), credentials=_credentials(stack, left)),
@@ -76,6 +94,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
         nodes=(node,),
         files=paths((resource, *parts)),
         **_topics_and_acls(parts),
+        related_services=tuple(_secret_holders(parts)),
         gaps=Gaps(unknown_acls_reason=stack.partial or _kafka.MORE_ACLS),
         managed=Managed(
             _SERVICE,
@@ -153,6 +172,22 @@ def _topics_and_acls(parts: list[Resource]) -> dict[str, Any]:
     return {"declared_topics": tuple(topics), "acls": tuple(acls)}
 
 
+def _secret_holders(parts: list[Resource]) -> Iterator[RelatedService]:
+    for part in parts:
+        if secrets := _api_secrets(part):
+            yield RelatedService(part.address, part.anchor, settings=secrets)
+
+
+def _api_secrets(resource: Resource) -> dict[str, Value[str]]:
+    """Return the API secrets whose values are known, by argument."""
+    secrets = {}
+    for path in _SECRET_ARGUMENTS.get(resource.type, ()):
+        secret = text(resource.value(*path))
+        if secret.is_known:
+            secrets[".".join(path)] = secret.as_secret()
+    return secrets
+
+
 def _credentials(stack: Stack, parts: list[Resource]) -> tuple[Credential, ...]:
     """Return the API keys and the inline credentials of topics and ACLs."""
     keys = {api_key.address: api_key for api_key in stack.of_type("confluent_api_key")}
@@ -173,13 +208,12 @@ def _credentials(stack: Stack, parts: list[Resource]) -> tuple[Credential, ...]:
                 key = keys.get(name(label).or_else(""))
                 credentials.append(
                     Credential(
-                        f"credentials of {part.address}",
+                        part.address,
                         (secret.origins or block.origins or (part.anchor,))[0],
                         kind="inline",
                         label=name(label),
                         scope=_scope(key) if key else None,
                         target=_address(part.value("kafka_cluster", "id")).at((part.anchor,)),
-                        secret=text(secret).as_secret(),
                     )
                 )
     return tuple(credentials)

@@ -133,8 +133,32 @@ def test_a_secret_in_a_file_that_git_ignores_stays_on_this_machine(
     )
 
     assert report.clusters[0].name == "orders"
-    secrets = {"secret-in-plaintext", "cc-credentials-in-resource"}
-    assert rules(report) & secrets == (secrets if is_found else set())
+    assert ("secret-in-plaintext" in rules(report)) is is_found
+
+
+API_KEY = 'credentials {\n key = "K4TQ"\n secret = "cfltW9rb27Hd0qLx"\n}\n'
+
+
+@pytest.mark.parametrize(
+    ("kind", "body"),
+    [
+        ("confluent_kafka_topic", API_KEY),
+        ("confluent_kafka_acl", API_KEY),
+        ("confluent_schema", API_KEY),
+        ("confluent_cluster_link", f"source_kafka_cluster {{\n{API_KEY}}}\n"),
+        ("confluent_connector", 'config_sensitive = {"kafka.api.secret" = "cfltW9rb27Hd0qLx"}\n'),
+    ],
+)
+def test_literal_api_secret_is_high_and_names_its_resource(
+    audit: Audit, kind: str, body: str
+) -> None:
+    report = audit({"main.tf": f'resource "{kind}" "orders" {{\n{body}}}\n'})
+
+    (finding,) = (item for item in report.findings if item.rule.id == "secret-in-plaintext")
+    assert finding.severity.name == "HIGH"
+    assert finding.message.startswith(f"A secret of {kind}.orders is stored in plain text")
+    assert "hidden" not in finding.message
+    assert "cflt" not in finding.message
 
 
 def test_a_finding_names_the_variable_and_the_call_too(audit: Audit) -> None:
