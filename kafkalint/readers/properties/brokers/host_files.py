@@ -222,9 +222,16 @@ class HostFiles:
         return logins_from_options(self.jvm_options(folder), read)
 
     def _installed_file(self, folder: str, path: str) -> Text | None:
+        """Return the file near `folder` that is installed at `path` on the broker's host."""
         name = basename(path) if path.startswith("/") else path
-        candidates = (normpath(join(folder, near, name)) for near in _CERTIFICATE_DIRS)
-        return next(filter(None, map(partial(read_or_none, self._workspace), candidates)), None)
+        for near in _CERTIFICATE_DIRS:
+            candidate = normpath(join(folder, near, name))
+            # Reading a guessed path outside the boundary would report it; listing does not.
+            if candidate not in self._workspace.list(dirname(candidate)):
+                continue
+            if text := read_or_none(self._workspace, candidate):
+                return text
+        return None
 
     def _find_paths(self, folder: str) -> Iterator[str]:
         yield from filter(_LOGGING.search, self._workspace.list(folder))
