@@ -92,6 +92,14 @@ def items(value: Value[Any]) -> tuple[Value[Any], ...] | None:
     return value.data if isinstance(value.data, tuple) else (value,)
 
 
+def visible_items(value: Value[object]) -> tuple[Value[object], ...]:
+    """Return the members of a list; an unknown list ends with one unknown for all the others."""
+    if not value.is_unknown:
+        return items(value) or ()
+    members = value.data if isinstance(value.data, tuple) else ()
+    return (*members, unknown(value.reason, *value.origins))
+
+
 def refers_to(value: Value[Any], resource: Resource) -> bool:
     """Return whether a value refers to `resource`, by reference, ARN, ID or name."""
     if not value.is_known:

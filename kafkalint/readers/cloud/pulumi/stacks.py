@@ -467,14 +467,24 @@ def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
     if not isinstance(node, Scalar) or node.text == "[secret]":
         return Value(None, (origin,), Provenance.UNKNOWN, "a secret of the stack", True)
     if node.text == _UNKNOWN:
-        if len(sources) == 1:
-            return Value(Reference(sources[0].name, "id"), (origin,))
-        return unknown("known only after deployment", origin)
+        return _computed(name, origin, sources)
     if not node.style:
         return Value(scalar.data(node), (origin,))
     return Value(
         located_text(node, node.text, origin.logical), (origin,), sensitive=is_sensitive(name)
     )
+
+
+def _computed(name: str, origin: Origin, sources: list[State]) -> Value[object]:
+    """Return an unknown property; its only dependency identifies a value, but not a whole list."""
+    reason = "known only after deployment"
+    if len(sources) != 1:
+        return unknown(reason, origin)
+    reference: Value[object] = Value(Reference(sources[0].name, "id"), (origin,))
+    if not name.endswith("s"):  # Pulumi gives lists plural names.
+        return reference
+    members = (reference,) if snake(name) in _REFERENCED_TYPES else None
+    return Value(members, (origin,), Provenance.UNKNOWN, reason)
 
 
 # Names and shapes.

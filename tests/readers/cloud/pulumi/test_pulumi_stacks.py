@@ -119,6 +119,15 @@ def test_computed_value_with_several_dependencies_is_unknown(read: Read) -> None
     assert plain(subnets) == ["?", "?", "?"]
 
 
+def test_only_dependency_is_not_the_whole_list(read: Read) -> None:
+    made = {**ORDERS, "inputs": {"brokerNodeGroupInfo": {"clientSubnets": UNKNOWN}}}
+    stack = read({"stack.json": preview(made, resource(SUBNET, "a", {}))})
+
+    subnets = stack.resources["orders"].value("broker_node_group_info", "client_subnets")
+    assert subnets.is_unknown
+    assert [plain(item) for item in subnets.data] == ["→a.id"]
+
+
 def test_exported_stack_includes_outputs(read: Read) -> None:
     arn = "arn:aws:kafka:eu-west-1:123456789012:cluster/orders/0d0f-1"
     made = {**ORDERS, "id": arn, "outputs": {"arn": arn}, "protect": True}

@@ -11,6 +11,7 @@ from stacks import plain
 from terraform_documents import CLUSTER, Answer, change, plan, resource
 
 from kafkalint.readers.cloud.terraform import plans
+from kafkalint.readers.cloud.typed_arguments import visible_items
 
 Read = Callable[..., Answer]
 
@@ -456,3 +457,73 @@ def test_events_of_a_plan_name_the_command_to_run(read: Read) -> None:
     (notice,) = answer.notices
     assert notice.kind == "unreadable"
     assert "terraform show -json" in notice.message
+
+
+GROUP = "broker_node_group_info"
+THREE_SUBNETS = [resource(f"aws_subnet.all[{n}]", {}, index=n) for n in range(3)]
+
+
+def with_subnets(shown: list[str | None] | None, *names: str) -> dict[str, object]:
+    """Return the plan of a cluster with `count`; None stands for an unknown list or item."""
+    mask = True if shown is None else [item is None for item in shown]
+    cluster = resource(
+        CLUSTER,
+        {GROUP: [{"client_subnets": shown}]},
+        index=0,
+        sensitive_values={GROUP: [{"client_subnets": []}]},
+    )
+    return plan(
+        cluster,
+        SUBNET_A,
+        SUBNET_B,
+        *THREE_SUBNETS,
+        resource_changes=[change(CLUSTER, {GROUP: [{"client_subnets": mask}]})],
+        configuration=configured(broker_node_group_info=[{"client_subnets": references(*names)}]),
+    )
+
+
+@pytest.mark.parametrize(
+    ("names", "members"),
+    [
+        (["aws_subnet.all"], []),
+        (["aws_subnet.all", "count.index"], []),
+        (["aws_subnet.a.id", "aws_subnet.a"], ["→aws_subnet.a.id"]),
+        (["aws_subnet.a.id", "aws_subnet.b.id"], ["→aws_subnet.a.id", "→aws_subnet.b.id"]),
+    ],
+)
+def test_references_never_give_the_length_of_a_list(
+    read: Read, names: list[str], members: list[str]
+) -> None:
+    subnets = read(with_subnets(None, *names)).value(GROUP, "client_subnets")
+
+    assert subnets.is_unknown
+    assert [plain(item) for item in visible_items(subnets)] == [*members, "?"]
+
+
+@pytest.mark.parametrize(
+    ("shown", "name", "expected"),
+    [
+        ([None, None], "aws_subnet.all", ["?", "?"]),
+        ([None, None], "aws_subnet.a.id", ["?", "?"]),
+        (["subnet-1", None, None], "aws_subnet.all", ["subnet-1", "?", "?"]),
+        (["subnet-1", None], "aws_subnet.a.id", ["subnet-1", "→aws_subnet.a.id"]),
+    ],
+)
+def test_unknown_items_resolve_only_with_one_reference_each(
+    read: Read, shown: list[str | None], name: str, expected: list[str]
+) -> None:
+    assert plain(read(with_subnets(shown, name)).value(GROUP, "client_subnets")) == expected
+
+
+def test_choice_between_two_resources_is_unknown(read: Read) -> None:
+    configuration = configured(cluster_name=references("aws_subnet.a.id", "aws_subnet.b.id"))
+    document = planned({"cluster_name": True}, configuration, SUBNET_A, SUBNET_B)
+
+    assert read(document).value("cluster_name").is_unknown
+
+
+def test_variable_does_not_show_that_a_deployed_default_is_configured(read: Read) -> None:
+    cluster = resource(CLUSTER, {"arn": "arn:aws:kafka:::cluster/orders", "storage_mode": "LOCAL"})
+    document = plan(cluster, configuration=configured(storage_mode=references("var.mode")))
+
+    assert read(document).value("storage_mode").is_absent

@@ -24,6 +24,7 @@ from kafkalint.readers.cloud.typed_arguments import (
     refers_to,
     switch,
     text,
+    visible_items,
 )
 
 GIB = 1 << 30
@@ -134,7 +135,7 @@ def _secrets(stack: Stack, associations: list[Resource]) -> tuple[list[Resource]
     for association in associations:
         several = association.value("secret_arn_list")
         value = association.value("secret_arn") if several.is_absent else several
-        for item in items(value) or ([value] if value.is_unknown else ()):
+        for item in visible_items(value):
             secret = stack.find(item, "aws_secretsmanager_secret")
             if secret is not None:
                 secrets.append(secret)
@@ -299,7 +300,7 @@ def _has_scaling_policy(stack: Stack, cluster: Resource, target: Resource) -> Va
 def external_cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Cluster]:
     """Yield a placeholder cluster for resources that belong to no cluster in the stack.
 
-    If the stack has several clusters, it holds the users and grants that none of them has.
+    If the stack has several clusters, it holds the topics, users and grants that none has.
     """
     if len(described) == 1:
         return
@@ -314,7 +315,9 @@ def external_cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Clu
         managed = [known_cluster.managed for known_cluster in described if known_cluster.managed]
         covered = {(grant.name, grant.anchor) for service in managed for grant in service.grants}
         grants = tuple(grant for grant in parts.grants if (grant.name, grant.anchor) not in covered)
-        parts = Parts(users=users, grants=grants, resources=parts.resources)
+        assigned = {topic.declared_as for owner in described for topic in owner.declared_topics}
+        topics = tuple(topic for topic in parts.topics if topic.declared_as not in assigned)
+        parts = Parts(topics, users=users, grants=grants, resources=parts.resources)
     configurations = () if described else [*stack.of_type("aws_msk_configuration")]
     nodes = tuple(broker_settings.rejected_configuration_nodes(configurations))
     if any((nodes, parts.topics, parts.users, parts.grants, parts.credentials, parts.connectors)):

@@ -11,7 +11,7 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model.managed import Ingress
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import integer, items, refers_to, text
+from kafkalint.readers.cloud.typed_arguments import integer, items, refers_to, text, visible_items
 
 _RULES = ("aws_security_group_rule", "aws_vpc_security_group_ingress_rule")
 _RANGES = ("cidr_blocks", "ipv6_cidr_blocks", "cidr_ipv4", "cidr_ipv6")
@@ -29,7 +29,8 @@ def zones(
     MSK needs one subnet per zone, so a subnet with an unknown zone counts as a zone of its own.
     """
     listed = cluster.value(*path)
-    if not listed.is_known or listed.data == ():  # an empty default is meant to be overridden
+    has_length = listed.is_known and not isinstance(listed.data, Reference)
+    if not has_length or listed.data == ():  # an empty default is meant to be overridden
         return _from_broker_count(brokers, listed)
     subnets = enumerate(items(listed) or (), 1)
     return known(tuple(_zone(stack, item, n) for n, item in subnets), *listed.origins)
@@ -64,7 +65,7 @@ def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
     """Yield the inbound CIDR rules of the cluster's security groups."""
     groups = [
         group
-        for item in items(cluster.value(*path)) or ()
+        for item in visible_items(cluster.value(*path))
         if (group := stack.find(item, "aws_security_group")) is not None
     ]
     zookeeper = _has_zookeeper(cluster)
@@ -85,7 +86,8 @@ def port_fields(stack: Stack, cluster: Resource, *path: str) -> dict[str, Any]:
     """
     ranges: list[Value[Any]] = []
     origins: list[Origin] = []
-    for item in items(cluster.value(*path)) or (unknown("the security groups are not known"),):
+    listed = visible_items(cluster.value(*path))
+    for item in listed or (unknown("the security groups are not known"),):
         group = stack.find(item, "aws_security_group")
         blocks = group.blocks("ingress") if group is not None else ()
         if group is not None and not blocks:

@@ -3,15 +3,16 @@
 Plans and shown states: https://developer.hashicorp.com/terraform/internals/json-format
 State files (`terraform.tfstate`) are of format 4, which is that of Terraform 0.12 and later.
 
-A plan lists the references of each expression but not its operations. One resource is taken
-as the value and several as a list. An attribute that also depends on a computed variable, a
-condition or a local stays unknown.
+A plan lists the references of each expression but neither its operations nor its literals, so
+`slice(aws_subnet.all[*].id, 0, 2)` looks like all subnets. References therefore only identify the
+resource behind a value that the plan shows to exist. They never give the length of a list.
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from kafkalint.core import render_commands
@@ -48,6 +49,8 @@ _HIDDEN = "sensitive: Terraform does not show it"
 _ZERO_IS_UNSET = frozenset({"datapoints_to_alarm", "period", "volume_throughput"})
 
 _AFTER_APPLY = "known after apply"
+_LIST_AFTER_APPLY = "the plan does not show the items of this list; check its Terraform files"
+_OWN_KEY = frozenset({"count.index", "each.key"})
 _RESOURCE = regex(r"((?:data\.)?[a-z][\w-]*\.[\w-]+)(?:\[\"?([^\]]*?)\"?\])?(?:\.(\w+))?")
 _NO_RESOURCE = frozenset({"local", "each", "count", "path", "terraform", "self"})
 _STEP = regex(r"\[[^\]]{0,300}\]")
@@ -270,10 +273,6 @@ def apply_mask(
                 data = {**data, name: part}
         return value.with_data(data)
     if isinstance(shape, (dict, list)) and isinstance(data, tuple):
-        if isinstance(shape, list) and True in shape:  # the whole of it may be known
-            whole = change(value, path).data
-            if isinstance(whole, tuple) and len(whole) == len(shape):
-                return value.with_data(tuple(item.at(value.origins) for item in whole))
         by_index = dict(enumerate(shape)) if isinstance(shape, list) else shape
         items = (
             apply_mask(item, by_index.get(index), change, (*path, index))
@@ -296,6 +295,28 @@ def logical_path(address: str, path: Path) -> str:
 # References.
 
 
+@dataclass(frozen=True)
+class _Candidate:
+    """A resource instance that an expression refers to, and may or may not select.
+
+    Attributes:
+        is_named: Whether the argument itself names this instance and its attribute, rather than
+            a variable, an output or all instances of the resource.
+    """
+
+    instance: ResourceInstance
+    attribute: str
+    is_named: bool
+
+    @property
+    def reference(self) -> Value[object]:
+        return Value(Reference(self.instance.address, self.attribute))
+
+    @property
+    def is_computed(self) -> bool:
+        return self.instance.values.get(self.attribute) is None
+
+
 class References:
     """All expressions of a plan's configuration, and the instances that there will be."""
 
@@ -314,7 +335,29 @@ class References:
         expression = self.expression(of, path)
         if expression is False:
             return absent()
-        return self._resolve(expression, of.module, of.key) or unknown(_AFTER_APPLY)
+        candidates = self._candidates(expression, of.module)
+        if not candidates:
+            return unknown(_AFTER_APPLY)
+        if path and isinstance(path[-1], int):
+            return _list_item(candidates, _part_at(of.unknown, path[:-1]), path[-1])
+        # The masks of sensitive values show the type of an unknown collection.
+        shapes = [_part_at(mask, path) for mask in of.hidden]
+        if [] in shapes:
+            return _list_of_unknown_length(candidates)
+        if not _OWN_KEY.isdisjoint(_referenced_names(expression)):
+            candidates = self._with_same_key(candidates, of)
+        if {} in shapes or len(candidates) != 1:
+            return unknown(_AFTER_APPLY)
+        return candidates[0].reference
+
+    def _with_same_key(
+        self, candidates: list[_Candidate], of: ResourceInstance
+    ) -> list[_Candidate]:
+        """Select the counterpart of an instance if both resources have exactly the same keys."""
+        own_keys = [instance.key for instance in self.instances[of.module, of.local]]
+        if [candidate.instance.key for candidate in candidates] != own_keys:
+            return candidates
+        return [candidate for candidate in candidates if candidate.instance.key == of.key]
 
     def expression(self, of: ResourceInstance, path: Path) -> Any:
         """Return an attribute's configured expression, False if unset, or None if unknown."""
@@ -345,53 +388,40 @@ class References:
             for instance in everything
         )
 
-    def _resolve(
-        self, expression: Any, module: str, index: str | int | None = None, depth: int = 0
-    ) -> Value[Any] | None:
-        names = get_path(expression, "references")
-        if not isinstance(names, list) or depth > _MAX_DEPTH:
-            return None
-        references = _longest([name for name in names if isinstance(name, str)])
-        values: list[Value[Any]] = []
-        for name in references:
-            if name in ("count.index", "each.key") and len(references) > 1:
+    def _candidates(self, expression: object, module: str, depth: int = 0) -> list[_Candidate]:
+        """Return the instances that an expression refers to; none if it has any other input."""
+        if depth > _MAX_DEPTH:
+            return []
+        candidates: list[_Candidate] = []
+        for name in _referenced_names(expression):
+            if name in _OWN_KEY:
                 continue
-            resolved = self._resolve_name(name, module, index, depth + 1)
-            if resolved is None:
-                return None
-            values.append(resolved)
-        if len(values) < 2:
-            return values[0] if values else None
-        lists = (value.data if isinstance(value.data, tuple) else (value,) for value in values)
-        return Value(tuple(item for items in lists for item in items))
+            resolved = self._candidates_of_name(name, module, depth)
+            if not resolved:
+                return []
+            candidates += resolved
+        return candidates
 
-    def _resolve_name(
-        self, name: str, module: str, index: str | int | None, depth: int
-    ) -> Value[Any] | None:
+    def _candidates_of_name(self, name: str, module: str, depth: int) -> list[_Candidate]:
         head, _, rest = name.partition(".")
         if head == "var":
-            outer, called = module[: module.rfind("module.")].rstrip("."), calls_of(module)[-1:]
-            path = ("module_calls", *called, "expressions", rest)
-            return self._resolve(get_path(self._module(outer), *path), outer, None, depth)
+            outer = module[: module.rfind("module.")].rstrip(".")
+            path = ("module_calls", *calls_of(module)[-1:], "expressions", rest)
+            return self._candidates(get_path(self._module(outer), *path), outer, depth + 1)
         if head == "module":
             called_as, _, output = rest.partition(".")
             inner = f"{module}.module.{called_as}".lstrip(".")
             path = ("outputs", output, "expression")
-            return self._resolve(get_path(self._module(inner), *path), inner, None, depth)
+            return self._candidates(get_path(self._module(inner), *path), inner, depth + 1)
         match = _RESOURCE.fullmatch(name) if head not in _NO_RESOURCE else None
         if match is None:
-            return None
+            return []
         local, key, attribute = match.groups()
         matching = self.instances.get((module, local), [])
         if key is not None:
             matching = [instance for instance in matching if str(instance.key) == key]
-        elif attribute is None and index is not None and len(matching) > 1:
-            matching = [instance for instance in matching if instance.key == index] or matching
-        values = tuple(Value(Reference(target.address, attribute or "id")) for target in matching)
-        is_list = attribute is None and key is None and (len(matching) > 1 or index is None)
-        if is_list and matching and matching[0].key is not None:
-            return Value(values)
-        return values[0] if len(values) == 1 else None
+        is_named = depth == 0 and attribute is not None
+        return [_Candidate(instance, attribute or "id", is_named) for instance in matching]
 
     def _module(self, address: str) -> Any:
         """Return the configuration of the module at an address."""
@@ -406,10 +436,37 @@ def calls_of(address: str) -> list[str]:
     return _STEP.sub("", address).split(".")[1::2]
 
 
-def _longest(names: list[str]) -> list[str]:
-    """Drop references that are prefixes of others; Terraform lists both."""
-    return [
-        name
-        for name in dict.fromkeys(names)
-        if not any(other.startswith((f"{name}.", f"{name}[")) for other in names)
-    ]
+def _list_item(candidates: list[_Candidate], mask: object, index: int) -> Value[object]:
+    """Resolve an unknown item if the list has exactly one for each computed candidate."""
+    flags = mask if isinstance(mask, list) else []
+    computed = [candidate for candidate in candidates if candidate.is_computed]
+    if not computed or len(computed) != flags.count(True):
+        return unknown(_AFTER_APPLY)
+    return computed[flags[:index].count(True)].reference
+
+
+def _list_of_unknown_length(candidates: list[_Candidate]) -> Value[object]:
+    """Return an unknown list, with the candidates as items unless it may select among them."""
+    if len(candidates) > 1 and not all(candidate.is_named for candidate in candidates):
+        return unknown(_LIST_AFTER_APPLY)
+    members = tuple(candidate.reference for candidate in candidates)
+    return Value(members, (), Provenance.UNKNOWN, _LIST_AFTER_APPLY)
+
+
+def _part_at(mask: object, path: Path) -> object:
+    for step in path:
+        if isinstance(mask, list):
+            mask = dict(enumerate(mask))
+        mask = mask.get(step) if isinstance(mask, dict) else None
+    return mask
+
+
+def _referenced_names(expression: object) -> list[str]:
+    """Return the references of an expression, without the prefixes that follow each one."""
+    names = []
+    previous = ""
+    for name in map(str, as_list(get_path(expression, "references"))):
+        if not previous.startswith((f"{name}.", f"{name}[")):
+            names.append(name)
+        previous = name
+    return list(dict.fromkeys(names))

@@ -14,7 +14,7 @@ from kafkalint.core.values import Origin, Span, Value, known, unknown
 from kafkalint.model.cluster import StackState, without_keys
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import LocatedText
-from kafkalint.readers.cloud.json_documents import object_sources
+from kafkalint.readers.cloud.json_documents import get_path, object_sources
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.readers.cloud.terraform import module_files
 from kafkalint.readers.cloud.terraform.module_files import ModuleLoader
@@ -171,7 +171,11 @@ def _remove_aws_defaults(
     """
     mode, blocks = held.get("storage_mode"), held.get("encryption_info")
     is_default = mode is not None and mode.data == "LOCAL"
-    if is_default and not references.expression(instance, ("storage_mode",)):
+    expression = references.expression(instance, ("storage_mode",))
+    is_deployed = bool(instance.values.get("arn"))
+    # A variable may be null, and a deployed cluster then keeps the value from AWS.
+    is_configured = get_path(expression, "constant_value") if is_deployed else expression
+    if is_default and not is_configured:
         del held["storage_mode"]  # AWS reports it even for brokers that forbid setting it.
     path = ("encryption_info", "encryption_at_rest_kms_key_arn")
     for inside in blocks.data if blocks is not None and isinstance(blocks.data, tuple) else ():
