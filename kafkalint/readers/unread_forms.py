@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from pathlib import PurePosixPath
@@ -13,7 +13,7 @@ from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
-from kafkalint.readers.interface import Reading, SourceFile, Traits, Workspace
+from kafkalint.readers.interface import Reading, SourceFile, Traits, Workspace, read_or_none
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.exclusion import is_program
@@ -37,6 +37,8 @@ class _Format:
         outputs: Readers with a path pattern for the files that describe the same cluster. They
             cover the sources below the directory that precedes the match.
         unless: A pattern that shows that the markers have another purpose.
+        confirm: A test of the path that needs to parse the file or to read others. It runs only
+            if the markers match.
     """
 
     title: str
@@ -49,6 +51,7 @@ class _Format:
     outputs: tuple[tuple[str, str], ...] = ()
     action: str = "runs Kafka"
     unless: str = ""
+    confirm: Callable[[str, Workspace], bool] | None = None
 
     @property
     def reason(self) -> str:
@@ -85,6 +88,8 @@ class _Format:
         code = _COMMENT.sub(b"", content)
         first, *others = (_compiled(marker).search(code) for marker in self.markers)
         if not first or not all(others) or (self.unless and _compiled(self.unless).search(code)):
+            return None
+        if self.confirm and workspace and not self.confirm(path, workspace):
             return None
         message = f"{self.reason}; {self._advice(path, workspace)}"
         return Notice(self.kind, path, code.count(b"\n", 0, first.start()) + 1, message)
@@ -145,6 +150,67 @@ def _with_brokers(form: _Format) -> Iterator[_Format]:
     yield replace(form, markers=(_IMAGE, *form.markers), unless=_OTHER_USE_OF_IMAGE)
 
 
+def _has_broker_container(path: str, workspace: Workspace) -> bool:
+    from kafkalint.readers.kubernetes import openshift_templates  # only if there is a template
+
+    text = read_or_none(workspace, path)
+    return text is not None and openshift_templates.has_broker(text)
+
+
+def _provisions_machine(path: str, workspace: Workspace) -> bool:
+    """Return whether a script is user data by its path, or a nearby machine definition uses it."""
+    if _USER_DATA_PATH.search(path):
+        return True
+    name = re.escape(posixpath.basename(path))
+    mention = re.compile(rf"(?<![\w.-]){name}(?![\w.-])".encode())
+    for candidate in filter(_MACHINE_DEFINITION.search, _nearby_files(path, workspace)):
+        text = read_or_none(workspace, candidate)
+        if text is None:
+            continue
+        code = _COMMENT.sub(b"", text.content.encode(errors="replace"))
+        if mention.search(code) and _compiled(_PROVISIONING).search(code):
+            return True
+    return False
+
+
+def _nearby_files(path: str, workspace: Workspace) -> Iterator[str]:
+    """Yield the files of the three directories above a file, and of their subdirectories."""
+    for parent in map(str, PurePosixPath(path).parents[:3]):
+        for folder in (parent, *workspace.folders(parent)):
+            yield from workspace.list(folder)
+
+
+_OPENSHIFT = _Format(
+    "OpenShift Templates",
+    r"\.(?:ya?ml|json|template|tm?pl|j2)\Z",
+    (r"\bobjects\"? ?:", r"kind\"? ?: {0,9}[\"']?Template\b"),
+    "oc process --local -o yaml -f {file}",
+)
+_BROKER_VARIABLE = (
+    r"KAFKA_(?:CFG_)?(?:ADVERTISED_(?:LISTENERS|HOST_NAME)|PROCESS_ROLES|BROKER_ID|NODE_ID)\b"
+)
+_BROKER_SETTING = (
+    rf"{_BROKER_VARIABLE}|(?:^[ \t]{{0,40}}|\b(?:sed|echo|printf)\b[^\n]{{0,99}}?)"
+    r"(?:broker\.id|process\.roles|log\.dirs|advertised\.listeners)="
+)
+_RUNS_BROKER = (
+    rf"kafka-server-start|kafka-storage(?:\.sh)? format|{_BROKER_SETTING}"
+    rf"|systemctl[, ]{{1,2}}(?:--now )?(?:start|restart|enable)[, ]{{1,2}}(?:--now )?{_SERVICE}"
+    rf"|service {_SERVICE} (?:re)?start"
+    rf"|(?:docker|podman) run\b{_COMMAND_TEXT}(?:-p|--publish)[ =][\d.:]{{1,30}}:9092\b"
+)
+"""Commands that start or configure a broker. A download is not one: clients need Kafka's tools."""
+_PROVISIONING = (
+    r"[uU]ser[_-]?[dD]ata|custom_?[dD]ata|startup[_-]script|cloud_?init|CloudFormation::Init"
+    r"|provisioners?[ \"]|vm\.provision|commandToExecute|template_?file"
+)
+"""The arguments by which Terraform, CloudFormation, Azure, Packer and Vagrant set up a machine."""
+_MACHINE_DEFINITION = regex(r"\.(?:tf|tofu|tfvars|hcl|bicep)\Z|(?:^|/)Vagrantfile\Z")
+_USER_DATA_PATH = regex(r"(?i)(?:user[_-]?data|cloud[_-]?init)[^/]*(?:/[^/]+)?\Z")
+_CLOUD_TEMPLATE = r"\.(?:ya?ml|json|template)\Z"
+_USER_DATA = _Format(
+    "user data and provisioning scripts", "", (), outputs=(("server.properties", ""),)
+)
 _COMPOSE_TEMPLATE = _Format(
     "templates of Compose files",
     "",
@@ -225,13 +291,14 @@ _FORMATS = (
     replace(_JSONNET, markers=(r"\bkafka\.new\(", "strimzi")),
     replace(_JSONNET, markers=(rf"\bhelm\.template\([^()]{{0,200}}/{_CHART_NAME}[\"']",)),
     *_with_brokers(_Format("CUE files", r"\.cue\Z", (), "cue export {file}")),
-    *_with_brokers(
-        _Format(
-            "OpenShift Templates",
-            r"\.(?:ya?ml|json)\Z",
-            (r"\bobjects\"?:", r"kind\"?: {0,9}[\"']?Template\b"),
-            "oc process --local -o yaml -f {file}",
-        )
+    *_with_brokers(_OPENSHIFT),
+    replace(_OPENSHIFT, markers=(_BROKER_SETTING, *_OPENSHIFT.markers)),
+    replace(_OPENSHIFT, confirm=_has_broker_container),
+    replace(
+        _OPENSHIFT,
+        markers=(r"\bkind\"? ?: {0,9}[\"']?KafkaTopic\b", *_OPENSHIFT.markers),
+        action="declares topics",
+        unless="CustomResourceDefinition",
     ),
     _Format(
         "resources of ACK and Crossplane",
@@ -343,6 +410,32 @@ _FORMATS = (
         _STRIMZI,
         render_commands.KUBECTL,
     ),
+    _Format(
+        "containers within Terraform and CloudFormation",
+        rf"\.t(?:f|ofu)\Z|{_CLOUD_TEMPLATE}",
+        (
+            _BROKER_VARIABLE,
+            r"AWS::ECS::TaskDefinition|resource \"(?:aws_ecs_task_definition|docker_container"
+            r"|azurerm_container_(?:app|group)|kubernetes_(?:stateful_set|deployment))",
+        ),
+    ),
+    replace(_USER_DATA, path=_MACHINE_DEFINITION.pattern, markers=(_RUNS_BROKER, _PROVISIONING)),
+    replace(
+        _USER_DATA,
+        path=_CLOUD_TEMPLATE,
+        markers=(
+            _RUNS_BROKER,
+            _PROVISIONING,
+            r"AWS::(?:EC2|AutoScaling)::|OS::Nova::|Microsoft\.Compute/|\"builders\"",
+        ),
+    ),
+    replace(_USER_DATA, markers=(_RUNS_BROKER, r"\n(?:runcmd|bootcmd|write_files):")),
+    replace(
+        _USER_DATA,
+        path=r"\.(?:sh|bash|(?:tf)?tpl|tmpl|template|txt|sh\.\w+)\Z|(?:^|/)[^./]+\Z",
+        markers=(_RUNS_BROKER,),
+        confirm=_provisions_machine,
+    ),
     _Format("resources in scripts", _SCRIPT, _STRIMZI, render_commands.KUBECTL),
     _Format(
         "images in variables of Ansible",
@@ -371,12 +464,13 @@ _FORMATS = (
 )
 _KEYWORDS = (b"kafka", b"msk", b"cp-server", b"cp-helm-charts", b"redpanda")
 _COMMENT = regex(rb"(?m)^[ \t]*(?:#|//|/?\*).*")
+_NODE_TEMPLATE = regex(r"\.(?:properties|ya?ml)\.\w+\Z")
 _NOT_DEPLOYED = regex(r"(?:^|/)(?:__tests__|cdk\.out|\.gen)/|[._](?:test|spec|d)\.\w+\Z")
 """Unit tests and generated code."""
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Return whether the file deploys Kafka in an unsupported format."""
+    """Return whether the file may deploy Kafka in an unsupported format."""
     return _notice(path, content) is not None
 
 
@@ -411,10 +505,13 @@ def without_audited(notices: Iterable[Notice], clusters: Sequence[Cluster]) -> I
     """Yield the notices, except those of this reader about the sources of audited clusters."""
     forms = {form.reason: form for form in _FORMATS}
     inputs = {path for cluster in clusters if cluster.unit for path in cluster.unit.files}
+    node_files = {node.anchor.path for cluster in clusters for node in cluster.nodes}
     for notice in notices:
         form = forms.get(notice.message.partition("; ")[0])
         if form is None:
             yield notice
+        elif notice.path in node_files and _NODE_TEMPLATE.search(notice.path):
+            continue  # a template of properties or of a Compose file that another reader evaluated
         elif notice.path.startswith(tuple(_covered_directories(form, clusters))):
             yield notice._replace(kind="skipped")  # the output may be incomplete or outdated
         elif notice.path not in inputs:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import chdir
 from pathlib import Path
 
 import pytest
@@ -213,3 +214,75 @@ def test_synthesized_template_covers_only_its_own_project(
     write(tmp_path, {"orders/cdk.out/Orders.template.json": template})
     kinds = {notice.path: notice.kind for notice in audit_paths(["."], Options()).notices}
     assert kinds == {"orders/app.py": "skipped", "billing/app.py": "unreadable"}
+
+
+def unchecked(folder: Path, files: dict[str, str]) -> list[str]:
+    write(folder, files)
+    with chdir(folder):
+        notices = audit_paths(["."], Options()).notices
+    return [notice.path for notice in notices if notice.kind == "unreadable"]
+
+
+@pytest.mark.parametrize(
+    ("container", "is_broker"),
+    [
+        ("{name: main, image: '${REGISTRY}/${IMAGE}:${TAG}'}", True),
+        ("{name: '${IMAGE}', image: ' '}", True),
+        ("{name: main, image: '${KAFKA_IMAGE}', ports: [{containerPort: 9092}]}", True),
+        ("{image: apache/kafka, readinessProbe: {exec: {command: [kafka-topics.sh]}}}", True),
+        ("{name: main, image: '${IMAGE}', command: [connect-distributed.sh]}", False),
+        ("{name: shop, image: shop, env: [{name: KAFKA_BROKERS, value: 'kafka:9092'}]}", False),
+    ],
+)
+def test_openshift_template_is_listed_if_a_container_is_a_broker(
+    tmp_path: Path, container: str, is_broker: bool
+) -> None:
+    template = (
+        f"{OPENSHIFT}- kind: DeploymentConfig\n"
+        f"  spec: {{template: {{spec: {{containers: [{container}]}}}}}}\n"
+        "parameters: [{name: IMAGE, value: kafka}]\n"
+    )
+    assert unchecked(tmp_path, {"bus.yaml": template}) == (["bus.yaml"] if is_broker else [])
+
+
+INSTANCE = 'resource "aws_instance" "bus" {{\n  user_data = {}\n}}\n'
+EC2 = "Resources:\n  Bus:\n    Type: AWS::EC2::Instance\n    Properties:\n      UserData: COMMAND\n"
+
+
+@pytest.mark.parametrize(
+    ("command", "is_broker"),
+    [
+        ("/opt/kafka/bin/kafka-server-start.sh -daemon /etc/bus.properties", True),
+        ("systemctl enable --now kafka", True),
+        ("docker run -d -p 9092:9092 apache/kafka", True),
+        ("tar xf kafka_2.13-3.9.1.tgz && systemctl start kafka-connect", False),
+    ],
+)
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"main.tf": INSTANCE.format("<<EOF\nCOMMAND\nEOF")},
+        {"files/boot.tftpl": "COMMAND\n", "main.tf": INSTANCE.format('file("files/boot.tftpl")')},
+        {"bin/boot.sh": "COMMAND\n", "aws/main.tf": INSTANCE.format('file("../bin/boot.sh")')},
+        {"boot.sh": "COMMAND\n", "Vagrantfile": 'config.vm.provision "shell", path: "boot.sh"\n'},
+        {"user-data.sh": "COMMAND\n"},
+        {"node.yaml": "#cloud-config\nruncmd:\n  - COMMAND\n"},
+        {"stack.yaml": EC2},
+    ],
+)
+def test_machine_is_listed_if_its_provisioning_starts_a_broker(
+    tmp_path: Path, files: dict[str, str], command: str, is_broker: bool
+) -> None:
+    written = {path: text.replace("COMMAND", command) for path, text in files.items()}
+    script = next(iter(files))
+    assert unchecked(tmp_path, written) == ([script] if is_broker else [])
+
+
+def test_script_that_no_machine_uses_is_not_a_deployment(tmp_path: Path) -> None:
+    files = {"boot.sh": "systemctl start kafka\n", "main.tf": INSTANCE.format('file("reboot.sh")')}
+    assert unchecked(tmp_path, files) == []
+
+
+def test_broker_container_in_terraform_is_listed(tmp_path: Path) -> None:
+    container = 'resource "docker_container" "bus" {\n  env = ["KAFKA_PROCESS_ROLES=broker"]\n}\n'
+    assert unchecked(tmp_path, {"main.tf": container}) == ["main.tf"]
