@@ -17,6 +17,7 @@ from kafkalint.core.visible import visible
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.readers.assembly import join, report_scope
 from kafkalint.readers.assembly.monitoring import attach_alerts, attach_scrape_targets
+from kafkalint.readers.assembly.owners import merge_into_owners
 from kafkalint.workspace.workspace import Files
 
 _Observer = TypeVar("_Observer", Alert, ScrapeTarget)
@@ -45,7 +46,7 @@ def link(units: Sequence[Parts], options: Options) -> Linked:
         for parts, clusters in assembled.items()
     }
     audited: list[Cluster] = []
-    for parts, clusters in _with_observers(distinct, configuration).items():
+    for parts, clusters in _with_observers(_with_owned_parts(distinct), configuration).items():
         if not parts.unit.is_requested:
             continue
         named, selected = parts.named_files, [x for x in clusters if parts.selects(x)]
@@ -160,6 +161,21 @@ def _inputs(cluster: Cluster) -> list[str]:
 
 def _key(path: str) -> str:
     return os.path.relpath(path or ".")
+
+
+def _with_owned_parts(by_unit: _Clusters) -> _Clusters:
+    """Merge topics and ACLs into their cluster, which may be declared while they are discovered."""
+    everything: list[Cluster] = []
+    audited: list[Cluster] = []
+    for parts, clusters in by_unit.items():
+        everything += clusters
+        if parts.unit.is_requested:
+            audited += filter(parts.selects, clusters)
+    merged = merge_into_owners(everything, audited)
+    return {
+        parts: [merged[cluster] for cluster in clusters if cluster in merged]
+        for parts, clusters in by_unit.items()
+    }
 
 
 def _with_observers(by_unit: _Clusters, configuration: Configuration) -> _Clusters:

@@ -17,6 +17,7 @@ class InputKind(Enum):
     SHELL_VARIABLE = auto()
     JINJA_VARIABLE = auto()
     HELM_VALUES = auto()
+    DEPENDENCY = auto()  # the outputs of another Terragrunt unit, by the label of its block
     FILE = auto()  # or a resource such as a ConfigMap
 
 

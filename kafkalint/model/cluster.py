@@ -605,6 +605,7 @@ class Source(FieldGroup):
     target_id: str = ""  # the Confluent Cloud ID by which they refer to a cluster defined elsewhere
     is_job_service: bool = False  # a service container of a GitHub workflow job
     is_sample: bool = False  # the unchanged files of a Kafka release, whose nodes are left out
+    owner_id: str = ""  # the cluster of another unit to which its topics and ACLs belong
 
 
 class Configured(FieldGroup):

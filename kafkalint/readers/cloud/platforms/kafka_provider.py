@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any
 
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.model import Acl, Cluster, Gaps, RelatedService
 from kafkalint.model.managed import Managed
+from kafkalint.readers.assembly.owners import with_part
 from kafkalint.readers.cloud.platforms import _kafka
 from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.cloud.typed_arguments import decimal, items, read_settings, text
@@ -68,26 +68,11 @@ def merge_provider_topics(stack: Stack, clusters: Sequence[Cluster]) -> list[Clu
     """
     objects = [cluster for cluster in clusters if cluster.platform == "kafka" and not cluster.nodes]
     others = [cluster for cluster in clusters if cluster not in objects]
-    if len(objects) != 1 or len(others) != 1 or others[0].declared_topics:
+    if len(objects) != 1 or len(others) != 1:
         return [*clusters]
     if any(text(address).is_known for address in _addresses(stack)):
         return [*clusters]
-    [cluster], [provided] = others, objects
-    return [
-        replace(
-            cluster,
-            declared_topics=provided.declared_topics,
-            quotas=provided.quotas,
-            acls=(*cluster.acls, *provided.acls),
-            gaps=replace(
-                cluster.gaps,
-                unknown_acls_reason=cluster.gaps.unknown_acls_reason
-                or provided.gaps.unknown_acls_reason,
-            ),
-            related_services=(*cluster.related_services, *provided.related_services),
-            files=tuple(dict.fromkeys((*cluster.files, *provided.files))),
-        )
-    ]
+    return [with_part(others[0], objects[0])]
 
 
 def _addresses(stack: Stack) -> list[Value[Any]]:

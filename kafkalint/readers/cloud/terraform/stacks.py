@@ -21,6 +21,7 @@ from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.cloud.terraform import (
+    dependencies,
     helm_releases,
     is_unit,
     local_calls,
@@ -55,7 +56,7 @@ _REFERENCES = {
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Return the clusters of every root module among `files`."""
     reading = Reading()
-    units: list[terragrunt.Unit] = []
+    units: list[dependencies.UnitStack] = []
     deployed: list[tuple[Cluster, Stack]] = []
     with _raised_recursion_limit():
         for root, stack in module_resources.resolve_optional([*read_stacks(files, workspace)]):
@@ -65,7 +66,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             described = platforms.clusters(stack)
             clusters = [*described.clusters, *helm_releases.clusters(stack, reading.notices)]
             clusters += remote_modules.clusters(stack.name, root.remote_calls)
-            units += [root.unit] if root.unit else []
+            units += [dependencies.UnitStack(root.unit, stack)] if root.unit else []
             deployed += [(_in_unit(cluster, root), stack) for cluster in clusters]
             reading.alerts.extend(described.alerts)
             reading.notices.extend(described.notices)
@@ -75,10 +76,10 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             reading.consumed.update(
                 _included_properties_files(root, stack), _states(root, workspace)
             )
+    deployed = dependencies.with_owners(deployed, units)
     reading.clusters.extend(_join_shared(deployed))
-    reading.notices.extend(
-        terragrunt.notices((file for file in files if is_unit(file.path)), units)
-    )
+    unit_files = (file for file in files if is_unit(file.path))
+    reading.notices.extend(terragrunt.notices(unit_files, [item.unit for item in units]))
     reading.notices[:] = dict.fromkeys(reading.notices)
     return reading
 

@@ -12,6 +12,7 @@ import os
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from os.path import relpath
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -19,6 +20,7 @@ from typing import Any, NamedTuple
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span, Value, absent
@@ -29,6 +31,7 @@ from kafkalint.readers.cloud.terraform import (
     UNIT,
     is_configuration,
     is_hidden,
+    is_unit,
     mentions_kafka,
     module_files,
     remote_modules,
@@ -37,6 +40,7 @@ from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_u
 from kafkalint.readers.cloud.terraform.evaluation.scope import EvaluationContext, Scope
 from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
 from kafkalint.readers.cloud.terraform.module_files import Configuration
+from kafkalint.readers.cloud.typed_arguments import visible_items
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import hcl
 from kafkalint.syntax.hcl.tree import Block, Body, Call, Expression
@@ -60,8 +64,25 @@ _COMMANDS = ("plan", "apply")
 _IN_JSON = "Terragrunt reads the JSON beside this unit"
 _NO_PATH = regex(r"..:|\0|\$\{|^(?:github\.com|bitbucket\.org)/")
 """A remote address or a string with an unknown part."""
+_OUTPUT = regex(r"\bdependency\.([\w-]+)\.outputs\.([\w-]+)")
+_KAFKA_PROVIDER = regex(r'\bprovider\s+"?kafka"?\s*\{')
 _MAX_READ_DEPTH = 8
 """The maximum nesting of `read_terragrunt_config`."""
+
+
+@dataclass(frozen=True)
+class Dependency:
+    """Another unit that is applied first.
+
+    Attributes:
+        label: The label of its `dependency` block; "" for a path in `dependencies`.
+        folder: Its directory; None if that is unknown.
+        outputs: The names of its outputs that the dependent unit uses.
+    """
+
+    label: str
+    folder: str | None
+    outputs: frozenset[str] = frozenset()
 
 
 class Unit(NamedTuple):
@@ -70,6 +91,7 @@ class Unit(NamedTuple):
     `is_whole` means that `inputs` and `var_files` are complete, so module defaults apply.
     `is_overridden` means that any value from a file may be overridden. `remote` is the source
     of a module that is not in the repository, and `anchor` the unit's `inputs` or first line.
+    `generated_providers` are the texts of generated files that configure the Kafka provider.
     """
 
     files: Sequence[str]
@@ -81,6 +103,8 @@ class Unit(NamedTuple):
     remote: str
     anchor: Origin
     environment: str
+    dependencies: tuple[Dependency, ...]
+    generated_providers: tuple[Value[object], ...]
 
     @property
     def published(self) -> tuple[Configuration, str] | None:
@@ -161,7 +185,26 @@ def _unit(unit_file: _File, workspace: Workspace) -> Unit:
         anchor=written.origin if written else Origin(unit_file.path, Span(1, 1, 1, 1)),
         environment=declared_environment(inputs, inputs.__getitem__)
         or next(filter(None, environments), ""),
+        dependencies=tuple(_dependencies(known)),
+        generated_providers=tuple(text for part in known for text in part.generated_providers()),
     )
+
+
+def _dependencies(parts: Sequence[_File]) -> Iterator[Dependency]:
+    """Yield the dependencies of a unit, whose blocks replace included ones with the same label."""
+    folders: dict[str, str | None] = {}
+    for part in parts:
+        for block in part.body.of_type("dependency"):
+            config_path = block.body.expression("config_path")
+            if block.labels and config_path:
+                folders[block.labels[0]] = part.unit_folder(part.value(config_path))
+        for block in part.body.of_type("dependencies"):
+            for path in visible_items(part.value(block.body.expression("paths"))):
+                yield Dependency("", part.unit_folder(path))
+    used = [pair for part in parts for pair in _OUTPUT.findall(part.content)]
+    for label, folder in folders.items():
+        outputs = frozenset(output for owner, output in used if owner == label)
+        yield Dependency(label, folder, outputs)
 
 
 class _File(EvaluationContext):
@@ -178,6 +221,7 @@ class _File(EvaluationContext):
         super().__init__(budget)
         budget.spend(len(text.content) // 10)
         self.path, self.body = text.path, hcl.read(text)
+        self.content = text.content
         self.folder: str = by.folder if by else posixpath.dirname(text.path)
         self._workspace, self._by, self._depth = workspace, by, depth
         self._locals: Values = {}
@@ -200,6 +244,8 @@ class _File(EvaluationContext):
 
     def name(self, root: str, name: str) -> Value[Any]:
         elsewhere = unknown_from(f"{root}.{name} is set when Terragrunt runs")
+        if root == "dependency":
+            return unknown_from(lacking(elsewhere.reason, InputKind.DEPENDENCY, name))
         if root == "include" and (included := self.included.get(name)):
             return included.exposed()
         if root == "local" and name not in self._locals:
@@ -282,6 +328,18 @@ class _File(EvaluationContext):
         if Path(text).is_absolute() and not Path(self.folder).is_absolute():
             text = relpath(text, self.folder or ".").replace(os.sep, "/")
         return module_files.resolve_folder(self.folder, text)
+
+    def unit_folder(self, value: Value[object]) -> str | None:
+        """Resolve the path of another unit, or of its file, to its directory."""
+        path = self.path_of(value)
+        return posixpath.dirname(path) if path and is_unit(path) else path
+
+    def generated_providers(self) -> Iterator[Value[object]]:
+        """Yield the contents of the generated files that configure the Kafka provider."""
+        for block in self.body.of_type("generate"):
+            contents = block.body.expression("contents")
+            if contents and _KAFKA_PROVIDER.search(contents.source):
+                yield self.value(contents)
 
     def inputs(self) -> list[Any]:
         """Return the input maps in increasing precedence; unknown layers are not dicts."""

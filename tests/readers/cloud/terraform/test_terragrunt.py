@@ -343,3 +343,104 @@ def test_secret_among_the_locals_is_hidden(check: Check) -> None:
 
     assert report.findings
     assert not any("Zq8" in each.message for each in report.findings)
+
+
+# Topics of a dependency.
+
+
+def msk(name: str) -> str:
+    return (
+        f'resource "aws_msk_cluster" "{name}" {{\n  cluster_name = "{name}"\n}}\n'
+        f'output "{name}" {{\n  value = split(",", aws_msk_cluster.{name}.bootstrap_brokers)\n}}\n'
+    )
+
+
+def depends_on(name: str) -> str:
+    return f'dependency "{name}" {{\n  config_path = "../{name}"\n}}\n'
+
+
+def provider(servers: str) -> str:
+    return f'provider "kafka" {{\n  bootstrap_servers = {servers}\n}}\n'
+
+
+def generated(servers: str) -> str:
+    return f'generate "kafka" {{\n  contents = <<EOF\n{provider(servers)}EOF\n}}\n'
+
+
+TARGET = 'variable "target" {}\n'
+TOPIC = 'resource "kafka_topic" "refunds" {\n  name = "refunds"\n  replication_factor = 1\n}\n'
+TOPICS = TARGET + provider("var.target") + TOPIC
+MSK_TOPIC = TARGET + 'resource "aws_msk_topic" "refunds" {\n  cluster_arn = var.target\n}\n'
+CLOUD_TOPIC = 'resource "confluent_kafka_topic" "refunds" {\n  topic_name = "refunds"\n}\n'
+BOTH = depends_on("orders") + depends_on("pair")
+FROM_ORDERS = "inputs = { target = dependency.orders.outputs.orders }\n"
+ESTATE = {
+    "shared.hcl": BOTH,
+    "orders/terragrunt.hcl": "",
+    "orders/main.tf": msk("orders"),
+    "pair/terragrunt.hcl": "",
+    "pair/main.tf": msk("blue") + msk("green"),
+    "cloud/terragrunt.hcl": "",
+    "cloud/main.tf": 'resource "confluent_kafka_cluster" "this" {\n  display_name = "cloud"\n}\n',
+    "relay/terragrunt.hcl": BOTH + FROM_ORDERS,
+    "relay/main.tf": TARGET + 'output "kafka" {\n  value = var.target\n}\n',
+}
+
+
+@pytest.mark.parametrize(
+    ("unit", "module", "owner"),
+    [
+        (BOTH + FROM_ORDERS, TOPICS, "orders"),
+        (BOTH + FROM_ORDERS, MSK_TOPIC, "orders"),
+        ('include {\n  path = "../shared.hcl"\n}\n' + FROM_ORDERS, TOPICS, "orders"),
+        (BOTH + "inputs = { target = dependency.pair.outputs.green }\n", TOPICS, "green"),
+        (BOTH + generated("${jsonencode(dependency.orders.outputs.orders)}"), TOPIC, "orders"),
+        (
+            depends_on("relay") + "inputs = { target = dependency.relay.outputs.kafka }\n",
+            TOPICS,
+            "orders",
+        ),
+        ('dependencies {\n  paths = ["../orders"]\n}\n', TOPICS, "orders"),
+        (BOTH + depends_on("cloud"), CLOUD_TOPIC, "cloud"),
+    ],
+)
+def test_topics_belong_to_the_cluster_of_their_dependency(
+    check: Check, unit: str, module: str, owner: str
+) -> None:
+    report = check({**ESTATE, "topics/terragrunt.hcl": unit, "topics/main.tf": module})
+
+    assert [cluster.name for cluster in report.clusters if cluster.declared_topics] == [owner]
+
+
+@pytest.mark.parametrize(
+    ("unit", "module"),
+    [
+        (depends_on("orders") + 'inputs = { target = ["legacy:9092"] }\n', TOPICS),
+        (depends_on("orders") + generated('["legacy:9092"]'), TOPIC),
+        (
+            depends_on("orders")
+            + depends_on("dns")
+            + "inputs = { target = dependency.dns.outputs.hosts }\n",
+            TOPICS,
+        ),
+        (depends_on("orders"), CLOUD_TOPIC),
+        (depends_on("topics"), TOPICS),
+        (BOTH, TOPICS),
+        ("", msk("east") + msk("west") + MSK_TOPIC),
+    ],
+)
+def test_topics_that_may_be_for_another_cluster_are_checked_separately(
+    check: Check, unit: str, module: str
+) -> None:
+    report = check({**ESTATE, "topics/terragrunt.hcl": unit, "topics/main.tf": module})
+
+    assert [cluster.nodes for cluster in report.clusters if cluster.declared_topics] == [()]
+
+
+def test_declared_cluster_gets_the_topics_of_a_discovered_unit(check: Check) -> None:
+    check({**ESTATE, "topics/terragrunt.hcl": BOTH + FROM_ORDERS, "topics/main.tf": TOPICS})
+    Path(".kafkalint.yaml").write_text("clusters:\n  shop: {path: orders}\n")
+
+    report = audit.audit_paths(["."], audit.Options(configuration=audit.find_configuration(["."])))
+
+    assert [cluster.id for cluster in report.clusters if cluster.declared_topics] == ["shop"]
