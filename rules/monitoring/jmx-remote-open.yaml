@@ -3,10 +3,10 @@ title: Remote JMX has no authentication
 impact: exposure
 severity: {production: low, test: low, development: off}
 escalate:
-  - when: node.publishes_open_jmx
+  - when: node.runs_on_machine || node.publishes_open_jmx
     severity: {production: high, test: medium, development: low}
 for: node
-when: node.is_containerised
+when: node.is_containerised || (node.runs_on_machine && size(node.jvm_options) > 0)
 require: node.open_jmx_port == 0
 message: JMX port {node.open_jmx_port} of {node.name} has no authentication.
 anonymous-access: if-serious
@@ -17,23 +17,28 @@ why: >-
   Anyone who reaches the port can load code into the Java process. Kafka's scripts disable
   authentication and TLS for JMX by default.
 fix:
-  summary: Keep the JMX port inside the container network, or require a password and TLS for it
+  summary: Make the JMX port unreachable from other machines, or require a password and TLS for it
   note:
     - when: node.publishes_open_jmx
       text: Run the metrics collector in the same network, then stop publishing port {node.open_jmx_port}.
+    - when: node.runs_on_machine
+      text: >-
+        For a collector on the same machine, add -Dcom.sun.management.jmxremote.host=127.0.0.1 to
+        KAFKA_OPTS.
     - >-
-      To require a password, mount a JMX password file and set
+      To require a password, provide a JMX password file and set
       com.sun.management.jmxremote.authenticate=true in KAFKA_JMX_OPTS.
 ko:
   title: 원격 JMX에 인증이 없습니다
   message: "{node.name}의 JMX 포트({node.open_jmx_port})에 인증이 없습니다."
   why: 포트에 접근하면 누구나 Java 프로세스에 코드를 올릴 수 있습니다. Kafka 스크립트는 기본적으로 JMX의 인증과 TLS를 끕니다.
   fix:
-    summary: JMX 포트를 컨테이너 네트워크 안에만 두거나 비밀번호와 TLS를 요구합니다
+    summary: 다른 서버에서 JMX 포트에 접근할 수 없게 하거나 비밀번호와 TLS를 요구합니다
     note:
       - 지표 수집기를 같은 네트워크에서 실행한 뒤 {node.open_jmx_port} 포트의 게시를 중단합니다.
+      - 수집기가 같은 서버에 있으면 KAFKA_OPTS에 -Dcom.sun.management.jmxremote.host=127.0.0.1을 추가합니다.
       - >-
-        비밀번호를 요구하려면 JMX 비밀번호 파일을 마운트하고 KAFKA_JMX_OPTS에
+        비밀번호를 요구하려면 JMX 비밀번호 파일을 준비하고 KAFKA_JMX_OPTS에
         com.sun.management.jmxremote.authenticate=true를 설정합니다.
 examples:
   - bad: compose
@@ -47,6 +52,18 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             # finding:
             KAFKA_JMX_PORT: 9101
+  - bad: server.properties
+    name: a systemd unit sets only the port
+    files:
+      server.properties: |
+        broker.id=0
+        log.dirs=/var/lib/kafka
+        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      kafka.service: |
+        [Service]
+        # finding:
+        Environment=JMX_PORT=9999
+        ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
   - good: compose
     name: remote JMX is disabled by default
     text: |

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.clients import bootstrap_failure
+from kafkalint.checks.monitoring.jmx import open_jmx_port
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, derive, known, unknown
@@ -23,7 +24,6 @@ from kafkalint.model.facts.monitoring import (
     AGENT_PORT,
     exporter_of,
     exposes_metrics,
-    open_jmx_port,
     unscraped_exporters,
     watches,
 )

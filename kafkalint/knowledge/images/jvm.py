@@ -45,24 +45,21 @@ _OPEN = "-Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.
 def read(draft: ImageConfiguration, *ports: str, heap: str = _HEAP_OPTIONS) -> None:
     """Add the JVM options from the environment to `draft`, with any startup errors.
 
-    Remote JMX needs neither a password nor TLS unless KAFKA_JMX_OPTS requires them (Kafka's
-    kafka-run-class.sh and kafka-server-start.sh).
-
     Args:
         draft: The configuration to update.
         *ports: The variables that open the remote JMX port, besides JMX_PORT.
         heap: The variable that holds the heap options.
     """
-    for name in _VARIABLES:
-        value = draft.first_set(heap if name == _HEAP_OPTIONS else name)
-        if value is None and name == _HEAP_OPTIONS and (text := draft.family.heap):
-            value = draft.own(text, f"{draft.family.title} starts Java with {text}")
-        if value is not None:
-            draft.jvm_options.append(value)
+    environment = {name: draft.first_set(name) for name in _VARIABLES}
+    environment["JMX_PORT"] = draft.first_set(*ports, "JMX_PORT")
+    environment[_HEAP_OPTIONS] = draft.first_set(heap)
+    if environment[_HEAP_OPTIONS] is None and (text := draft.family.heap):
+        reason = f"{draft.family.title} starts Java with {text}"
+        environment[_HEAP_OPTIONS] = draft.own(text, reason)
+    draft.jvm_options.extend(start_script_options(environment))
     _check_heap_sizes(draft)
     _check_removed_options(draft)
     draft.refusals.extend(malformed_options(draft.environment))
-    _open_port(draft, draft.first_set(*ports, "JMX_PORT"))
     if (debugs := draft.first_set("KAFKA_DEBUG")) is not None:
         port = draft.first_set("JAVA_DEBUG_PORT") or debugs.map(lambda _: "5005")
         options = port.map(lambda number: f"-agentlib:jdwp=server=y,address={number.strip()}")
@@ -112,11 +109,22 @@ def malformed_options(environment: Mapping[str, Value[str]]) -> Iterator[Startup
             yield StartupError("jvm-option-without-dash", name, value.origins)
 
 
-def _open_port(draft: ImageConfiguration, port: Value[str] | None) -> None:
-    if port is None:
-        return
-    secured = draft.first_set("KAFKA_JMX_OPTS") is not None
-    options = "" if secured else f" {_OPEN}"
-    draft.jvm_options.append(
-        port.map(lambda number: f"-Dcom.sun.management.jmxremote.port={number.strip()}{options}")
-    )
+def start_script_options(environment: Mapping[str, Value[str] | None]) -> Iterator[Value[str]]:
+    """Yield the options that Java gets from kafka-run-class.sh, in order.
+
+    The script disables the authentication and TLS of JMX if KAFKA_JMX_OPTS is empty.
+    """
+    variables = {name: value for name, value in environment.items() if value and value.data != ""}
+    defaults = "" if "KAFKA_JMX_OPTS" in variables else f" {_OPEN}"
+    with_port = [x for x in variables.values() if "jmxremote.port=" in x.or_else("")]
+    for name in _VARIABLES:
+        if name in variables:
+            yield variables[name]
+        if name != "KAFKA_JMX_OPTS":
+            continue
+        if "JMX_PORT" in variables:
+            yield variables["JMX_PORT"].map(
+                lambda number: f"-Dcom.sun.management.jmxremote.port={number.strip()}{defaults}"
+            )
+        elif defaults and with_port:
+            yield Value(_OPEN, with_port[0].origins)

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Value, all_of, all_origins, any_of, known, unknown
+from kafkalint.core.values import Origin, Value, all_of, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.signals import is_about_kafka
 from kafkalint.model import Alert, Cluster, Node, RelatedService, ScrapeTarget, platform_of
@@ -24,7 +24,6 @@ from kafkalint.model.facts.nodes import (
     is_operated,
 )
 from kafkalint.model.facts.settings import is_set
-from kafkalint.syntax.placeholders import placeholder
 
 # Common metrics agents, recognized by their path because the jar itself is not available.
 _AGENT = regex(
@@ -85,19 +84,6 @@ def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
         if exporter not in ("", _NODE_EXPORTER) and cluster.member(target.host) is None:
             return unknown(f"{target.name} is scraped, but not in these files", target.anchor)
     return any_of([exposes_metrics(node) for node in brokers(cluster)])
-
-
-@fact
-def open_jmx_port(node: Node) -> Value[int]:
-    """Return the remote JMX port without authentication; 0 if there is none."""
-    options = [option for option in node.jvm_options if "jmxremote" in (option.get() or "")]
-    if any(placeholder(option.data) for option in options):
-        return unknown(phrase("unknown.no-value", name="the JMX port"), *all_origins(options))
-    text = " ".join(option.data for option in node.jvm_options)
-    match = _JMX_PORT.search(text)
-    if match is None or "jmxremote.authenticate=true" in text:
-        return known(0, node.anchor)
-    return known(int(match[1]), *all_origins(options))
 
 
 AGENT_PORT = regex(r"-javaagent:[^\s=]*jmx_prometheus[^\s=]*=(?:[^\s:=]*:)?(\d{1,5}):")

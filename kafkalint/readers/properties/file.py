@@ -12,6 +12,7 @@ from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.cluster import KeysUnder
 from kafkalint.model.inputs import Unit, UnreadInput
+from kafkalint.readers.properties.service_environment import ServiceFiles
 from kafkalint.syntax.properties import Property
 
 SED_MARK = "#init#"
@@ -41,6 +42,7 @@ class PropertyFile:
     is_open: bool = False  # any key may be set
     last_open_line: int = 0  # the last placeholder that may set any key
     script: UnreadInput | None = None  # a script that edits the file
+    service_files: ServiceFiles | None = None  # those that a playbook renders for its host
     _texts: dict[str, set[str | None]] = field(default_factory=dict)
     """The possible values of each key, with None for an unknown value."""
 

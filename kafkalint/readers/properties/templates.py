@@ -26,6 +26,7 @@ from kafkalint.readers.properties.ansible.role_variables import RoleVariables
 from kafkalint.readers.properties.ansible.variables import Locals, Resolved, Variables, unresolved
 from kafkalint.readers.properties.file import PropertyFile, explicit, has_placeholder_in_key
 from kafkalint.readers.properties.jinja_expressions import UnresolvedError, iterations
+from kafkalint.readers.properties.service_environment import Line
 from kafkalint.syntax import placeholders, properties
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Lines, Text
@@ -330,6 +331,23 @@ def read_template(
         else:
             file.set_conditionally(entry.key, value)
     return entries
+
+
+def read_lines(text: Text, workspace: Workspace, variables: Variables | None = None) -> list[Line]:
+    """Return every line of a unit or environment file, by default with its role's variables.
+
+    Raises InputError.
+    """
+    if variables is None:
+        variables = role = RoleVariables(text.path, workspace)
+        role.run_tasks()
+    template = _Template(text, [*_statements(text.content)], variables)
+    lines = []
+    for entry, state, is_generated, value in template.entries:
+        is_certain = state is _State.WRITTEN and not is_generated and value.is_known
+        written = value if value.is_known else Value(entry.value, value.origins, sensitive=True)
+        lines.append(Line(entry.key, written, is_certain))
+    return lines
 
 
 def _release(variables: Variables) -> Value[str]:

@@ -18,6 +18,7 @@ from kafkalint.readers.properties.ansible.variables import Locals, Resolved, def
 from kafkalint.readers.properties.brokers.host_files import release_of
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Key, combine
+from kafkalint.readers.properties.service_environment import Line
 from kafkalint.syntax.tree_node import Node, Scalar
 
 BROKERS, CONTROLLERS, ZOOKEEPER = "kafka_broker", "kafka_controller", "zookeeper"
@@ -157,7 +158,24 @@ class _Server(Host):
             self._set(
                 str(key), "{{ data }}", data=Resolved(custom[key], getattr(key, "origins", ()))
             )
+        self._file.service_files = {"kafka.service.d/override.conf": self._jmx_overrides()}
         return self._file
+
+    def _jmx_overrides(self) -> list[Line]:
+        """Return the JMX variables that the inventory adds to the service."""
+        overrides = self.evaluate(f"{{{{ {self._group}_service_environment_overrides }}}}")
+        if overrides is None or not isinstance(overrides.data, dict):
+            return []
+        lines = []
+        for name, data in overrides.data.items():
+            if name in ("JMX_PORT", "KAFKA_JMX_OPTS") or "jmxremote" in str(data):
+                value = Value(f'"{name}={data}"', getattr(name, "origins", overrides.origins))
+                lines.append(Line("Environment", value))
+        if lines:
+            # cp-ansible sets a heap of its own, so that Kafka's default does not apply.
+            heap = Value("KAFKA_HEAP_OPTS=$KAFKA_HEAP_OPTS", (self._file.anchor,))
+            lines.append(Line("Environment", heap))
+        return lines
 
     def _dictionary(self, expression: str) -> dict[str, Any]:
         result = self.evaluate(f"{{{{ {expression} }}}}")

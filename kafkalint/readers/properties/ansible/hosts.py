@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from posixpath import basename, dirname, join
 
-from kafkalint.core.errors import UnreadableError
+from kafkalint.core.errors import InputError, UnreadableError
 from kafkalint.core.limits import Budget
 from kafkalint.core.regex import regex
 from kafkalint.core.values import unknown
@@ -23,13 +24,16 @@ from kafkalint.readers.properties.ansible.variables import (
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.file_grouping import is_named_properties
 from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Lazy, UnresolvedError, combine
+from kafkalint.readers.properties.service_environment import ENVIRONMENT_FILE, Line
 from kafkalint.readers.properties.settings import read_settings
+from kafkalint.readers.properties.templates import read_lines
 from kafkalint.syntax.tree_node import Node, Scalar
 
 Layer = dict[str, Node]
 
 # Secrets usually come from a vault or the command line, so they are unknown rather than undefined.
 _VAULTED = regex(r"(?i)vault|passw|secret")
+_SERVICE_CONTENT = regex(r"kafka-server-start|kafka\.Kafka\b|KAFKA_|JMX_PORT")
 _SETTING = regex(r"(?m)^\s{0,9}([\w.-]+)\s*=")
 
 
@@ -82,6 +86,7 @@ class Host(Variables):
         self._play_hosts: list[str] = []
         self._peers: dict[str, Host] = {}
         self._written: dict[str, list[PropertyFile]] = {}
+        self._service_files: dict[str, list[Line]] = {}
 
     def definition(self, name: str) -> Resolved:
         """Evaluate the definition with the highest precedence."""
@@ -204,6 +209,9 @@ class Host(Variables):
         for local, is_certain in step.passes(self):
             source, target = (self.text(step.argument(name), local) for name in ("src", "dest"))
             paths = self._tasks.find(step, "templates", source)
+            for path in paths:
+                self._values = dict(local)
+                self._render_service_file(path, target, is_certain and len(paths) == 1)
             for path in sorted(self.site.project.templates.intersection(paths)):
                 if not is_named_properties(path) and not is_named_properties(target):
                     continue
@@ -214,7 +222,28 @@ class Host(Variables):
                     if is_certain and "{{" not in source + target and not target.endswith("/"):
                         self._written.pop(target, None)
                     file = read_settings(text, self.workspace, self)
+                    file.service_files = self._service_files
                     self._written.setdefault(target, []).append(file)
+
+    def _render_service_file(self, path: str, target: str, is_certain: bool) -> None:
+        """Render a template if it may set the environment of a broker."""
+        if is_named_properties(path):
+            return
+        name = basename(path).removesuffix(".j2")
+        if target.endswith(("/", "}}")):
+            target = join(target, name)
+        has_known_name = "kafka.service.d/" in target or ENVIRONMENT_FILE.search(target)
+        with suppress(InputError):
+            text = self.workspace.read(path)
+            if text is None or not (has_known_name or _SERVICE_CONTENT.search(text.content)):
+                return
+            lines = read_lines(text, self.workspace, self)
+            # Roles install their unit under conditions such as "the host runs systemd".
+            is_only_unit = target.endswith(".service") and target not in self._service_files
+            if not is_certain and not is_only_unit:
+                lines = [replace(line, is_certain=False) for line in lines]
+                lines = [*self._service_files.get(target, ()), *lines]
+            self._service_files[target] = lines
 
     def _edit(self, step: Step) -> None:
         """Make the settings unknown that a task may change in a rendered file."""

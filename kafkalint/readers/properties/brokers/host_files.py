@@ -20,16 +20,25 @@ from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, all_origins
 from kafkalint.knowledge import certificates, images
 from kafkalint.knowledge.certificates import PemCertificate
+from kafkalint.knowledge.images.jvm import start_script_options
 from kafkalint.knowledge.jaas import logins_from_options, read_login_files
 from kafkalint.model import RelatedService, Topic
 from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers.containers import topic_jobs
 from kafkalint.readers.interface import Workspace, read_or_none
-from kafkalint.readers.properties.file import PropertyFile, explicit
+from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.readers.properties.service_environment import (
+    ENVIRONMENT_FILE,
+    STARTS_KAFKA,
+    UNIT,
+    Line,
+    ServiceFiles,
+    broker_environment,
+)
 from kafkalint.readers.properties.settings import read_settings
-from kafkalint.syntax import properties, yaml
-from kafkalint.syntax.properties import Property
+from kafkalint.readers.properties.templates import read_lines
+from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
@@ -41,7 +50,7 @@ _NEAR = (
     *("cron.d", "../cron.d", "cron.daily", "../cron.daily", "tmpfiles.d", "../tmpfiles.d"),
 )
 _SYSTEM_DIRS = (
-    *("etc", "etc/systemd/system"),
+    *("etc", "etc/systemd/system", "etc/default", "etc/sysconfig"),
     *("etc/logrotate.d", "etc/cron.d", "etc/cron.daily", "etc/tmpfiles.d"),
 )
 """Directories to search in a copy of a host's file system."""
@@ -49,8 +58,7 @@ _ROLE_DIRS = ("../files", "../templates", "../tasks")
 _PLAYBOOK_DIRS = ("../handlers", "../../..", "../../../playbooks")
 """More directories to search if the broker's file belongs to an Ansible role."""
 _CERTIFICATE_DIRS = (".", "certs", "ssl", "../files", "../certs", "../ssl")
-_UNIT = regex(r"\.service(?:\.j2)?$")
-_STARTS_KAFKA = regex(r"kafka-server-start|kafka\.Kafka\b")
+_TEMPLATE = regex(r"\.j2$|(?:^|/)templates/[^/]+$")
 _STARTS_CLIENT = regex(r"(?m)^ExecStart=\S*kafka[-_]exporter\b")
 _HOST = regex(
     r"\.service(?:\.j2)?$|kafka[^/]*\.conf(?:\.j2)?$"
@@ -59,11 +67,9 @@ _HOST = regex(
 )
 _CONTEXT = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$")
 """Files that are not audited, but may limit logs or set JVM options."""
-_ENVIRONMENT = regex(r"(?:^|/)(?:(?:default|sysconfig)/kafka[^/]*|kafka[-_.]env(?:\.sh)?)$")
-"""Environment files that systemd or a shell loads before starting Kafka."""
 _LOGGING = regex(r"(?:^|/)(?:kafka[-_.])?(?:log4j2?\.properties|log4j2\.ya?ml)(?:\.j2)?$")
 _PLAYBOOK = regex(r"(?:^|/)(?:handlers/[^/]+|[\w.-]*(?:site|play|kafka|broker)[\w.-]*)\.ya?ml$")
-_DESCRIBING = (_HOST, _ENVIRONMENT, _LOGGING, _PLAYBOOK)
+_DESCRIBING = (_HOST, _LOGGING, _PLAYBOOK)
 _BROKERS = regex(r"(?i)kafka|broker")
 _RESTARTED = regex(r"\bstate\s{0,9}[:=]\s{0,9}[\"']?restarted")
 """An Ansible restart, which affects all hosts at once unless the play sets `serial`."""
@@ -74,7 +80,6 @@ _KEYS = regex(
     r"|.+->.+\.enabled|.+\.bootstrap\.servers|.+\.max\.request\.size"
     r"|(?:.+->.+\.)?(?:replication\.policy\.class|topics(?:\.exclude|\.blacklist)?|transforms)"
 )
-_JVM_OPTIONS = regex(r"KAFKA_\w*OPTS=")
 # The `_MAY_` patterns are deliberately broad: a default is assumed only if nothing may change it.
 _MAY_SET_HEAP = regex(
     r"(?i)heap|xmx|EnvironmentFile|Environment=\W{0,3}\{|\{%|ExecStart=\S{0,99}/(?:ba)?sh "
@@ -110,7 +115,6 @@ class _HostFile(NamedTuple):
     """A parsed host file. Fields other than `settings` and `setup` describe a systemd unit."""
 
     settings: Mapping[str, Value[str]]
-    jvm_options: tuple[Value[str], ...] = ()
     memory_limit: Value[int] = absent()
     restart: Value[str] = absent()
     release: Value[str] = absent()
@@ -125,6 +129,7 @@ class HostFiles:
         self._workspace = workspace
         self._read: dict[str, _HostFile] = {}
         self._paths = cache(lambda folder: tuple(self._find_paths(folder)))
+        self._service_files = cache(self._read_service_files)
 
     def services(self, folders: Iterable[str]) -> tuple[RelatedService, ...]:
         """Return a related service for each relevant file near `folders`."""
@@ -162,15 +167,44 @@ class HostFiles:
             topic for script in scripts if script for topic in topic_jobs.script_topics(script)
         )
 
-    def jvm_options(self, folder: str) -> tuple[Value[str], ...]:
-        """Return the JVM options that systemd passes to the nodes configured in `folder`."""
+    def jvm_options(self, folder: str, broker: PropertyFile) -> tuple[Value[str], ...]:
+        """Return the JVM options that systemd passes to a node configured in `folder`."""
+        service_files = self._service_files(folder)
+        if broker.service_files is not None:
+            static = {x: lines for x, lines in service_files.items() if not _TEMPLATE.search(x)}
+            service_files = {**static, **broker.service_files}
+        name = basename(broker.path).removesuffix(".j2")
+        options = tuple(start_script_options(broker_environment(service_files, name)))
         files = [self._file(path) for path in self._paths(folder)]
-        options = tuple(option for file in files for option in file.jvm_options)
         started = next((file.settings.get("ExecStart") for file in files if file.is_unit), None)
         if started is None or self._mention(folder, _MAY_SET_HEAP):
             return options
         reason = "kafka-server-start.sh starts Java with -Xmx1G"
         return (*options, Value("-Xmx1G", started.origins, Provenance.KAFKA, reason))
+
+    def _read_service_files(self, folder: str) -> ServiceFiles:
+        """Return the units near `folder`, with their drop-ins and environment files."""
+        paths = []
+        for path in self._paths(folder):
+            if self._file(path).is_unit:
+                drop_ins = self._workspace.list(f"{path.removesuffix('.j2')}.d")
+                paths += [path, *(x for x in drop_ins if x.endswith((".conf", ".conf.j2")))]
+            elif ENVIRONMENT_FILE.search(path) or ".service.d/" in path:
+                paths.append(path)
+        files = dict(self._lines(paths))
+        lines = [line for file in files.values() for line in file]
+        names = {basename(line.value.data) for line in lines if line.key == "EnvironmentFile"}
+        if not names:
+            return files
+        nearby = (path for place in _places(folder) for path in self._workspace.list(place))
+        loaded = [path for path in nearby if basename(path).removesuffix(".j2") in names]
+        return files | dict(self._lines(loaded))
+
+    def _lines(self, paths: Iterable[str]) -> Iterator[tuple[str, list[Line]]]:
+        for path in paths:
+            with suppress(InputError):
+                if text := self._workspace.read(path):
+                    yield path, read_lines(text, self._workspace)
 
     def _mention(self, folder: str, words: re.Pattern[str]) -> bool:
         """Return whether the path or content of a file near `folder` matches `words`."""
@@ -216,10 +250,10 @@ class HostFiles:
         is_direct = bool(units) and all(map(_STARTS_DIRECTLY.match, commands))
         return is_direct and not self._mention(folder, _MAY_ADD_OPTIONS)
 
-    def jaas(self, folder: str) -> Value[str]:
+    def jaas(self, folder: str, jvm_options: Iterable[Value[str]]) -> Value[str]:
         """Return the JAAS file that systemd passes to the nodes configured in `folder`."""
         read = partial(self._installed_file, folder)
-        return logins_from_options(self.jvm_options(folder), read)
+        return logins_from_options(jvm_options, read)
 
     def _installed_file(self, folder: str, path: str) -> Text | None:
         """Return the file near `folder` that is installed at `path` on the broker's host."""
@@ -240,16 +274,9 @@ class HostFiles:
                 text = read_or_none(self._workspace, path)
                 if place != folder and text is not None and "kafka" in text.content:
                     yield path
-        is_role = folder.endswith(("templates", "files"))
-        of_role = (*_ROLE_DIRS, *_PLAYBOOK_DIRS) if is_role else ()
-        places = [join(folder, place) for place in (*_NEAR, *of_role)]
-        above = folder
-        while above != dirname(above):
-            above = dirname(above)
-            places += [join(above, place) for place in _SYSTEM_DIRS]
-        for place in dict.fromkeys(map(normpath, places)):
+        for place in _places(folder):
             for path in self._workspace.list(place):
-                if any(kind.search(path) for kind in (*_DESCRIBING, _CONTEXT)):
+                if any(kind.search(path) for kind in (*_DESCRIBING, ENVIRONMENT_FILE, _CONTEXT)):
                     yield path
 
     def _file(self, path: str) -> _HostFile:
@@ -267,22 +294,15 @@ class HostFiles:
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
         if text.path.endswith((".yml", ".yaml")):
             return _ansible_file(text)
-        is_unit = _UNIT.search(text.path) is not None
-        if is_unit and not _STARTS_KAFKA.search(text.content):
+        is_unit = UNIT.search(text.path) is not None
+        if is_unit and not STARTS_KAFKA.search(text.content):
             client = _STARTS_CLIENT.search(text.content)
             place = (Lines(text).origin(*client.span()),) if client else ()
             return _HostFile({"ExecStart": Value(client[0], place)} if client else {})
-        if _ENVIRONMENT.search(text.path):
-            return _HostFile({}, tuple(map(explicit, filter(_is_option, properties.read(text)))))
         settings = read_settings(text, self._workspace).settings
         if "log4j2" in text.path:
             appenders = dict(_appenders_of_properties(settings))
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
-        options = [
-            explicit(entry)
-            for entry in (properties.read(text) if is_unit else ())
-            if entry.key == "Environment" and _JVM_OPTIONS.search(entry.value)
-        ]
         wanted = {key: value for key, value in settings.items() if _KEYS.fullmatch(key)}
         if not is_unit:
             return _HostFile(wanted)
@@ -294,12 +314,19 @@ class HostFiles:
         )
         restart = settings.get("Restart", by_default if started.origins else absent())
         release = release_of(settings.get("ExecStart", absent()))
-        return _HostFile(wanted, tuple(options), _memory_limit(text), restart, release, is_unit)
+        return _HostFile(wanted, _memory_limit(text), restart, release, is_unit)
 
 
-def _is_option(line: Property) -> bool:
-    """Return whether a shell line sets or exports Kafka's JVM options."""
-    return _JVM_OPTIONS.match(line.value if line.key == "export" else f"{line.key}=") is not None
+def _places(folder: str) -> list[str]:
+    """Return the directories that may hold host files of the nodes configured in `folder`."""
+    is_role = folder.endswith(("templates", "files"))
+    of_role = (*_ROLE_DIRS, *_PLAYBOOK_DIRS) if is_role else ()
+    places = [join(folder, place) for place in (*_NEAR, *of_role)]
+    above = folder
+    while above != dirname(above):
+        above = dirname(above)
+        places += [join(above, place) for place in _SYSTEM_DIRS]
+    return list(dict.fromkeys(map(normpath, places)))
 
 
 def _memory_limit(unit: Text) -> Value[int]:

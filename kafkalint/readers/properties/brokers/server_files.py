@@ -292,6 +292,7 @@ class BrokerFile(Member):
     def node(self, name: str, beside: HostFiles) -> Node:
         """Build the node that this file configures."""
         release = self._release(beside.release(self.folder))
+        jvm_options = beside.jvm_options(self.folder, self.file)
         return Node(
             name=name,
             anchor=self.file.anchor,
@@ -304,9 +305,9 @@ class BrokerFile(Member):
             unread=self.file.unread,
             host=self._host(),
             replicas=self._replicas(),
-            jvm_options=beside.jvm_options(self.folder),
+            jvm_options=jvm_options,
             has_all_jvm_options=beside.has_all_jvm_options(self.folder),
-            jaas=beside.jaas(self.folder),
+            jaas=beside.jaas(self.folder, jvm_options),
             memory_limit=beside.memory_limit(self.folder),
             restart=beside.restart(self.folder),
             certificates=beside.certificates(self.file.settings, self.folder),
