@@ -170,14 +170,15 @@ class HostFiles:
     def jvm_options(self, folder: str, broker: PropertyFile) -> tuple[Value[str], ...]:
         """Return the JVM options that systemd passes to a node configured in `folder`."""
         service_files = self._service_files(folder)
-        if broker.service_files is not None:
+        if broker.service_files:  # Otherwise another playbook may install the unit.
             static = {x: lines for x, lines in service_files.items() if not _TEMPLATE.search(x)}
             service_files = {**static, **broker.service_files}
         name = basename(broker.path).removesuffix(".j2")
         options = tuple(start_script_options(broker_environment(service_files, name)))
         files = [self._file(path) for path in self._paths(folder)]
         started = next((file.settings.get("ExecStart") for file in files if file.is_unit), None)
-        if started is None or self._mention(folder, _MAY_SET_HEAP):
+        may_set_heap = any("-Xmx" in option.or_else("-Xmx") for option in options)
+        if started is None or may_set_heap or self._mention(folder, _MAY_SET_HEAP):
             return options
         reason = "kafka-server-start.sh starts Java with -Xmx1G"
         return (*options, Value("-Xmx1G", started.origins, Provenance.KAFKA, reason))
