@@ -29,7 +29,8 @@ class Drift(NamedTuple):
 @pytest.fixture(scope="module")
 def cluster(newest: Kafka, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     folder = tmp_path_factory.mktemp("drift")
-    with shapes.three_racks(newest, folder, {"log.retention.hours": "168"}) as running:
+    settings = {"log.retention.hours": "168", "log.dirs": "data"}  # reported as an absolute path
+    with shapes.three_racks(newest, folder, settings) as running:
         yield running
 
 
@@ -38,7 +39,7 @@ def differences(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> set[Drift]
     folder = next(iter(cluster.nodes.values())).folder.parent
     monkeypatch.chdir(folder)
     snapshot = looking.take(cluster.settings)
-    options = audit.Options(select=("drift",), exclude=("data/",))
+    options = audit.Options(select=("drift", "data-left-behind"), exclude=("data/",))
     report = audit.audit_against(
         model.cluster(snapshot), notices.snapshot_notices(snapshot), ["."], options
     )

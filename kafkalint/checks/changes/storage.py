@@ -16,7 +16,12 @@ from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import node_id
 from kafkalint.model.facts.settings import image_family
-from kafkalint.model.facts.storage.data_directories import directories, storage_kind
+from kafkalint.model.facts.storage.data_directories import (
+    configured_log_directories,
+    directories,
+    normalize_path,
+    storage_kind,
+)
 from kafkalint.model.facts.storage.volumes import (
     data_location,
     definition_of,
@@ -161,6 +166,7 @@ def _move(directory: Directory, targets: Sequence[Directory]) -> Problem:
     is_possible = _is_declared_ephemeral(directory) or not (
         source and all(map(data_location, targets))
     )
+    is_possible = is_possible or any(_may_be_same_path(directory, other) for other in targets)
     return Problem(
         code, origins, name=old.name, before=before, after=after, is_possible=is_possible
     )
@@ -176,7 +182,30 @@ def _holders(directory: Directory, successors: Sequence[Node]) -> list[Node]:
         node
         for node in (head.nodes if is_shared else successors)
         if any(location.may_be(data_location(target)) for target in directories(node))
+        or any(_is_running_from(directory, target) for target in directories(node))
     ]
+
+
+def _may_be_same_path(one: Directory, other: Directory) -> bool:
+    """Return whether some working directory on a machine makes a relative path the absolute one."""
+    if one.node.container or other.node.container:
+        return False
+    paths = [normalize_path(directory.path.or_else("")) for directory in (one, other)]
+    absolute = [path for path in paths if path.startswith("/")]
+    relative = [path for path in paths if not path.startswith("/")]
+    if not absolute or not relative:
+        return False
+    suffix = "".join(f"/{part}" for part in relative[0].split("/") if part not in (".", ".."))
+    return absolute[0].endswith(suffix)
+
+
+def _is_running_from(reported: Directory, written: Directory) -> bool:
+    """Return whether a running broker resolved this relative path to the one that it reports."""
+    broker = reported.node
+    if broker.cluster.running is None or not _may_be_same_path(reported, written):
+        return False
+    configured = {normalize_path(x.path.or_else("")) for x in configured_log_directories(broker)}
+    return normalize_path(written.path.or_else("")) in configured
 
 
 def _changed_ids(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:

@@ -53,6 +53,11 @@ def directories(node: Node) -> tuple[Directory, ...]:
             node, "dataDir"
         )
         return (*snapshots, *_configured_directory(node, "dataLogDir", "journal"))
+    return configured_log_directories(node)
+
+
+def configured_log_directories(node: Node) -> tuple[Directory, ...]:
+    """Return the log and metadata directories as the settings of a Kafka node spell them."""
     logs = effective(node, "log.dirs")
     key = "log.dirs"
     if logs.is_absent or (logs.is_known and not logs.data):
