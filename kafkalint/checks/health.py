@@ -11,6 +11,7 @@ from kafkalint.core.values import Value, absent, all_origins, any_of, derive, kn
 from kafkalint.core.visible import visible
 from kafkalint.model import Cluster, ConsumerGroup, Directory, Member, Node, Partition, Topic
 from kafkalint.model.facts import fact, once_per_key, subject
+from kafkalint.model.facts.availability.failure_formulas import quorum_continues
 from kafkalint.model.facts.availability.racks import rack
 from kafkalint.model.facts.health import running_cluster
 from kafkalint.model.facts.health.partition_state import (
@@ -33,6 +34,7 @@ from kafkalint.model.facts.health.running_cluster import (
     total_lag,
 )
 from kafkalint.model.facts.nodes import brokers, controllers
+from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.storage.disk_capacity import (
     disk_bytes,
@@ -176,8 +178,12 @@ def active_controller(cluster: Cluster) -> Problems:
         return
     if cluster.running and cluster.running.has_quorum:
         yield Problem("no-majority", active.origins)
-    elif down := voters_down(cluster):
-        yield Problem("voters-down", active.origins, down=down, count=len(controllers(cluster)))
+        return
+    down = voters_down(cluster)
+    votes = quorum(cluster)
+    count = max(len(controllers(cluster)), votes.size.or_else(0) if votes else 0)
+    if down and not quorum_continues(count, len(down)):
+        yield Problem("voters-down", active.origins, down=down, count=count)
     else:
         yield Problem("no-response", active.origins)
 

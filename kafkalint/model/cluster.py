@@ -286,7 +286,9 @@ class Running(Record):
         quorum_error: Why the query failed; "" if it succeeded or the brokers do not offer it.
         active_controller: The ID of the quorum leader, or of the controller in ZooKeeper mode.
         unreachable: The IDs of the brokers to which the connection failed.
-        has_controller: False if no controller responds, so that broker metadata is stale.
+        has_controller: False if no controller responds, or a majority of the voters is down.
+        unfenced_down: The IDs of the brokers that are down although the metadata lists them as up.
+        is_metadata_stale: Whether leaders and in-sync replicas may be out of date.
         moving: The number of partitions being reassigned.
         unresponsive: "hung" or "unreachable" by ID, for the brokers that did not respond.
         unknown_groups_reason: Why more consumer groups may exist; "" if all were listed.
@@ -306,6 +308,8 @@ class Running(Record):
     active_controller: int | None = None
     unreachable: frozenset[int] = frozenset()
     has_controller: Value[bool] = absent()
+    unfenced_down: frozenset[int] = frozenset()
+    is_metadata_stale: bool = False
     moving: Value[int] = absent()
     unresponsive: dict[int, str] = field(default_factory=dict)
     unknown_groups_reason: str = ""

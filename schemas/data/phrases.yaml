@@ -484,9 +484,9 @@ unknown.cluster:
 unknown.some-brokers:
   en: not reported by every broker
   ko: 보고하지 않은 브로커가 있음
-unknown.controller:
-  en: no controller responds
-  ko: 응답하는 컨트롤러가 없음
+unknown.stale-metadata:
+  en: the metadata may be stale
+  ko: 메타데이터가 최신이 아닐 수 있음
 unknown.min-isr:
   en: min.insync.replicas was not read
   ko: min.insync.replicas를 읽지 못함

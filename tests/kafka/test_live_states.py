@@ -22,13 +22,15 @@ from harness.acls import ON_EVERYTHING, allow
 from harness.cluster import SECONDS, Cluster, wait_until
 from harness.consuming import member, produce
 from harness.installation import Kafka
+from harness.ports import LOOPBACK, free_port
 from harness.secured import secured
 from harness.shapes import Place
 from harness.tools import Tools, java_properties
 
 from kafkalint.readers.live import model, notices
+from kafkalint.readers.live.client.connection_settings import Settings
 from kafkalint.readers.live.cluster_reading import take
-from kafkalint.readers.live.model import running_state
+from kafkalint.readers.live.model import liveness
 from kafkalint.readers.live.snapshot import Snapshot
 from kafkalint.reporters import Style, load
 
@@ -177,11 +179,29 @@ def test_summary_shows_current_outages(cluster: Cluster, state: State) -> None:
     assert ("-->" in text.partition("NOT READY")[0]) is (state.put is not healthy)
 
 
+@pytest.mark.parametrize("is_leader", [True, False])
+def test_quorum_is_met_with_one_reachable_broker(cluster: Cluster, is_leader: bool) -> None:
+    quorum = looking.take(cluster.settings).quorum
+    assert quorum is not None
+    reachable = next(x.id for x in quorum.voters if (x.id == quorum.leader) is is_leader)
+    addresses = {node.id: f"{LOOPBACK}:{node.port}" for node in cluster.nodes.values()}
+    bootstrap = addresses.pop(reachable)
+    closed = {address: f"{LOOPBACK}:{free_port()}" for address in addresses.values()}
+
+    text = screen(looking.take_by(Settings((bootstrap,), connect_to=closed)))
+
+    assert_in_order(text, ("1 of 4 brokers up", "✓ Quorum"))
+
+
 def test_lost_quorum_is_reported_first(cluster: Cluster) -> None:
     settings = looking.settings_of(cluster.settings)
-    cluster.kill(1, 3)
+    cluster.kill(1)
+    wait_until(lambda: cluster.brokers_seen() == {2, 3, 4}, "broker 1 is fenced")
+    cluster.agree()
+    cluster.kill(3)
     snapshot = take(settings, 60, 10)
-    while running_state.has_controller(snapshot).data:  # the last one takes a while to notice
+    assert liveness.assess(snapshot).is_quorum_lost
+    while snapshot.quorum is not None:  # the last one takes a while to resign
         snapshot = take(settings, 60, 10)
     taken = writable(cluster)
     cluster.start_nodes((1, 3))

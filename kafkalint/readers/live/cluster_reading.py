@@ -182,7 +182,8 @@ class _Reading:
             if number not in fenced and (place := reached.reachable.get(number))
         )
         reader.brokers = {broker.id: reached.reachable[broker.id] for broker in serving}
-        return self._submit_tasks(reader, replace(cluster, brokers=serving, refusals=()))
+        unreached = tuple(_unreached(reached))
+        return self._submit_tasks(reader, replace(cluster, brokers=serving, refusals=unreached))
 
     def _submit_tasks(self, reader: Reader, cluster: Snapshot) -> dict[Future[Any], str]:
         """Submit all tasks and return their futures with their names."""

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import NamedTuple
 
+from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Undecided, Value, all_of, all_origins, derive, known, unknown
 from kafkalint.model import Cluster, Node, Quorum, Topic
@@ -216,6 +217,8 @@ def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
     for node in controllers(quorum.cluster) if quorum.kind == "kraft-running" else ():
         node.host.need()  # the address of a voter may belong to a tunnel
     hosts = Counter(voter.host.lower() for voter in quorum.voters)
+    if quorum.cluster.running and quorum.kind == "kraft-static" and any(map(is_loopback, hosts)):
+        return unknown("the voters are on loopback, possibly through tunnels", quorum.anchor)
     is_filled_in = any(count > 1 and placeholder(host) for host, count in hosts.items())
     if is_filled_in or len(quorum.voters) != quorum.size.or_else(None):
         return unknown("these files do not say which machine runs each voter", quorum.anchor)

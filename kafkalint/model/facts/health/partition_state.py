@@ -87,6 +87,12 @@ def brokers_down(cluster: Cluster) -> frozenset[int]:
     return frozenset(broker_id(node) for node in down)
 
 
+def stale_metadata_reason(cluster: Cluster) -> str:
+    """Return why more partitions may have a problem than the metadata shows, or ""."""
+    is_stale = cluster.running is not None and cluster.running.is_metadata_stale
+    return phrase("unknown.stale-metadata") if is_stale else ""
+
+
 def broker_id(node: Node) -> int:
     """Return node.id or broker.id as a number; -1 if unknown."""
     value = effective(node, "node.id")
@@ -197,8 +203,8 @@ def topics_affected(partition_problem: PartitionProblem) -> Value[tuple[str, ...
     doubtful = [answer for answer in answers if answer.is_unknown]
     if doubtful:
         return unknown(doubtful[0].reason, *all_origins(doubtful))
-    if cluster.gaps.unknown_topics_reason:
-        return unknown(cluster.gaps.unknown_topics_reason, partition_problem.anchor)
+    if reason := cluster.gaps.unknown_topics_reason or stale_metadata_reason(cluster):
+        return unknown(reason, partition_problem.anchor)
     return known((), partition_problem.anchor)
 
 

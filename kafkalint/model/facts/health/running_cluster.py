@@ -14,7 +14,12 @@ from kafkalint.model import Cluster, ConsumerGroup, Directory, Member, Node, Par
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authorization import ANONYMOUS
 from kafkalint.model.facts.availability.failure_formulas import quorum_continues
-from kafkalint.model.facts.health.partition_state import broker_id, brokers_down, is_refusing
+from kafkalint.model.facts.health.partition_state import (
+    broker_id,
+    brokers_down,
+    is_refusing,
+    stale_metadata_reason,
+)
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.retention import cleanup_policy, retention_bytes, retention_ms
 from kafkalint.model.facts.topics import min_isr, topics_by_name
@@ -24,7 +29,7 @@ SILENT_SECONDS = 10  # five times controller.quorum.fetch.timeout.ms
 # partition replicas (replica.lag.time.max.ms); the count allows for a burst of metadata changes.
 BEHIND_SECONDS = 30
 BEHIND_RECORDS = 10_000
-_FETCH_TIMEOUT_SECONDS = 2  # the default of controller.quorum.fetch.timeout.ms
+FETCH_TIMEOUT_SECONDS = 2  # the default of controller.quorum.fetch.timeout.ms
 _DANGEROUS = ("all", "alter", "alter_configs", "cluster_action", "create", "delete")
 """Operations that change the cluster (kafka.server.KafkaApis, ControllerApis)."""
 
@@ -76,10 +81,12 @@ def has_active_controller(cluster: Cluster) -> Value[bool]:
 def is_following(member: Member) -> bool:
     """Return whether a voter certainly works; one that has just stopped is not lagging yet."""
     running = member.cluster.running or Running()
+    is_unconfirmed = member.id in running.unreachable and not member.silent.is_known
     return not (
         is_lagging(member).or_else(False)
-        or member.id in brokers_down(member.cluster) | running.unreachable
-        or member.silent.or_else(0) > _FETCH_TIMEOUT_SECONDS
+        or member.id in brokers_down(member.cluster)
+        or is_unconfirmed
+        or member.silent.or_else(0) > FETCH_TIMEOUT_SECONDS
         or member.lag.or_else(0) > BEHIND_RECORDS
     )
 
@@ -200,6 +207,8 @@ def broker_status(node: Node) -> str:
         return "unknown"
     if node.is_up.data:
         return node.cluster.running.unresponsive.get(broker_id(node), "up")
+    if broker_id(node) in node.cluster.running.unfenced_down:
+        return "down"
     can_fence = node.cluster.running.has_controller.or_else(True)
     return "fenced" if can_fence and is_fenced(node) else "down"
 
@@ -416,7 +425,7 @@ def _controller_state(cluster: Cluster, running: Running) -> ControllerState:
 
 def _gaps(cluster: Cluster) -> dict[str, str]:
     running = cluster.running or Running()
-    stale = "" if running.has_controller.or_else(True) else phrase("unknown.controller")
+    stale = stale_metadata_reason(cluster)
     usages = [broker_state(node).disk_used_percent for node in brokers(cluster)]
     unread_lags = filter(None, map(unread_lag_reason, cluster.consumer_groups))
     gaps = {

@@ -1,7 +1,8 @@
 """The admin requests that build a snapshot.
 
-Each `fetch_` function takes a `Reader` and a snapshot of the reachable brokers and controller, and
-returns a partial snapshot. Failures of single items become refusals; a total failure raises.
+Each `fetch_` function takes a `Reader` and a snapshot of the reachable brokers, the controller and
+the failed connections, and returns a partial snapshot. Failures of single items become refusals; a
+total failure raises.
 """
 
 from __future__ import annotations

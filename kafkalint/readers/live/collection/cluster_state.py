@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections import defaultdict
 from heapq import nlargest
 from typing import Any
@@ -13,6 +14,7 @@ from kafka.protocol.admin import DescribeProducersRequest
 from kafka.protocol.api_key import ApiKey
 from kafka.protocol.metadata import ApiVersionsRequest, MetadataRequest
 
+from kafkalint.model.facts.health.running_cluster import FETCH_TIMEOUT_SECONDS
 from kafkalint.readers.live.collection import (
     BROKER,
     configs_request,
@@ -39,6 +41,7 @@ from kafkalint.readers.live.snapshot import (
     Topic,
 )
 
+QUORUM_RECHECK_SECONDS = FETCH_TIMEOUT_SECONDS + 0.5
 METADATA_TOPIC = "__cluster_metadata"
 
 LARGEST_REPLICAS = (
@@ -131,6 +134,17 @@ def fetch_quorum(reader: Reader, cluster: Snapshot) -> Snapshot:
     """Fetch the KRaft quorum; the snapshot is empty in ZooKeeper mode."""
     if not reader.speaks("DescribeQuorum"):
         return Snapshot()
+    quorum = _describe_quorum(reader)
+    unreached = {failure.scope for failure in cluster.refusals}
+    has_unreached_voter = any(f"broker {voter.id}" in unreached for voter in quorum.voters)
+    if has_unreached_voter and reader.seconds_left > 2 * QUORUM_RECHECK_SECONDS:
+        # The last fetch of a voter that has just crashed is still recent. Wait until it is not.
+        time.sleep(QUORUM_RECHECK_SECONDS)
+        quorum = _describe_quorum(reader)
+    return Snapshot(quorum=quorum)
+
+
+def _describe_quorum(reader: Reader) -> Quorum:
     topic = messages.DescribeQuorumRequest.TopicData
     partition = topic.PartitionData(partition_index=0)
     answer = reader.fetch_from_controller(
@@ -141,7 +155,7 @@ def fetch_quorum(reader: Reader, cluster: Snapshot) -> Snapshot:
     check(answer.error_code, getattr(answer, "error_message", None))
     metadata = answer.topics[0].partitions[0]
     check(metadata.error_code, getattr(metadata, "error_message", None))
-    return Snapshot(quorum=_quorum(answer, metadata))
+    return _quorum(answer, metadata)
 
 
 def _quorum(answer: Any, partition: Any) -> Quorum:

@@ -20,6 +20,7 @@ from kafkalint.knowledge import platforms, versions
 from kafkalint.model import Cluster, Gaps, Managed, Monitoring, Node
 from kafkalint.readers.live.model import nodes as live_nodes
 from kafkalint.readers.live.model import running_state, topics
+from kafkalint.readers.live.model.liveness import assess
 from kafkalint.readers.live.model.nodes import connected_listener
 from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.permissions import NEEDS, is_suspected
@@ -63,7 +64,9 @@ def cluster(snapshot: Snapshot) -> Cluster:
     anchor = logical_origin(f"cluster {name}")
     shown = snapshot.acls is not None or snapshot.authorizer is False
     refused = running_state.refusal(snapshot, "DescribeAcls") or "ACLs were not read"
-    members, service = live_nodes.nodes(snapshot, partial), _managed_service(snapshot)
+    liveness = assess(snapshot)
+    service = _managed_service(snapshot)
+    members = live_nodes.nodes(snapshot, liveness, partial)
     members = tuple(_with_platform_settings(service, node, snapshot) for node in members)
     return Cluster(
         name,
@@ -72,7 +75,7 @@ def cluster(snapshot: Snapshot) -> Cluster:
         platform=service or "live",
         files=(snapshot.config_file,) if snapshot.config_file else (),
         nodes=members,
-        declared_topics=topics.topics(snapshot),
+        declared_topics=topics.topics(snapshot, liveness),
         gaps=Gaps(
             unknown_nodes_reason="" if snapshot.brokers is not None else phrase("unknown.brokers"),
             unknown_topics_reason=topics.unknown_topics_reason(snapshot),
@@ -83,7 +86,7 @@ def cluster(snapshot: Snapshot) -> Cluster:
         quotas=dict(running_state.quotas(snapshot)),
         consumer_groups=topics.groups(snapshot),
         managed=_managed(service, members, anchor),
-        running=running_state.running(snapshot, anchor),
+        running=running_state.running(snapshot, liveness, anchor),
         metadata={"cluster.id": known(snapshot.cluster_id, anchor)} if snapshot.cluster_id else {},
     )
 

@@ -17,6 +17,7 @@ from kafkalint.knowledge.versions import METADATA_LEVELS
 from kafkalint.model import Directory, Listener, Node
 from kafkalint.readers.live.model import running_state
 from kafkalint.readers.live.model import settings as live_settings
+from kafkalint.readers.live.model.liveness import Liveness, replica_broker_ids, voter_ids
 from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import (
     Broker,
@@ -40,13 +41,15 @@ _LEAST_LEAD = 3
 _OLDEST_CANDIDATE = "2.0"
 
 
-def nodes(snapshot: Snapshot, partial: str = "") -> tuple[Node, ...]:
+def nodes(snapshot: Snapshot, liveness: Liveness, partial: str = "") -> tuple[Node, ...]:
     """Return every node that any response mentions, brokers first, by id.
 
     `partial` is the reason, if any, why Kafka's defaults do not apply to the brokers.
     """
-    brokers = {broker.id: _broker(broker, snapshot, partial) for broker in snapshot.brokers or ()}
-    for number in sorted(_replica_broker_ids(snapshot) - brokers.keys()):
+    brokers = {
+        broker.id: _broker(broker, snapshot, liveness, partial) for broker in snapshot.brokers or ()
+    }
+    for number in sorted(replica_broker_ids(snapshot) - brokers.keys()):
         brokers[number] = _lost_broker(number, snapshot)
     for member in snapshot.quorum.voters if snapshot.quorum else ():
         if member.id not in brokers:
@@ -54,20 +57,11 @@ def nodes(snapshot: Snapshot, partial: str = "") -> tuple[Node, ...]:
     return tuple(brokers.values())
 
 
-def _replica_broker_ids(snapshot: Snapshot) -> set[int]:
-    return {
-        number
-        for topic in snapshot.topics or ()
-        for partition in topic.partitions
-        for number in partition.replicas
-    }
-
-
-def _broker(broker: Broker, snapshot: Snapshot, partial: str) -> Node:
+def _broker(broker: Broker, snapshot: Snapshot, liveness: Liveness, partial: str) -> Node:
     name = f"broker {broker.id}"
     anchor = logical_origin(name)
-    is_gone = broker.fenced or broker.id in running_state.unfenced_down_brokers(snapshot)
-    up = Value(not is_gone or _came_back(broker.id, snapshot), (anchor,))
+    is_registered = not broker.fenced or _came_back(broker.id, snapshot)
+    up = Value(is_registered and broker.id not in liveness.unfenced_down, (anchor,))
     settings = {"broker.rack": _rack(broker), "node.id": Value(str(broker.id), (anchor,))}
     if snapshot.quorum is None:
         settings["broker.id"] = settings["node.id"]
@@ -140,9 +134,7 @@ def _broker_without_configs(
 
 def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
     """Infer process.roles from the quorum's voters."""
-    quorum = snapshot.quorum
-    listed = running_state.listed_voters(snapshot)
-    voters = [member.id for member in quorum.voters] if quorum else [*listed]
+    voters = voter_ids(snapshot)
     if not voters:
         return {}
     text = "broker,controller" if number in voters else "broker"
@@ -252,6 +244,7 @@ def _lost_broker(number: int, snapshot: Snapshot) -> Node:
     node = Node(name, anchor, partial=why, is_up=up)
     node.settings["node.id"] = Value(str(number), (anchor,))
     node.settings["process.roles"] = Value("broker", (anchor,))
+    node.settings.update(_roles(number, snapshot))
     if up.or_else(True) is False:
         node = replace(node, explicit_listeners=())  # nothing listens there
     return node

@@ -12,16 +12,15 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.model import Certificate, Endpoint, Feature, Member, OpenPort, Running
 from kafkalint.model.facts.health.running_cluster import SILENT_SECONDS
-from kafkalint.model.facts.quorum import VOTER
 from kafkalint.model.running import Canary, CanaryBroker
+from kafkalint.readers.live.model.liveness import Liveness, listed_voters
 from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import Certificate as SeenCertificate
 from kafkalint.readers.live.snapshot import OpenPort as SeenPort
-from kafkalint.readers.live.snapshot import Probe, QuorumMember, Refusal, Snapshot, broker_setting
+from kafkalint.readers.live.snapshot import Probe, QuorumMember, Refusal, Snapshot
 
 T = TypeVar("T")
 
-NOWHERE = Origin("", None)
 _BROKER = regex(r"broker (-?\d{1,10})")
 
 SNAPSHOTS = (".json", ".yaml")
@@ -77,25 +76,15 @@ def _unknown_groups_reason(snapshot: Snapshot) -> str:
     return phrase("unknown.groups") if snapshot.groups is None else ""
 
 
-def has_controller(snapshot: Snapshot, here: Origin = NOWHERE) -> Value[bool]:
-    """Return whether a controller responded to the quorum or reassignment request."""
+def _has_controller(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Value[bool]:
+    if liveness.is_quorum_lost:
+        return known(False, here)
     if snapshot.quorum is not None or snapshot.reassignments is not None:
         return known(True, here)
-    silent = {refused.call for refused in snapshot.refusals if refused.kind == "timeout"}
-    if silent.issuperset(("DescribeQuorum", "ListPartitionReassignments")):
-        return known(False, here)
     return _reported(snapshot, None, "DescribeQuorum", here)
 
 
-def unfenced_down_brokers(snapshot: Snapshot) -> frozenset[int]:
-    """Return the brokers that refuse connections while no controller can fence them."""
-    if has_controller(snapshot).or_else(True):
-        return frozenset()
-    refusing = {refused.scope for refused in snapshot.refusals if refused.kind == "unavailable"}
-    return frozenset(n for n in unreachable_brokers(snapshot) if f"broker {n}" in refusing)
-
-
-def running(snapshot: Snapshot, here: Origin) -> Running:
+def running(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Running:
     """Build the runtime state of a cluster, with `here` as the origin of its values."""
     quorum_error = refusal(snapshot, "DescribeQuorum") or refusal(snapshot, "Connect", "quorum")
     if not (snapshot.quorum or snapshot.complete):
@@ -120,7 +109,9 @@ def running(snapshot: Snapshot, here: Origin) -> Running:
         quorum_error=quorum_error,
         active_controller=snapshot.quorum.leader if snapshot.quorum else zookeeper_controller,
         unreachable=frozenset(unreachable_brokers(snapshot)),
-        has_controller=has_controller(snapshot, here),
+        has_controller=_has_controller(snapshot, liveness, here),
+        unfenced_down=liveness.unfenced_down,
+        is_metadata_stale=liveness.is_metadata_stale,
         moving=_reported(
             snapshot,
             None if snapshot.reassignments is None else len(snapshot.reassignments),
@@ -250,16 +241,6 @@ def address(member: QuorumMember, snapshot: Snapshot) -> tuple[str, int] | None:
     for endpoint in member.endpoints:
         return endpoint.host, endpoint.port
     return listed_voters(snapshot).get(member.id)
-
-
-def listed_voters(snapshot: Snapshot) -> dict[int, tuple[str, int]]:
-    """Return the voters that a broker's settings list, and where they listen."""
-    for broker in snapshot.brokers or ():
-        listed = broker_setting(broker, "controller.quorum.voters")
-        entries = map(VOTER.match, listed.split(","))
-        if voters := {int(e[1]): (e[2].strip("[]"), int(e[3])) for e in entries if e}:
-            return voters
-    return {}
 
 
 def _endpoint(probe: Probe) -> Endpoint:

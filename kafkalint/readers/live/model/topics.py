@@ -12,6 +12,7 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Acl, ConsumerGroup, Partition, Topic
 from kafkalint.readers.live.model import running_state
 from kafkalint.readers.live.model import settings as live_settings
+from kafkalint.readers.live.model.liveness import Liveness
 from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.permissions import hidden_topics_reason
 from kafkalint.readers.live.snapshot import Acl as SeenAcl
@@ -24,14 +25,15 @@ TOPIC_CALLS = ("DescribeTopicPartitions", "Metadata")
 Key = tuple[str, int]
 
 
-def topics(snapshot: Snapshot) -> tuple[Topic, ...]:
+def topics(snapshot: Snapshot, liveness: Liveness) -> tuple[Topic, ...]:
     """Build the topics, using the latest sample of their partition health."""
     moves = {(move.topic, move.partition): move for move in snapshot.reassignments or ()}
     second = snapshot.second_look
     again = {(seen.topic, seen.partition): seen for seen in second.partitions} if second else {}
     looked_twice = second is not None
     newest = _newest(snapshot)
-    gone, result = running_state.unfenced_down_brokers(snapshot), []
+    gone = liveness.unfenced_down if liveness.is_quorum_lost else frozenset()
+    result = []
     for seen in snapshot.topics or ():
         topic = _topic(seen, snapshot, moves, again, looked_twice)
         if topic.name in newest:

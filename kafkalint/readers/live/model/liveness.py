@@ -1,0 +1,115 @@
+"""Evidence of which nodes are down while the metadata is stale.
+
+Only an active controller fences brokers and elects partition leaders. Without one, brokers keep
+reporting the last state that they received.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from kafkalint.model.facts.availability.failure_formulas import quorum_continues
+from kafkalint.model.facts.health.running_cluster import FETCH_TIMEOUT_SECONDS
+from kafkalint.model.facts.quorum import VOTER
+from kafkalint.readers.live.snapshot import Quorum, Snapshot, broker_setting
+
+
+@dataclass(frozen=True)
+class Liveness:
+    """The state of the nodes, as far as it differs from the metadata.
+
+    Attributes:
+        unfenced_down: The brokers that are down although the metadata lists them as serving.
+        is_quorum_lost: Whether no controller can change the metadata.
+        is_metadata_stale: Whether leaders and in-sync replicas may be out of date.
+    """
+
+    unfenced_down: frozenset[int]
+    is_quorum_lost: bool
+    is_metadata_stale: bool
+
+
+def assess(snapshot: Snapshot) -> Liveness:
+    """Combine refused connections with the response of the quorum's leader."""
+    brokers = snapshot.brokers or ()
+    serving = frozenset(broker.id for broker in brokers if not broker.fenced)
+    refusing = _refusing_brokers(snapshot)
+    suspects = refusing | _fenced_brokers(snapshot)
+    voters = voter_ids(snapshot)
+    quorum = snapshot.quorum
+    is_unanswered = quorum is None and _failed(snapshot, "DescribeQuorum", "timeout", "unavailable")
+
+    if quorum is not None:
+        down = suspects & _silent_members(quorum)
+        has_no_leader = quorum.leader == -1
+    elif is_unanswered:
+        down = suspects & voters
+        has_no_leader = _failed(snapshot, "ListPartitionReassignments", "timeout")
+    else:  # ZooKeeper mode, or a denied request
+        return Liveness(frozenset(), is_quorum_lost=False, is_metadata_stale=False)
+
+    has_no_majority = bool(voters) and not quorum_continues(len(voters), len(down & voters))
+    is_lost = has_no_leader or has_no_majority
+    if is_lost and quorum is None:
+        down |= refusing
+    unfenced_down = down & serving
+    return Liveness(unfenced_down, is_lost, is_lost or is_unanswered or bool(unfenced_down))
+
+
+def _failed(snapshot: Snapshot, call: str, *kinds: str) -> bool:
+    return any(refusal.call == call and refusal.kind in kinds for refusal in snapshot.refusals)
+
+
+def _refusing_brokers(snapshot: Snapshot) -> frozenset[int]:
+    scopes = {
+        refusal.scope
+        for refusal in snapshot.refusals
+        if refusal.call == "Connect" and refusal.kind == "unavailable"
+    }
+    brokers = snapshot.brokers or ()
+    return frozenset(broker.id for broker in brokers if f"broker {broker.id}" in scopes)
+
+
+def _fenced_brokers(snapshot: Snapshot) -> set[int]:
+    """Return the fenced brokers. Before Kafka 4.0, they appear only in replica lists."""
+    if snapshot.brokers is None:
+        return set()
+    unlisted = replica_broker_ids(snapshot) - {broker.id for broker in snapshot.brokers}
+    return unlisted | {broker.id for broker in snapshot.brokers if broker.fenced}
+
+
+def _silent_members(quorum: Quorum) -> set[int]:
+    """Return the members without a recent fetch; none if Kafka reports no fetch times."""
+    last_fetch_ms: dict[int, int] = {}
+    for member in (*quorum.voters, *quorum.observers):  # A node with a new disk is listed twice.
+        last_fetch_ms[member.id] = max(member.last_fetch_ms or 0, last_fetch_ms.get(member.id, 0))
+    oldest_recent_ms = max(last_fetch_ms.values(), default=0) - FETCH_TIMEOUT_SECONDS * 1000
+    silent = {number for number, time in last_fetch_ms.items() if time < oldest_recent_ms}
+    return silent - {quorum.leader}
+
+
+def replica_broker_ids(snapshot: Snapshot) -> set[int]:
+    """Return the IDs of the brokers that hold a replica."""
+    return {
+        number
+        for topic in snapshot.topics or ()
+        for partition in topic.partitions
+        for number in partition.replicas
+    }
+
+
+def voter_ids(snapshot: Snapshot) -> set[int]:
+    """Return the voters that the quorum reports, or else those in a broker's settings."""
+    if snapshot.quorum is not None:
+        return {member.id for member in snapshot.quorum.voters}
+    return set(listed_voters(snapshot))
+
+
+def listed_voters(snapshot: Snapshot) -> dict[int, tuple[str, int]]:
+    """Return the voters that a broker's settings list, and where they listen."""
+    for broker in snapshot.brokers or ():
+        listed = broker_setting(broker, "controller.quorum.voters")
+        entries = map(VOTER.match, listed.split(","))
+        if voters := {int(e[1]): (e[2].strip("[]"), int(e[3])) for e in entries if e}:
+            return voters
+    return {}

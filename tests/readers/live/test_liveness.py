@@ -1,0 +1,115 @@
+"""Three combined nodes, of which only node 1 accepts connections."""
+
+from __future__ import annotations
+
+from unittest.mock import Mock
+
+import pytest
+from msgspec.structs import replace
+
+from kafkalint import audit
+from kafkalint.engine.findings import Report
+from kafkalint.engine.requirements import Status
+from kafkalint.model.facts.health.running_cluster import current_state
+from kafkalint.readers.live import model
+from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live.collection import cluster_state
+
+NOW = 1_700_000_060_000
+SETTINGS = {
+    "process.roles": "broker,controller",
+    "controller.quorum.voters": "1@localhost:9191,2@localhost:9192,3@localhost:9193",
+}
+CONFIGS = {key: seen.Config(text, "STATIC_BROKER_CONFIG") for key, text in SETTINGS.items()}
+FIRST = seen.Broker(1, "localhost", 9091, "a", False, CONFIGS)
+SECOND = seen.Broker(2, "localhost", 9092, "b", False)
+THIRD = seen.Broker(3, "localhost", 9093, "c", False)
+REFUSED = tuple(seen.Refusal("Connect", f"broker {n}", "unavailable", "refused") for n in (2, 3))
+CLUSTER = seen.Snapshot(
+    complete=True,
+    brokers=(FIRST, SECOND, THIRD),
+    topics=(seen.Topic("orders", partitions=(seen.Partition(0, 1, (1, 2, 3), (1, 3)),)),),
+    second_look=seen.HealthRecheck(2.0, (seen.PartitionHealth("orders", 0, 1, (1, 3)),)),
+    refusals=REFUSED,
+)
+
+
+def quorum(*silent_seconds: int, leader: int = 1) -> seen.Quorum:
+    voters = (
+        seen.QuorumMember(number, "", 9, 0, NOW - 1000 * seconds, NOW)
+        for number, seconds in enumerate(silent_seconds, 1)
+    )
+    return seen.Quorum(leader, 1, 9, tuple(voters))
+
+
+def failure(kind: str) -> seen.Refusal:
+    return seen.Refusal("DescribeQuorum", "cluster", kind, "")
+
+
+def report(snapshot: seen.Snapshot) -> Report:
+    return audit.audit_clusters([model.cluster(snapshot)], (), audit.Options("production"))
+
+
+def status(snapshot: seen.Snapshot, requirement: str = "quorum") -> Status:
+    (checklist,) = report(snapshot).checklists.values()
+    return checklist[requirement].status
+
+
+@pytest.mark.parametrize("kind", ["timeout", "unavailable"])
+@pytest.mark.parametrize(
+    "second", [(SECOND,), (replace(SECOND, fenced=True),), ()], ids=["listed", "fenced", "omitted"]
+)
+def test_refusing_voters_are_down_whatever_the_metadata_says(
+    kind: str, second: tuple[seen.Broker, ...]
+) -> None:
+    lost = replace(CLUSTER, brokers=(FIRST, *second, THIRD), refusals=(*REFUSED, failure(kind)))
+
+    assert status(lost) is Status.NOT_MET
+    assert status(lost, "zones") is not Status.NOT_MET
+    assert any("2 of 3 voters are down" in finding.message for finding in report(lost).findings)
+    assert current_state(model.cluster(lost)).offline is None
+
+
+@pytest.mark.parametrize("leader", [1, 2])
+def test_refusing_voters_are_up_if_they_fetched_recently(leader: int) -> None:
+    healthy = replace(CLUSTER, quorum=quorum(0, 0, 0, leader=leader))
+    state = current_state(model.cluster(healthy))
+
+    assert status(healthy) is Status.MET
+    assert state.controllers.missing == []
+    assert state.offline == 0
+
+
+def test_leader_without_followers_has_no_quorum() -> None:
+    assert status(replace(CLUSTER, quorum=quorum(0, 20, 3))) is Status.NOT_MET
+
+
+def test_counts_are_unknown_until_a_crashed_broker_is_fenced() -> None:
+    crashed = replace(CLUSTER, quorum=quorum(0, 0, 3))
+    state = current_state(model.cluster(crashed))
+
+    assert status(crashed) is Status.MET
+    assert [broker.status for broker in state.brokers] == ["up", "unreachable", "down"]
+    assert state.offline is None
+
+
+def test_denied_quorum_request_proves_no_outage() -> None:
+    assert status(replace(CLUSTER, refusals=(*REFUSED, failure("permission")))) is Status.UNKNOWN
+
+
+def test_connections_that_time_out_prove_no_outage() -> None:
+    dropped = [replace(refusal, kind="timeout") for refusal in REFUSED]
+    assert status(replace(CLUSTER, refusals=(*dropped, failure("timeout")))) is Status.UNKNOWN
+
+
+@pytest.mark.parametrize(("refusals", "used"), [((), 0), (REFUSED, 1)])
+def test_quorum_is_read_again_only_if_a_voter_is_unreachable(
+    monkeypatch: pytest.MonkeyPatch, refusals: tuple[seen.Refusal, ...], used: int
+) -> None:
+    responses = [quorum(0, 0, 0), quorum(0, 3, 3)]
+    monkeypatch.setattr(cluster_state, "QUORUM_RECHECK_SECONDS", 0)
+    monkeypatch.setattr(cluster_state, "_describe_quorum", Mock(side_effect=responses))
+
+    fetched = cluster_state.fetch_quorum(Mock(seconds_left=60), seen.Snapshot(refusals=refusals))
+
+    assert fetched.quorum == responses[used]
