@@ -114,6 +114,7 @@ class Node(Part):
     settings_anchor: Origin | None = None  # where a missing setting would be added
     jvm_options: tuple[Value[str], ...] = ()  # KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS…
     has_all_jvm_options: bool = False  # its systemd unit sets no other options
+    unknown_jvm_options_reason: str = ""  # why its container may pass other options
     certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)  # by setting
     jaas: Value[str] = absent()  # the JAAS file
     client_logins: tuple[Value[str], ...] = ()  # the sasl.jaas.config of client files beside it

@@ -211,6 +211,11 @@ def custom_scripts(start: Start) -> Iterator[str]:
             yield path
 
 
+def is_image_script(path: str) -> bool:
+    """Return whether a script is part of a known image."""
+    return path.startswith(_LIBRARIES) or _IMAGE_START.search(path) is not None
+
+
 def properties_file(text: str) -> str:
     """Return the path of the properties file passed to a server's start script, or ""."""
     match = _PROPERTIES.search(text)

@@ -47,6 +47,7 @@ _NEEDED_AT_START = frozenset(
 )
 """Settings that Kafka may need to start, and that an unidentified image may set itself."""
 _UNREAD_SCRIPT = "the start script {} is not in these files and may change settings"
+_METRICS_OPTION = regex(r"-javaagent:|jmxremote\.port=|JMX_PORT=")
 _LOGIN_FILES = (
     "/opt/bitnami/kafka/config/kafka_jaas.conf",
     "/opt/bitnami/kafka/conf/kafka_jaas.conf",
@@ -96,6 +97,7 @@ def build(
         host=host,
         replicas=container.replicas,
         jvm_options=tuple(applied.jvm_options),
+        unknown_jvm_options_reason=_unknown_jvm_options_reason(described),
         certificates=certificates.load(settings, described.files.text),
         jaas=login,
         client_logins=jaas.read_login_files(described.files.named(""), described.files.text),
@@ -124,6 +126,19 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
     if described.missing:
         keys = None if described.missing == UNRENDERED_VARIABLES else frozenset[str]()
         yield UnreadInput(described.missing, "check the rendered manifest", keys)
+
+
+def _unknown_jvm_options_reason(described: DescribedContainer) -> str:
+    """Return why Java may get options that the variables do not show, or "" if it cannot."""
+    if described.is_built and not described.dockerfile:
+        return "its Dockerfile was not read and may add Java options"
+    for script in command_lines.custom_scripts(described.start):
+        if not command_lines.is_image_script(script) and described.files.script(script) is None:
+            return _UNREAD_SCRIPT.format(script)
+    commands = (described.dockerfile, described.start.text.or_else(""))
+    if any(map(_METRICS_OPTION.search, commands)):
+        return "its Dockerfile or start script may add Java options"
+    return ""
 
 
 def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:

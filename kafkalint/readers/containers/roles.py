@@ -79,6 +79,7 @@ class DescribedContainer(NamedTuple):
         image_volumes: The volumes that the project's Dockerfile declares.
         missing: Why the description is incomplete, or "".
         is_built: Whether the project builds the image.
+        dockerfile: The text of the image's Dockerfile; "" if none was read.
         may_be_partial: Whether another file may hold the rest of the description.
     """
 
@@ -98,6 +99,7 @@ class DescribedContainer(NamedTuple):
     image_volumes: tuple[str, ...] = ()
     missing: str = ""
     is_built: bool = False
+    dockerfile: str = ""
     may_be_partial: bool = False
     read_only: Value[bool] = absent()  # whether it can write to its mounts alone
 

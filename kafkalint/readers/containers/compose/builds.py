@@ -36,6 +36,7 @@ class Build(NamedTuple):
     copies: tuple[tuple[str, str], ...]
     entrypoint: Value[str]
     command: Value[str]
+    text: str
     is_guess: bool = False
 
 
@@ -133,6 +134,7 @@ def _parsed(
         tuple((join(folder, copy.source), copy.target) for copy in stage.copies),
         _start(reader, stage.entrypoint),
         _start(reader, stage.command),
+        text.content,
     )
 
 

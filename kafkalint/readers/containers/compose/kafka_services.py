@@ -268,6 +268,7 @@ def _described(reader: Reader) -> DescribedContainer | None:
         image_volumes=build.volumes if build else (),
         missing=missing or _incomplete_reason(project, reader),
         is_built="build" in reader.node,
+        dockerfile=build.text if build else "",
         may_be_partial=_replaces_images(project),
         read_only=reader.typed(boolean, "true or false", "read_only"),
     )
