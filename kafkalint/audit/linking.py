@@ -14,13 +14,18 @@ from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
-from kafkalint.model import Alert, Cluster, ScrapeTarget
+from kafkalint.model import Cluster
+from kafkalint.model.cluster import Observer
 from kafkalint.readers.assembly import join, report_scope
-from kafkalint.readers.assembly.monitoring import attach_alerts, attach_scrape_targets
+from kafkalint.readers.assembly.monitoring import (
+    attach_alerts,
+    attach_prometheus_servers,
+    attach_scrape_targets,
+)
 from kafkalint.readers.assembly.owners import merge_into_owners
 from kafkalint.workspace.workspace import Files
 
-_Observer = TypeVar("_Observer", Alert, ScrapeTarget)
+_Observer = TypeVar("_Observer", bound=Observer)
 _Clusters = dict[Parts, list[Cluster]]
 
 
@@ -180,7 +185,8 @@ def _with_owned_parts(by_unit: _Clusters) -> _Clusters:
 
 def _with_observers(by_unit: _Clusters, configuration: Configuration) -> _Clusters:
     """Attach alerts and scrape targets to the nearest clusters, or to those that declare them."""
-    if not any(parts.reading.alerts or parts.reading.scrape_targets for parts in by_unit):
+    readings = [x.reading for x in sorted(by_unit, key=lambda x: x.unit.declaration is None)]
+    if not any(x.alerts or x.scrape_targets or x.prometheus_servers for x in readings):
         return by_unit
     reserved = [path for entry in configuration.clusters.values() for path in entry.alerts]
     for_all = configuration.alerts
@@ -189,17 +195,18 @@ def _with_observers(by_unit: _Clusters, configuration: Configuration) -> _Cluste
         """Return the unreserved ones; of a file that several units have read, the first copy."""
         result: list[_Observer] = []
         for own in observers:
-            seen = {item.anchor.path for item in result}
-            result += (x for x in own if x.anchor.path not in seen and not is_reserved(x, reserved))
+            seen = {_source(item) for item in result}
+            result += (x for x in own if _source(x) not in seen and not is_reserved(x, reserved))
         return result
 
-    def is_reserved(item: Alert | ScrapeTarget, paths: Sequence[str]) -> bool:
+    def is_reserved(item: Observer, paths: Sequence[str]) -> bool:
         return is_within(item.anchor.path, paths) and not is_within(item.anchor.path, for_all)
 
-    readings = [x.reading for x in sorted(by_unit, key=lambda x: x.unit.declaration is None)]
     everything = [cluster for clusters in by_unit.values() for cluster in clusters]
     linked = attach_alerts(everything, shared(x.alerts for x in readings), for_all)
     linked = attach_scrape_targets(linked, shared(x.scrape_targets for x in readings), for_all)
+    servers = shared(x.prometheus_servers for x in readings)
+    linked = attach_prometheus_servers(linked, servers, for_all)
     result: _Clusters = {parts: [] for parts in by_unit}
     owners = [parts for parts, clusters in by_unit.items() for _ in clusters]
     # Alerts without a cluster come last, and belong to the undeclared files.
@@ -211,7 +218,14 @@ def _with_observers(by_unit: _Clusters, configuration: Configuration) -> _Cluste
         if clusters and parts.unit.declaration and (paths := parts.unit.declaration.alerts):
             alerts = [x for x in parts.reading.alerts if is_reserved(x, paths)]
             targets = [x for x in parts.reading.scrape_targets if is_reserved(x, paths)]
-            clusters[:] = attach_scrape_targets(
-                attach_alerts(clusters, alerts, paths), targets, paths
-            )
+            servers = [x for x in parts.reading.prometheus_servers if is_reserved(x, paths)]
+            linked = attach_alerts(clusters, alerts, paths)
+            linked = attach_scrape_targets(linked, targets, paths)
+            clusters[:] = attach_prometheus_servers(linked, servers, paths)
     return result
+
+
+def _source(observer: Observer) -> tuple[str, ...]:
+    """Return its file and its release, because each release renders a template differently."""
+    release = observer.release.identity if observer.release else ()
+    return (observer.anchor.path, *release)

@@ -21,6 +21,7 @@ from kafkalint.model.container import Container, Definition, Pod
 from kafkalint.model.entity import Entity, FieldGroup
 from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.inputs import Unit, UnreadInput
+from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.managed import Ingress, Managed
 from kafkalint.model.running import Canary, Certificate, Feature, Partition
 
@@ -115,6 +116,7 @@ class Node(Part):
     jvm_options: tuple[Value[str], ...] = ()  # KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS…
     has_all_jvm_options: bool = False  # its systemd unit sets no other options
     unknown_jvm_options_reason: str = ""  # why its container may pass other options
+    allowed_metrics: Value[tuple[str, ...]] = absent()  # the patterns of its metrics reporter
     certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)  # by setting
     jaas: Value[str] = absent()  # the JAAS file
     client_logins: tuple[Value[str], ...] = ()  # the sasl.jaas.config of client files beside it
@@ -326,7 +328,33 @@ class Running(Record):
     command_config: str = ""
 
 
-class Alert(Part):
+class MonitoringResource(Record):
+    """A resource of the Prometheus Operator, or the Helm values for one.
+
+    Attributes:
+        kind: Its kind; "" for Helm values.
+        is_kustomized: Whether an overlay may change it. Overlays are not applied to it.
+    """
+
+    kind: str
+    metadata: Field
+    spec: Field
+    is_kustomized: bool
+
+
+class Observer(Part):
+    """An alert, a scrape target or a Prometheus server, which is linked to the clusters it watches.
+
+    Attributes:
+        release: The Helm release that renders it.
+        resource: The resource that defines it.
+    """
+
+    release: Unit | None = None
+    resource: MonitoringResource | None = None
+
+
+class Alert(Observer):
     """A CloudWatch alarm, Prometheus or Grafana alerting rule, or Datadog monitor.
 
     A rule yields one alert per metric in its `expression`.
@@ -366,7 +394,7 @@ class Alert(Part):
     part_of: str = ""  # the composite alarm that includes it and acts for it
 
 
-class ScrapeTarget(Part):
+class ScrapeTarget(Observer):
     """A Prometheus target such as "kafka-1:7071"; unknown with service discovery.
 
     A `monitor` of the operator ("PodMonitor" or "ServiceMonitor") finds what has all `labels`
@@ -638,6 +666,7 @@ class Monitoring(FieldGroup):
     alerts: tuple[Alert, ...] = ()
     unknown_alerts_reason: str = "these files define no alerts"  # "" if these are all
     scrape_targets: tuple[ScrapeTarget, ...] = ()
+    prometheus_servers: tuple[MonitoringResource, ...] = ()
 
 
 class Cluster(Entity):

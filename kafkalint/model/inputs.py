@@ -45,6 +45,11 @@ class Unit:
     values: tuple[str, ...] = ()
     is_applied: bool = False
 
+    @property
+    def identity(self) -> tuple[str, ...]:
+        """Its name and inputs, which are the same whether it is declared or discovered."""
+        return (self.name, *self.files)
+
 
 @dataclass(frozen=True)
 class UnreadInput:

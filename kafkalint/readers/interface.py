@@ -12,6 +12,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
+from kafkalint.model.cluster import Observer
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import Claims, Discovery
 from kafkalint.workspace.exclusion import Excluded
@@ -30,6 +31,7 @@ class SourceFile(NamedTuple):
     named: bool = True
     chart: str | None = None
     unit: Unit | None = None  # the unit that built this text; each unit is read separately
+    release: Unit | None = None  # the Helm release that rendered it, even with default values
 
     @property
     def folder(self) -> str:
@@ -118,6 +120,7 @@ class Reading(Record):
     clusters: list[Cluster] = field(default_factory=list)
     alerts: list[Alert] = field(default_factory=list)
     scrape_targets: list[ScrapeTarget] = field(default_factory=list)
+    prometheus_servers: list[Observer] = field(default_factory=list)
     notices: list[Notice] = field(default_factory=list)
     consumed: set[str] = field(default_factory=set)
 
@@ -126,6 +129,7 @@ class Reading(Record):
         self.clusters.extend(other.clusters)
         self.alerts.extend(other.alerts)
         self.scrape_targets.extend(other.scrape_targets)
+        self.prometheus_servers.extend(other.prometheus_servers)
         self.notices.extend(other.notices)
         self.consumed.update(other.consumed)
 

@@ -82,6 +82,14 @@ problems:
       Alert {alert.name} uses {alert.metric}, but no monitor in these files scrapes the pods of
       {cluster.name}.
     fix: Select the namespace, the labels and the port tcp-prometheus of the pods in a PodMonitor.
+  metric-filtered:
+    title: Metric is not in the reporter's allow list
+    message: Alert {alert.name} uses {alert.metric}, which the allowList of {cluster.name} omits.
+    fix: Add {alert.metric} to metricsConfig.values.allowList.
+  resource-not-selected:
+    title: Prometheus does not select a monitor or rule
+    message: Alert {alert.name} needs a {kind} that no Prometheus in these files selects.
+    fix: Give the {kind} the labels and the namespace that the selectors of Prometheus require.
   brokers-unwatched:
     title: Alerts watch only some of the brokers
     message: The alerts on {alert.metric} watch {watched} of {total} brokers.
@@ -153,6 +161,14 @@ ko:
         {alert.name} 알림이 {alert.metric} 지표를 사용하지만 {cluster.name}의 파드를 수집하는 모니터가
         이 파일들에 없습니다.
       fix: PodMonitor에서 파드의 네임스페이스, 레이블, tcp-prometheus 포트를 선택합니다.
+    metric-filtered:
+      title: 리포터의 허용 목록에 없는 지표입니다
+      message: "{alert.name} 알림이 {cluster.name}의 allowList에 없는 {alert.metric} 지표를 사용합니다."
+      fix: metricsConfig.values.allowList에 {alert.metric} 지표를 추가합니다.
+    resource-not-selected:
+      title: Prometheus가 모니터 또는 규칙을 선택하지 않습니다
+      message: "{alert.name} 알림에 필요한 {kind} 리소스를 선택하는 Prometheus가 이 파일들에 없습니다."
+      fix: Prometheus의 셀렉터가 요구하는 레이블과 네임스페이스를 {kind} 리소스에 지정합니다.
     brokers-unwatched:
       title: 알림이 일부 브로커만 감시합니다
       message: "{alert.metric} 알림이 브로커 {total}대 중 {watched}대만 감시합니다."
@@ -513,3 +529,42 @@ examples:
                 # finding: brokers-unwatched
                 # finding: pods-not-selected
                 expr: kafka_server_replicamanager_underreplicatedpartitions{pod="orders-kafka-0"} > 0
+  - bad: kafka.yaml
+    name: an allow list without the metric, and a monitor without the label that Prometheus selects
+    files:
+      kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1
+        kind: Kafka
+        metadata: {name: orders}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            metricsConfig:
+              type: strimziMetricsReporter
+              values: {allowList: [kafka_server.*]}
+        ---
+        apiVersion: kafka.strimzi.io/v1
+        kind: KafkaNodePool
+        metadata: {name: nodes, labels: {strimzi.io/cluster: orders}}
+        spec: {replicas: 3, roles: [broker, controller], storage: {type: ephemeral}}
+      monitor.yaml: |
+        apiVersion: monitoring.coreos.com/v1
+        kind: PodMonitor
+        metadata: {name: orders}
+        spec:
+          selector: {matchLabels: {strimzi.io/cluster: orders}}
+          podMetricsEndpoints: [{port: tcp-prometheus}]
+        ---
+        apiVersion: monitoring.coreos.com/v1
+        kind: Prometheus
+        metadata: {name: shared}
+        spec:
+          podMonitorSelector: {matchLabels: {release: metrics}}
+      alerts.yml: |
+        groups:
+          - name: kafka
+            rules:
+              - alert: OfflinePartitions
+                # finding: metric-filtered
+                # finding: resource-not-selected
+                expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0

@@ -10,7 +10,14 @@ import operator
 from difflib import get_close_matches
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.checks.monitoring.collection import REPLICA_SIGNALS, broker_coverage, metric_delivery
+from kafkalint.checks.monitoring.collection import (
+    REPLICA_SIGNALS,
+    broker_coverage,
+    metric_delivery,
+    metric_filter,
+    monitor_selection,
+    rule_selection,
+)
 from kafkalint.core.values import Undecided, Value, all_of, all_origins, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.platforms import Platform
@@ -77,9 +84,15 @@ def _prometheus_metric(alert: Alert) -> Problems:
         yield Problem("label-unknown", origins, label=label)
     if alert.reported_as.is_known:
         yield Problem("metric-renamed", origins)
-    if not kafka_signals.is_kafka_metric(metric) or alert.is_shared or not alert.cluster.nodes:
+    if not kafka_signals.is_kafka_metric(metric) or not alert.cluster.nodes:
         return
     exporter = kafka_signals.exporter_of(metric)
+    yield from rule_selection(alert)
+    yield from monitor_selection(alert, exporter)
+    if exporter == "jmx":
+        yield from metric_filter(alert)
+    if alert.is_shared:
+        return
     if exporter == "jmx":
         exposed = any_of([exposes_metrics(node) for node in alert.cluster.nodes])
         if not exposed.or_else(True):

@@ -11,9 +11,11 @@ from collections.abc import Iterable
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.clients import bootstrap_failure
 from kafkalint.checks.monitoring.jmx import open_jmx_port
+from kafkalint.checks.monitoring.selection import is_selected
+from kafkalint.core import bounded_patterns
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, absent, all_origins, derive, known, unknown
+from kafkalint.core.values import Value, absent, all_origins, any_of, derive, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge import versions
 from kafkalint.model import Alert, Cluster, Container, Node, ScrapeTarget
@@ -36,6 +38,10 @@ REPLICA_SIGNALS = ("under-replicated partitions", "partitions below min.insync.r
 _BROKER_LABELS = ("instance", "pod", "kubernetes_pod_name")
 _NUMBERED_HOST = regex(r"[\w-]*\d(?:\.[\w-]+)*(?::\d+)?")
 """An IP address, or a name whose first label ends in a number."""
+
+_STRIMZI_PORTS = frozenset({"tcp-prometheus", "9404"})
+_SERIES_SUFFIX = regex(r"_(?:total|count|sum|info)\Z")
+"""The suffixes that the Prometheus format adds to the name of a metric."""
 
 _OWN_EXPORTER = regex(r"EXPORTER|PROMETHEUS|METRICS")
 """In the names of variables that make some images expose metrics."""
@@ -119,6 +125,95 @@ def metric_delivery(alert: Alert, exporter: str) -> Problems:
         yield Problem("pods-not-selected", (*origins, *(target.anchor for target in targets)))
 
 
+def metric_filter(alert: Alert) -> Problems:
+    """Yield a problem if the Strimzi Metrics Reporter does not export the alert's metric."""
+    metric = alert.metric.or_else("")
+    allow_list = next((node.allowed_metrics for node in brokers(alert.cluster)), absent())
+    if allow_list.is_absent or ":" in metric:  # a colon marks the result of a recording rule
+        return
+    if allow_list.is_unknown:
+        yield allow_list
+        return
+    # The operator joins the entries with commas, at which the reporter splits them.
+    patterns = ",".join(allow_list.data).split(",")
+    is_allowed = any_of([_allows(pattern.strip(), metric) for pattern in patterns])
+    if is_allowed.is_unknown:
+        yield is_allowed.at(allow_list.origins)
+    elif not is_allowed.data:
+        yield Problem("metric-filtered", (*alert.metric.origins, *allow_list.origins))
+
+
+def _allows(pattern: str, metric: str) -> Value[bool]:
+    """Return whether a pattern matches the whole name, as the reporter's `isAllowed` requires."""
+    undecided: Value[bool] = unknown("a pattern of the allowList cannot be evaluated")
+    try:
+        compiled = bounded_patterns.compile_bounded(pattern)
+    except bounded_patterns.PatternError:
+        return undecided
+    if placeholder(pattern) or len(metric) > compiled.longest:
+        return undecided
+    names = (metric, _SERIES_SUFFIX.sub("", metric))
+    return known(any(map(compiled.regex.fullmatch, names)))
+
+
+def rule_selection(alert: Alert) -> Problems:
+    """Yield a problem if Prometheus does not load the PrometheusRule of an alert."""
+    selected = is_selected(alert)
+    if selected.is_unknown:
+        yield selected
+    elif not selected.data:
+        origins = (*alert.metric.origins, *selected.origins)
+        yield Problem("resource-not-selected", origins, kind="PrometheusRule")
+
+
+def monitor_selection(alert: Alert, exporter: str) -> Problems:
+    """Yield a problem if Prometheus loads none of the monitors that may scrape the exporter."""
+    cluster = alert.cluster
+    targets = list(cluster.monitoring.scrape_targets)
+    component = _strimzi_component(cluster, exporter)
+    if component:
+        targets = [target for target in targets if may_scrape(target, component)]
+    verdicts = {target: is_selected(target) for target in targets}
+    selected = [target for target in targets if verdicts[target].or_else(False)]
+    if selected == targets or (component and any(map(has_strimzi_port, selected))):
+        return
+    if undecided := [verdict for verdict in verdicts.values() if verdict.is_unknown]:
+        yield undecided[0]
+        return
+    origins = (*alert.metric.origins, *all_origins(verdicts.values()))
+    # Other platforms have monitors that the files do not show, such as those of a public chart.
+    shows_all_monitors = bool(component) or cluster.platform == "kubernetes"
+    if selected or not shows_all_monitors:
+        yield unknown("Prometheus does not select a monitor that may scrape it", *origins)
+    else:
+        yield Problem("resource-not-selected", origins, kind=targets[0].monitor)
+
+
+def _strimzi_component(cluster: Cluster, exporter: str) -> str:
+    """Return the component whose pods run an exporter, or "" if Strimzi does not run it."""
+    if cluster.platform != "strimzi":
+        return ""
+    if exporter == "jmx":
+        return "kafka"
+    return "kafka-exporter" if exporter in map(exporter_of, cluster.related_services) else ""
+
+
+def may_scrape(target: ScrapeTarget, component: str) -> bool:
+    """Return whether a target may select the pods of a component of its Strimzi cluster."""
+    labels = {
+        "strimzi.io/name": f"{target.cluster.name}-{component}",
+        "strimzi.io/component-type": component,
+        "app.kubernetes.io/name": component,
+    }
+    has_labels = all(target.labels.get(key, value) == value for key, value in labels.items())
+    return has_labels and not misses_strimzi(target)
+
+
+def has_strimzi_port(target: ScrapeTarget) -> bool:
+    """Return whether a target is a PodMonitor for the metrics port of Strimzi's pods."""
+    return target.monitor == "PodMonitor" and not _STRIMZI_PORTS.isdisjoint(target.ports)
+
+
 def misses_strimzi(target: ScrapeTarget) -> bool:
     """Return whether it is a monitor that certainly scrapes no pod of its Strimzi cluster."""
     cluster = target.cluster
@@ -164,7 +259,7 @@ def _strimzi_monitor(target: ScrapeTarget) -> Problems:
     # Only pods have the port: Strimzi's CHANGELOG.md for 0.20.0, and MetricsModel.
     if target.monitor == "ServiceMonitor":
         yield Problem("service-monitor")
-    elif target.ports and not {"tcp-prometheus", "9404"}.intersection(target.ports):
+    elif target.ports and not has_strimzi_port(target):
         yield Problem("pod-port-unknown")
 
 

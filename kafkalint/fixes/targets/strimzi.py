@@ -12,7 +12,8 @@ from typing import Any
 
 import yaml
 
-from kafkalint.checks.monitoring.collection import misses_strimzi
+from kafkalint.checks.monitoring.collection import has_strimzi_port, may_scrape
+from kafkalint.checks.monitoring.selection import required_labels
 from kafkalint.core.hosts import is_zone_label
 from kafkalint.core.regex import regex
 from kafkalint.core.values import known
@@ -299,6 +300,9 @@ def _monitoring(deployment: _Deployment) -> None:
     if alerts := missing_alerts(deployment.cluster, ("jmx", "kafka_exporter")):
         rule = _resource("monitoring.coreos.com/v1", "PrometheusRule", f"{name}-readiness")
         resources.append(rule | {"spec": yaml.safe_load(rule_groups(alerts))})
+    for resource in resources:
+        if labels := required_labels(deployment.cluster, resource["kind"]):
+            resource["metadata"].setdefault("labels", {}).update(labels)
     if resources:
         deployment.ask("prometheus", path=manifests.add(f"{name}-monitoring.yaml", resources))
     if alerts:
@@ -333,16 +337,8 @@ def _resource(api_version: str, kind: str, name: str) -> dict[str, Any]:
 
 
 def _is_scraped(cluster: Cluster, component: str) -> bool:
-    labels = {
-        "strimzi.io/name": f"{cluster.name}-{component}",
-        "strimzi.io/component-type": component,
-        "app.kubernetes.io/name": component,
-    }
     return any(
-        target.monitor == "PodMonitor"
-        and not {"tcp-prometheus", "9404"}.isdisjoint(target.ports)
-        and not misses_strimzi(target)
-        and all(target.labels.get(key, value) == value for key, value in labels.items())
+        has_strimzi_port(target) and may_scrape(target, component)
         for target in cluster.monitoring.scrape_targets
     )
 

@@ -51,10 +51,8 @@ def exposes_metrics(node: Node) -> Value[bool]:
         return unknown("property files do not contain the Java options", node.anchor)
     if container is not None and container.partial:
         return unknown(container.partial, node.anchor)
-    if node.unknown_jvm_options_reason:
-        return unknown(node.unknown_jvm_options_reason, node.anchor)
-    if node.partial:
-        return unknown(node.partial, node.anchor)
+    if reason := node.unknown_jvm_options_reason or node.partial:
+        return unknown(reason, node.anchor)
     if container is not None and container.image is not None:
         reference = container.image.reference
         if reference.is_unknown and not container.image.repository:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Traits, reader
 
 NAME = "prometheus"
 
 _ENDINGS = (".yaml", ".yml", ".rules", ".rule", ".tpl", ".j2", ".tmpl", ".template")
+_SERVER = regex(rb"kind: *[\"']?(?:Prometheus(?:Agent)?|ThanosRuler)\b")
 
 
 def claims(path: str, content: bytes) -> bool:
@@ -18,6 +20,9 @@ def claims(path: str, content: bytes) -> bool:
         return b'"query"' in content and b' alert"' in content and b"kafka" in content
     if not path.lower().endswith(_ENDINGS):
         return False
+    is_server = _SERVER.search(content) and b"openAPIV3Schema" not in content
+    if is_server or b"prometheusSpec:" in content:
+        return True
     is_monitor = b"Monitor" in content and b"ndpoints:" in content
     is_monitor = is_monitor and (b"strimzi" in content or b"kafka" in content)
     if is_monitor or (b"job_name:" in content and b"_configs:" in content):

@@ -18,7 +18,8 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Alert
-from kafkalint.readers.alerts import metric_sources
+from kafkalint.model.cluster import MonitoringResource, Observer
+from kafkalint.readers.alerts import metric_sources, operator_resources
 from kafkalint.readers.alerts.metric_alerts import by_metric
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import placeholders, promql, tree_node, yaml
@@ -30,7 +31,7 @@ _MATCHER = regex(r'^\s*"?([\w.-]+)"?\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^"{},]*?))\
 _PLACEHOLDER_ADDRESS = "<example@email.com>"
 """The address of Grafana's default contact point."""
 
-_INNER = regex(r"(?m)^[ \t]*(?:- )?(?:alert|receivers|pattern|job_name)\s*:")
+_INNER = regex(r"(?m)^[ \t]*(?:- )?(?:alert|receivers|pattern|job_name|prometheusSpec)\s*:")
 _TEMPLATE_LINE = regex(r"(?m)^[ \t]*\{[{%]")
 _LEVELS = 4
 """Directory levels searched for related configuration, including that of the alerts."""
@@ -63,11 +64,10 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     exporters: list[tree_node.Mapping] = []
     recorded: set[str] = set()
     for file in files:
+        nodes: list[tree_node.Mapping] = []
         try:
             for node in _mappings(file.text):
-                for rule in _rules(node):
-                    reading.alerts.extend(_alerts_of(rule))
-                reading.scrape_targets.extend(metric_sources.scrape_targets(node))
+                nodes.append(node)
                 recorded.update(name.text for name in [node.scalar("record")] if name)
                 exporters += [node] if metric_sources.is_exporter(node) else []
                 own_routes = list(_routing_trees(node))
@@ -77,6 +77,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 kind = "skipped" if placeholders.placeholder(file.text.content) else "unreadable"
                 message = f"its monitoring is not checked: {problem.message}"
                 reading.notices.append(Notice(kind, file.path, problem.line, message))
+        reading.add(_observers(nodes, file, workspace))
     by_path: dict[str, list[Alert]] = {}
     for alert in reading.alerts:
         by_path.setdefault(alert.anchor.path, []).append(alert)
@@ -86,6 +87,29 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             alerts, _closest(path, exporters), frozenset(recorded)
         )
         reading.alerts.extend(_routed(alerts, _closest(path, routes)))
+    return reading
+
+
+def _observers(
+    nodes: Sequence[tree_node.Mapping], file: SourceFile, workspace: Workspace
+) -> Reading:
+    """Return the alerts, scrape targets and servers of a file, with their release and resource."""
+    reading = Reading()
+    is_template = file.chart is None and _TEMPLATE_LINE.search(file.text.content) is not None
+    owners: dict[int, MonitoringResource] = {}
+    for node in nodes:
+        defined = operator_resources.read(node, file, workspace, is_template)
+        if defined and defined.kind in operator_resources.SELECTED_KINDS:
+            owners.update(dict.fromkeys(map(id, node.all()), defined))
+        elif defined:
+            server = Observer("Prometheus", node.origin, release=file.release, resource=defined)
+            reading.prometheus_servers.append(server)
+        owner = owners.get(id(node))
+        for rule in _rules(node):
+            for alert in _alerts_of(rule):
+                reading.alerts.append(replace(alert, release=file.release, resource=owner))
+        for target in metric_sources.scrape_targets(node):
+            reading.scrape_targets.append(replace(target, release=file.release, resource=owner))
     return reading
 
 

@@ -10,7 +10,8 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent
 from kafkalint.knowledge import signals
-from kafkalint.model import Alert, Cluster, Gaps, ScrapeTarget
+from kafkalint.model import Alert, Cluster, Gaps, ScrapeTarget, Unit
+from kafkalint.model.cluster import MonitoringResource, Observer
 from kafkalint.model.facts.monitoring import exporter_of
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
@@ -62,7 +63,10 @@ def attach_alerts(
         result.append(_placeholder_cluster(group))
     for below, group in groups:
         candidates = [result[number] for number in below]
-        by_alert = {alert: _watched_clusters(alert, candidates) for alert in group}
+        by_alert = {
+            alert: _watched_clusters(alert, _deployed_with(alert, candidates, for_all))
+            for alert in group
+        }
         for number, cluster in zip(below, candidates, strict=True):
             assigned = [
                 replace(
@@ -82,6 +86,49 @@ def attach_alerts(
                     files=tuple(files),
                 )
     return tuple(result)
+
+
+def _deployed_with(
+    observer: Observer, candidates: Sequence[Cluster], for_all: Sequence[str]
+) -> Sequence[Cluster]:
+    """Return the candidates for which an observer is deployed.
+
+    The output and the values of a release with a cluster count only for that cluster. The output
+    of any other release counts for the clusters of other charts in its environment.
+    """
+    if observer.release is None and _is_for_all(observer.anchor.path, for_all):
+        return candidates
+    own = [cluster for cluster in candidates if _is_in_unit(observer, cluster.unit)]
+    if own:
+        return own
+    release = observer.release
+    if release is None:
+        return candidates
+    chart = {path for path in release.files if path.endswith("Chart.yaml")}
+    return [
+        cluster
+        for cluster in candidates
+        if chart.isdisjoint(cluster.files) and _may_share_environment(observer, cluster)
+    ]
+
+
+def _is_in_unit(observer: Observer, unit: Unit | None) -> bool:
+    if unit is None:
+        return False
+    if observer.release is None:
+        return observer.anchor.path in unit.files
+    return observer.release.identity == unit.identity
+
+
+def _may_share_environment(observer: Observer, cluster: Cluster) -> bool:
+    observed = _environment(observer.release, observer.anchor.path)
+    deployed = _environment(cluster.unit, cluster.anchor.path) or "production"
+    return observed in ("", deployed)
+
+
+def _environment(unit: Unit | None, path: str) -> str:
+    name = path if unit is None else unit.environment or unit.path
+    return environment_of(environment_word(name))
 
 
 def _watched_clusters(alert: Alert, candidates: Sequence[Cluster]) -> Sequence[Cluster]:
@@ -139,8 +186,10 @@ def attach_scrape_targets(
         path = target.anchor.path
         if path not in below:
             below[path] = _below(clusters, _folder(path, folders, for_all), for_all)
-        reached = [number for number in below[path] if _may_reach(target, clusters[number])]
-        for number in reached or below[path]:
+        deployed = _deployed_with(target, [clusters[number] for number in below[path]], for_all)
+        nearby = [number for number in below[path] if clusters[number] in deployed]
+        reached = [number for number in nearby if _may_reach(target, clusters[number])]
+        for number in reached or nearby:
             assigned.setdefault(number, []).append(replace(target, is_shared=len(reached) > 1))
     result = list(clusters)
     for number, group in assigned.items():
@@ -154,6 +203,33 @@ def attach_scrape_targets(
     return tuple(result)
 
 
+def attach_prometheus_servers(
+    clusters: Sequence[Cluster], servers: Sequence[Observer], for_all: Sequence[str] = ()
+) -> tuple[Cluster, ...]:
+    """Attach each server to the nearest clusters of its environment, or else to all of them."""
+    folders = _folders(clusters) if servers else set()
+    assigned: dict[Cluster, list[MonitoringResource]] = {}
+    for server in servers:
+        below = _below(clusters, _folder(server.anchor.path, folders, for_all), for_all)
+        nearby = [clusters[number] for number in below] or clusters
+        for cluster in _deployed_with(server, nearby, for_all):
+            if server.resource and _may_share_environment(server, cluster):
+                assigned.setdefault(cluster, []).append(server.resource)
+    return tuple(_with_servers(cluster, assigned.get(cluster, ())) for cluster in clusters)
+
+
+def _with_servers(cluster: Cluster, servers: Sequence[MonitoringResource]) -> Cluster:
+    if not servers:
+        return cluster
+    monitoring = cluster.monitoring
+    files = dict.fromkeys(cluster.files)
+    if any(observer.resource for observer in (*monitoring.alerts, *monitoring.scrape_targets)):
+        files.update(dict.fromkeys(server.spec.place.path for server in servers))
+    every = (*monitoring.prometheus_servers, *servers)
+    monitoring = replace(monitoring, prometheus_servers=every)
+    return replace(cluster, monitoring=monitoring, files=tuple(files))
+
+
 def _may_reach(target: ScrapeTarget, cluster: Cluster) -> bool:
     if target.monitor:
         return cluster.platform == "strimzi"
@@ -164,9 +240,13 @@ def _is_about_kafka(alert: Alert) -> bool:
     return signals.is_about_kafka(alert.expression.or_else(""))
 
 
+def _is_for_all(path: str, for_all: Iterable[str]) -> bool:
+    return any(f"{path}/".startswith(f"{place}/") for place in for_all)
+
+
 def _folder(path: str, folders: Container[str], for_all: Iterable[str]) -> str:
     """Return the closest ancestor of `path` in `folders`, or else its directory."""
-    if any(f"{path}/".startswith(f"{place}/") for place in for_all):
+    if _is_for_all(path, for_all):
         return ""
     around = (folder for folder in islice(_parent_directories(path), _LEVELS) if folder in folders)
     return next(around, path.rpartition("/")[0])

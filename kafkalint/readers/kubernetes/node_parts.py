@@ -14,21 +14,19 @@ from kafkalint.core.values import (
     Provenance,
     Value,
     absent,
-    all_of,
     all_origins,
     any_of,
     derive,
     known,
-    negate,
     unknown,
 )
 from kafkalint.knowledge import images
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
 from kafkalint.model.container import Definition, flatten
+from kafkalint.model.kubernetes import selectors
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject
 from kafkalint.syntax import properties
-from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.tree_node import Scalar
 
@@ -262,7 +260,7 @@ def separation(pod: Field, labels: Mapping[str, str]) -> Value[str]:
     for strength, field, selector in _constraints(pod):
         if field.reason:
             return unknown(field.reason, field.place)
-        selects = _selects(selector, labels)
+        selects = selectors.selects(selector, labels)
         if selects.or_else(True):
             by_strength.setdefault(strength, []).append(selects.at((field.place,)))
     for strength in ("required", "preferred"):
@@ -289,7 +287,7 @@ def zone_placement(
         for strength, constraint, selector in _constraints(pod)
         if strength == "required"
         and is_zone_label(constraint.get("topologyKey").word)
-        and _selects(selector, labels).or_else(False)
+        and selectors.selects(selector, labels).or_else(False)
     ]
     return ZonePlacement(any_of(spreading), _allowed_zones(pod), rack_label)
 
@@ -306,37 +304,6 @@ def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
             yield "required", term, term.get("labelSelector")
     for item in anti.get(_PREFERRED).items():
         yield "preferred", item, item.get("podAffinityTerm", "labelSelector")
-
-
-def _selects(selector: Field, labels: Mapping[str, str]) -> Value[bool]:
-    """Return whether a selector matches the labels. An absent selector matches nothing."""
-    if selector.is_absent:
-        return known(False)
-    wanted = selector.get("matchLabels").entries()
-    return all_of(
-        [
-            *(_has_label(labels, key, field) for key, field in wanted),
-            *(_holds(item, labels) for item in selector.get("matchExpressions").items()),
-        ]
-    )
-
-
-def _has_label(labels: Mapping[str, str], key: str, wanted: Field) -> Value[bool]:
-    if isinstance(wanted.node, Scalar) and wanted.node.text == labels.get(key):
-        return known(True)  # The same placeholder has the same value.
-    texts = (Value(key), Value(labels.get(key, "")), wanted.text())
-    return derive(lambda _, actual, text: actual == text, *map(literal, texts))
-
-
-def _holds(expression: Field, labels: Mapping[str, str]) -> Value[bool]:
-    key, values = expression.get("key"), expression.get("values")
-    if reason := key.reason or values.reason:
-        return unknown(reason, expression.place)
-    operator: str = expression.get("operator").text().or_else("In")
-    if operator in ("Exists", "DoesNotExist"):
-        return known((key.word in labels) == (operator == "Exists"))
-    is_listed = any_of(_has_label(labels, key.word, item) for item in values.items())
-    return is_listed if operator == "In" else negate(is_listed)
 
 
 def spot_label(pod: Field) -> Value[str]:

@@ -94,6 +94,11 @@ class KnownCharts:
         paths = (posixpath.join(folder, name) for name in names)
         return tuple(path for path in paths if releases.exists(path, self._workspace))
 
+    def has_alert_templates(self, folder: str) -> bool:
+        """Return whether a chart's templates may render alerting rules."""
+        source = self._source(folder)
+        return "PrometheusRule" in source or "- alert:" in source
+
     def _dependency(
         self, dependency: Dependency, folder: str, values: Mapping, described: Mapping
     ) -> Iterator[ChartValues]:

@@ -382,7 +382,7 @@ class Units:
         folder, files = release.chart.folder or "", self._files
         problems: list[tuple[str, str]] = []
         rendered = RenderedChart(folder, {}, frozenset(), frozenset())
-        if self._has_server(folder):
+        if self._has_server(folder) or self._known.has_alert_templates(folder):
             rendered = local_charts.render(
                 folder,
                 files.read,
@@ -425,7 +425,7 @@ class Units:
         # The manifests are claimed together, because a Service alone may not mention Kafka.
         everything = "\n".join(text.content for text in chart.texts.values())
         self._output.manifests.extend(
-            (name, SourceFile(path, text, True, chart.folder, unit))
+            (name, SourceFile(path, text, True, chart.folder, unit, release.unit))
             for name in self._claims(f"{chart.folder}/templates/all.yaml", everything.encode())
             for path, text in chart.texts.items()
             if not self._selection.excluded.ignores(path)

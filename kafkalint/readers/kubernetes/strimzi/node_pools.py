@@ -113,6 +113,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             patch_release=_patch_release(kafka),
             replicas=node_parts.replicas_or_unknown(pool.replicas),
             jvm_options=(*_metrics_agent(kafka), _heap(pool, kafka)),
+            allowed_metrics=_allowed_metrics(kafka),
             memory_limit=resources.get("limits", "memory").quantity(),
             reserves_memory=node_parts.reserves_memory(resources),
             separation=_separation(pool, cluster),
@@ -286,6 +287,17 @@ def _metrics_agent(kafka: Field) -> list[Value[str]]:
     if field is None or field.get("type").word == "strimziMetricsReporter":
         return []
     return [unknown(field.reason, field.place) if field.reason else known(_AGENT, field.place)]
+
+
+def _allowed_metrics(kafka: Field) -> Value[tuple[str, ...]]:
+    """Return the allow list of the Strimzi Metrics Reporter, which replaces the default list."""
+    metrics = kafka.get("metricsConfig")
+    allow_list = metrics.get("values", "allowList")
+    if metrics.get("type").word != "strimziMetricsReporter" or allow_list.is_absent:
+        return absent(metrics.place)
+    if allow_list.is_open:
+        return unknown("a template fills in the allowList", allow_list.place)
+    return known(tuple(item.word for item in allow_list.items()), allow_list.place)
 
 
 def _patch_release(kafka: Field) -> Value[str]:
