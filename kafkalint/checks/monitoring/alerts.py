@@ -30,6 +30,7 @@ from kafkalint.model.facts.monitoring import (
     proposed_expression,
     scraped_exporters,
     signals,
+    unread_metrics_input,
     unwatched_signals,
     watched_signals,
     watches,
@@ -98,6 +99,8 @@ def _prometheus_metric(alert: Alert) -> Problems:
         if not exposed.or_else(True):
             yield Problem("jmx-exporter-missing", (*origins, *exposed.origins))
             return
+        if exposed.is_unknown and any(map(unread_metrics_input, brokers(alert.cluster))):
+            yield exposed
     yield from metric_delivery(alert, exporter)
     if exporter not in (scraped := scraped_exporters(alert.cluster)).or_else({exporter}):
         yield Problem("exporter-not-scraped", (*origins, *scraped.origins), exporter=exporter)

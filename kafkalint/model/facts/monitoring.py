@@ -51,13 +51,20 @@ def exposes_metrics(node: Node) -> Value[bool]:
         return unknown("property files do not contain the Java options", node.anchor)
     if container is not None and container.partial:
         return unknown(container.partial, node.anchor)
-    if reason := node.unknown_jvm_options_reason or node.partial:
+    if reason := unread_metrics_input(node):
         return unknown(reason, node.anchor)
     if container is not None and container.image is not None:
         reference = container.image.reference
         if reference.is_unknown and not container.image.repository:
             return unknown(phrase("unknown.no-value", name="the image"), *reference.origins)
     return known(False, node.settings_anchor or node.anchor)
+
+
+def unread_metrics_input(node: Node) -> str:
+    """Return why an unread input may make a container or a pod expose metrics, or ""."""
+    if node.container is None and not is_operated(node.cluster):
+        return ""
+    return node.unknown_jvm_options_reason or node.partial
 
 
 def exporter_of(service: RelatedService) -> str:

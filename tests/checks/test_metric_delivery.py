@@ -1,0 +1,126 @@
+"""An alert works only if its metric is exposed, exported and scraped, and its rule is loaded."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from folders import write
+from monitored_strimzi import KAFKA, MONITOR, RULES, statuses
+
+from kafkalint.cli import run
+
+PROMETHEUS = """\
+apiVersion: monitoring.coreos.com/v1
+kind: Prometheus
+metadata: {name: shared, namespace: kafka}
+spec: {%s}
+"""
+OTHER_MONITORS = "podMonitorSelector: {matchLabels: {owner: web}}"
+NAMESPACES = "podMonitorSelector: {}, podMonitorNamespaceSelector: {matchLabels: {%s}}"
+EXPRESSION = "podMonitorSelector: {matchExpressions: [{key: owner, operator: %s, values: [data]}]}"
+MONITORED = {"kafka.yaml": KAFKA, "rules.yaml": RULES, "monitor.yaml": MONITOR}
+IMAGE = "apache/kafka:4.1.1"
+
+
+@pytest.fixture(autouse=True)
+def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("patterns", "status"),
+    [
+        ("kafka_server.*, kafka_controller.*", "met"),
+        ("'kafka_(server|controller)_.*'", "met"),
+        ("kafka_server.*", "not-met"),
+        ("kafka_server, kafka_controller", "not-met"),
+        ("kafka_server.*, '${MORE_METRICS}'", "unknown"),
+        ("'(?!kafka_log).*'", "unknown"),
+    ],
+)
+def test_allow_list_must_match_whole_metric_names(patterns: str, status: str) -> None:
+    kafka = KAFKA.replace("Reporter", f"Reporter, values: {{allowList: [{patterns}]}}")
+    write(Path(), {**MONITORED, "kafka.yaml": kafka})
+    assert statuses("monitoring") == [status]
+
+
+def test_shared_alert_works_only_for_the_cluster_that_exports_its_metric() -> None:
+    filtered = KAFKA.replace("Reporter", "Reporter, values: {allowList: [kafka_log.*]}")
+    other = filtered.replace("orders", "stock")
+    write(Path(), {"orders.yaml": KAFKA, "stock.yaml": other, "rules.yaml": RULES})
+    assert statuses("monitoring") == ["met", "not-met"]
+
+
+@pytest.mark.parametrize(
+    ("spec", "status"),
+    [
+        ("podMonitorSelector: {}", "met"),
+        ("podMonitorSelector: {matchLabels: {owner: data}}", "met"),
+        (OTHER_MONITORS, "not-met"),
+        (EXPRESSION % "In", "met"),
+        (EXPRESSION % "NotIn", "not-met"),
+        (NAMESPACES % "kubernetes.io/metadata.name: kafka", "met"),
+        (NAMESPACES % "kubernetes.io/metadata.name: web", "not-met"),
+        (NAMESPACES % "tier: backend", "unknown"),
+        ("ruleSelector: {matchLabels: {owner: web}}", "not-met"),
+        (OTHER_MONITORS + ", additionalScrapeConfigs: {name: jobs, key: jobs.yaml}", "unknown"),
+    ],
+)
+def test_prometheus_must_select_the_monitor_and_the_rule(spec: str, status: str) -> None:
+    write(Path(), {**MONITORED, "platform/prometheus.yaml": PROMETHEUS % spec})
+    assert statuses("monitoring") == [status]
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "status"),
+    [
+        ("second.yaml", PROMETHEUS % "podMonitorSelector: {}", "met"),
+        ("dev/second.yaml", PROMETHEUS % "podMonitorSelector: {}", "not-met"),
+        ("kustomization.yaml", "resources: [kafka.yaml, monitor.yaml]", "unknown"),
+        (".kafkalint.yaml", "clusters: {orders: {path: kafka.yaml}}", "not-met"),
+    ],
+)
+def test_excluded_monitor_depends_on_the_other_files(path: str, text: str, status: str) -> None:
+    write(Path(), {**MONITORED, "prometheus.yaml": PROMETHEUS % OTHER_MONITORS, path: text})
+    assert statuses("monitoring") == [status]
+
+
+def test_selector_in_the_values_of_kube_prometheus_stack_counts() -> None:
+    values = f"prometheus:\n  prometheusSpec:\n    {OTHER_MONITORS}\n"
+    write(Path(), {**MONITORED, "metrics/values.yaml": values})
+    assert statuses("monitoring") == ["not-met"]
+
+
+def test_fix_labels_new_resources_for_the_prometheus_in_the_files() -> None:
+    spec = OTHER_MONITORS + ", ruleSelector: {matchLabels: {role: paging}}"
+    write(Path(), {"kafka.yaml": KAFKA, "prometheus.yaml": PROMETHEUS % spec})
+    run(["fix", "--select", "monitoring", "--write"])
+    assert statuses("monitoring") == ["met"]
+
+
+@pytest.mark.parametrize(
+    ("service", "status"),
+    [
+        (f"image: {IMAGE}", "not-met"),
+        ("build: plain", "not-met"),
+        ("build: patched", "unknown"),
+        (f"image: {IMAGE}, build: absent", "unknown"),
+        ("image: registry.example.com/data/kafka:7", "unknown"),
+        (f"image: {IMAGE}, env_file: site.env", "unknown"),
+        (f"image: {IMAGE}, command: /site/run.sh", "unknown"),
+        (f"image: {IMAGE}, command: /site/wrap.sh /etc/kafka/docker/run", "unknown"),
+    ],
+)
+def test_metrics_are_missing_only_if_every_input_was_read(service: str, status: str) -> None:
+    environment = "{KAFKA_PROCESS_ROLES: broker, KAFKA_LISTENERS: 'PLAINTEXT://:9092'}"
+    patch = "RUN sed -i 's|-server|-javaagent:/jmx.jar|' /opt/kafka/bin/kafka-run-class.sh"
+    files = {
+        "compose.yaml": f"services:\n  kafka: {{{service}, environment: {environment}}}\n",
+        "plain/Dockerfile": f"FROM {IMAGE}\n",
+        "patched/Dockerfile": f"FROM {IMAGE}\n{patch}\n",
+    }
+    write(Path(), files)
+    assert statuses("monitoring") == [status]
+    write(Path(), {"rules.yaml": RULES})
+    assert statuses("monitoring") == [status]
