@@ -16,6 +16,27 @@ _KEY_START = regex(rb"(?<![^\s{,\"'])")  # at the start of _MARKS, it would be t
 _KAFKA_HINTS = (b"kafka", b"sentry-kubernetes", b"offsetsTopicReplicationFactor")
 """Kafka itself, a chart that bundles it, or a key that only Kafka charts have."""
 _TEMPLATE = regex(rb"(?m)^\{\{-")
+VALUES_FILE_KEYS = (
+    "valuesFile",
+    "valuesFiles",
+    "valueFiles",
+    "values_files",
+    "additionalValuesFiles",
+)
+"""The keys for values files of Kustomize, Skaffold, Fleet, Helmsman, Argo CD and Ansible."""
+_VALUES_FILE_KEY = regex(rb"alues?(?:F|_f)iles?:")
+_HELM_CALL = regex(rb'helm(?:_release"| [^\n]{0,200}?\b(?:install|upgrade) )')
+_INSTALLER_ENDINGS = (
+    ".yaml",
+    ".yml",
+    ".sh",
+    ".bash",
+    ".tf",
+    ".mk",
+    "Makefile",
+    "justfile",
+    "Jenkinsfile",
+)
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
 _HELMFILE = regex(r"(?:^|/)(?:helmfile\.d/|(?:[^/]*[._-])?helmfile)[^/]*\.ya?ml(?:\.gotmpl)?\Z")
 
@@ -38,7 +59,19 @@ def _may_deploy_local_chart(content: bytes) -> bool:
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Return whether the file may set values for a Kafka chart."""
+    """Return whether the file may set values for a Kafka chart, or pass them to it."""
+    return may_hold_values(path, content) or may_pass_values(path, content)
+
+
+def may_pass_values(path: str, content: bytes) -> bool:
+    """Return whether the file may be a script, a CI job or a tool's file that installs a chart."""
+    if not path.endswith(_INSTALLER_ENDINGS):
+        return False
+    return bool(_HELM_CALL.search(content) or _VALUES_FILE_KEY.search(content))
+
+
+def may_hold_values(path: str, content: bytes) -> bool:
+    """Return whether the file may be values, a chart or a release that concerns Kafka."""
     if is_helmfile(path):
         return True
     if not path.lower().endswith((".yaml", ".yml")) or _TEMPLATE.search(content[:200]):
@@ -51,7 +84,7 @@ def claims(path: str, content: bytes) -> bool:
 
 def may_set_values(file: SourceFile) -> bool:
     """Return whether a file may set Kafka values, rather than just belong to a chart."""
-    return bool(file.text.built) or claims(file.path, file.text.plain.encode())
+    return bool(file.text.built) or may_hold_values(file.path, file.text.plain.encode())
 
 
 read = reader("kafkalint.readers.kubernetes.helm.known_charts", may_set_values)

@@ -8,7 +8,7 @@ https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/Generato
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any
 
 from kafkalint.core.limits import Budget, BudgetExceeded
@@ -19,6 +19,7 @@ from kafkalint.model.kubernetes.objects import Field, root
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm import releases
+from kafkalint.readers.kubernetes.helm.chart_values import merged, recognise
 from kafkalint.readers.kubernetes.helm.releases import ChartReference, Layer, Release, resolve
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.go_templates.data import from_node, text_of
@@ -26,7 +27,7 @@ from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.syntax import TemplateError, parse
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, nested
 from kafkalint.workspace.environment_files import environment_word
 
 _SOURCE_REFERENCE = regex(r"(?:\$[\w-]+)?/")
@@ -37,6 +38,9 @@ Filter = Callable[[ChartReference], bool]
 
 UNRESOLVED = "${generated}"
 """The placeholder for a parameter that only Argo CD knows, such as the name of a cluster."""
+_UNRESOLVED_PATCH = "templatePatch"
+"""The key under which a generated application keeps a patch that could not be applied."""
+_SOURCE_KEY = regex(r"\bsources?\b")
 _TAG = regex(r"\{\{([^{}]*)\}\}")
 _PARAMETER_OF_PATH = regex(r"path(?:\[(\d{1,3})\])?")
 _NOT_IN_NAMES = regex(r"[^a-z0-9.-]")
@@ -50,8 +54,13 @@ def read(
     notices: list[Notice],
     is_wanted: Filter,
     built: Sequence[Text] = (),
+    local_charts: Collection[str] = (),
 ) -> list[Release]:
-    """Return the releases of the wanted charts. `built` holds the manifests applied with `text`."""
+    """Return the releases of the wanted charts.
+
+    `built` holds the manifests applied with `text`, and `local_charts` the directories of the
+    charts whose published copies Argo CD may install.
+    """
     if "Application" not in text.plain and "HelmRelease" not in text.plain:
         return []
     defined: list[Release] = []
@@ -62,12 +71,14 @@ def read(
             if resource.kind == "HelmRelease":
                 defined += _flux_release(field, text.path, workspace, is_wanted, built)
             elif resource.kind == "Application":
-                defined += _argo_releases(field, text.path, workspace, is_wanted)
+                defined += _argo_releases(field, text.path, workspace, is_wanted, local_charts)
             elif resource.kind == "ApplicationSet" and (spec := field.get("spec").node):
                 for node in ApplicationSet(spec, workspace, budget).applications():
                     budget.spend(200)  # for its values files
                     application = Field(resource, node, node.origin)
-                    defined += _argo_releases(application, text.path, workspace, is_wanted)
+                    defined += _argo_releases(
+                        application, text.path, workspace, is_wanted, local_charts
+                    )
     except BudgetExceeded as problem:
         message = f"this application set {problem}; check the chart with --values"
         if defined or "kafka" in text.plain:
@@ -115,23 +126,38 @@ def _flux_release(
 
 
 def _argo_releases(
-    resource: Field, path: str, workspace: Workspace, is_wanted: Filter
+    resource: Field,
+    path: str,
+    workspace: Workspace,
+    is_wanted: Filter,
+    local_charts: Collection[str],
 ) -> Iterator[Release]:
     spec, top = resource.get("spec"), releases.repository_root(path, workspace)
     name, namespace = resource.get("metadata", "name").word, spec.get("destination", "namespace")
-    for source in [spec.get("source"), *spec.get("sources").items()]:
-        helm, directory = source.get("helm"), source.get("path").word
+    has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
+    for source in spec.get("sources").items() or [spec.get("source")]:
+        helm = source.get("helm")
+        directory = _with_parameters(source.get("path"))
+        chart_name = _with_parameters(source.get("chart"))
+        if has_unresolved_patch and source.is_absent:
+            chart_name = UNRESOLVED
         chart = ChartReference(
-            *(source.get(k).word for k in ("repoURL", "chart", "targetRevision"))
+            source.get("repoURL").word, chart_name, source.get("targetRevision").word
         )
         folder = resolve(top, directory)
-        chart = ChartReference(folder=folder) if directory and not chart.name else chart
+        if directory and not chart.name:
+            chart = ChartReference(folder=folder)
+        elif (original := _local_source(chart, local_charts, workspace)) is not None:
+            folder = original
+            chart = ChartReference(folder=folder)
         if not is_wanted(chart):
             continue
         layers: list[Layer] = []
         for item in helm.get("valueFiles").items():
             layers += _file(item.word, folder, top, helm.get("ignoreMissingValueFiles"), workspace)
         layers += _argo_layers(helm)
+        if has_unresolved_patch or source.get("plugin").is_filled:
+            layers.append(Layer(UNRESOLVED, None))
         if chart.folder is not None:
             for suffix in ("", f"-{name}"):  # Argo CD writes overrides back to these files
                 overrides = resolve(folder, f".argocd-source{suffix}.yaml")
@@ -141,6 +167,34 @@ def _argo_releases(
         unit = _unit(resource, path, namespace.word, layers)
         known = ("" if "{" in word else word for word in names)
         yield Release(chart, source.place, tuple(layers), unit, *known)
+
+
+def _local_source(
+    chart: ChartReference, folders: Collection[str], workspace: Workspace
+) -> str | None:
+    """Return the directory of the only local chart with a private chart's name and version."""
+    if (
+        not chart.name
+        or not chart.version
+        or recognise(chart.repository, chart.name, chart.version)
+    ):
+        return None
+    name = posixpath.basename(chart.name)
+    matches = set()
+    for folder in folders:
+        text = read_or_none(workspace, posixpath.join(folder, "Chart.yaml"))
+        described = yaml.mapping(text) if text and chart.version in text.plain else None
+        if described and (described.word("name"), described.word("version")) == (
+            name,
+            chart.version,
+        ):
+            matches.add(folder)
+    return matches.pop() if len(matches) == 1 else None
+
+
+def _with_parameters(field: Field) -> str:
+    """Return the text of a field, with UNRESOLVED for each parameter or template tag."""
+    return _TAG.sub(UNRESOLVED, field.node.text) if isinstance(field.node, Scalar) else ""
 
 
 def _argo_layers(helm: Field) -> Iterator[Layer]:
@@ -219,10 +273,32 @@ class ApplicationSet:
 
     def applications(self) -> Iterator[Node]:
         """Yield the template for each set of parameters. Raises BudgetExceeded."""
-        if template := self._spec.get("template"):
-            for generator in self._spec.sequence("generators") or ():
-                for parameters in self._generate(generator):
-                    yield self._substitute(template, parameters)
+        template = self._spec.mapping("template")
+        if template is None:
+            return
+        for generator in self._spec.sequence("generators") or ():
+            own_template = _with_generator_template(template, generator)
+            for parameters in self._generate(generator):
+                yield self._patched(self._substitute(own_template, parameters), parameters)
+
+    def _patched(self, application: Node, parameters: Parameters) -> Node:
+        """Apply `templatePatch`; if it cannot be evaluated, the values become unresolved."""
+        written = self._spec.scalar("templatePatch")
+        if written is None or not isinstance(application, Mapping):
+            return application
+        if not _SOURCE_KEY.search(written.text):
+            return application
+        rendered = without_marks(self._render(written.text, parameters))
+        patch = yaml.mapping(Text(written.path, rendered if rendered.strip() else "{}"))
+        if patch is not None:
+            for node in patch.all():
+                node.move(written.origin)
+                for entry in node if isinstance(node, Mapping) else ():
+                    entry.key.move(written.origin)
+            application = merged(application, patch)
+        if patch is None or UNRESOLVED in rendered or isinstance(parameters, _Incomplete):
+            return merged(application, nested([_UNRESOLVED_PATCH], written))
+        return application
 
     def _generate(self, generator: Node) -> Iterator[Parameters]:
         factors = generator.sequence("matrix", "generators")
@@ -305,6 +381,14 @@ class ApplicationSet:
         text = UNRESOLVED if value is None else text_of(value)
         self._budget.write(len(text))
         return text
+
+
+def _with_generator_template(template: Mapping, generator: Node) -> Mapping:
+    """Return the template with the fields that a generator's own template overrides."""
+    for entry in generator if isinstance(generator, Mapping) else ():
+        if own := entry.value.mapping("template"):
+            return merged(template, own)
+    return template
 
 
 def _parameters(node: Node | None) -> Parameters:

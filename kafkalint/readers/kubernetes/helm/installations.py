@@ -63,7 +63,10 @@ def find(
     folders: dict[str, list[SourceFile]] = {}
     built = [file.text for file in files if file.unit is not None]
     for file in files:
-        declared = deployed_charts.read(file.text, workspace, notices, is_kafka, built)
+        local_charts = () if file.unit else workspace.rendered()
+        declared = deployed_charts.read(
+            file.text, workspace, notices, is_kafka, built, local_charts
+        )
         for release in declared:
             yield from of_release(release, notices)
         folder = posixpath.dirname(file.path)
@@ -76,6 +79,11 @@ def find(
         if next(installations, None) is not None:
             message = f"only the first {MAX_RELEASES} installations in this folder are checked"
             notices.append(Notice("unreadable", together[0].path, 0, message))
+
+
+def is_evaluated_script(path: str, folder: str) -> bool:
+    """Return whether the Helm commands of a file are evaluated for the values in `folder`."""
+    return posixpath.dirname(path) == folder and path.endswith(_SCRIPTS)
 
 
 def values_for(

@@ -202,6 +202,18 @@ def switched_on(release: Release, defaults: Mapping, index: ChartIndex) -> Itera
             yield replace(release, layers=(*layers.values(), *release.layers), unit=unit)
 
 
+def broker_sources(folder: str, index: ChartIndex) -> Iterator[str]:
+    """Yield the templates with brokers and the Chart.yaml files that depend on a Kafka chart."""
+    for chart in (folder, *index.used_by(folder)):
+        for path in index.below(chart):
+            is_template = path.startswith(posixpath.join(chart, "templates/"))
+            text = index.read(path) if is_template and path.endswith((".yaml", ".yml")) else None
+            if text and BROKER.search(text.content):
+                yield path
+        if any(map(_is_kafka, index.dependencies(chart))):
+            yield posixpath.join(chart, "Chart.yaml")
+
+
 def _conditions(folder: str, index: ChartIndex) -> Iterator[Sequence[str]]:
     for dependency in filter(_is_kafka, index.dependencies(folder)):
         yield str(dependency.entry.get("condition") or "").replace(" ", "").split(",")

@@ -42,6 +42,7 @@ _TARGETS = frozenset("environments environment envs env clusters stages regions 
 _VALUES = _TARGETS | {"values", "value", "overrides", "override", "profiles", "vars"}
 _SHARED = frozenset({"common", "base", "global", "shared", "default", "defaults"})
 _NOT_VALUES = frozenset("templates charts crds ci tests docs examples snapshots".split())
+_EXAMPLES = frozenset({"example", "sample", "template", "dist"})
 _SEPARATOR = regex(r"[-_./]")
 # Our choice: it reaches a project's root from deploy/charts/kafka/.
 _MAX_LEVELS_UP = 3
@@ -318,6 +319,11 @@ def names_deployment(stack: tuple[Layer, ...], folder: str) -> bool:
     if not all(_is_shared(layer.name) for layer in stack[:-1]):
         return environment_word(stack[-1].name) != environment_word(stack[-2].name)
     return bool(environment_word(name) or (_TARGETS | {"values"}).intersection(name.split("/")))
+
+
+def is_example(path: str) -> bool:
+    """Return whether a values file is named as a model for the user's own."""
+    return not _EXAMPLES.isdisjoint(_words(posixpath.basename(path)))
 
 
 def _words(name: str) -> list[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from fnmatch import fnmatchcase
 from functools import cache
 from itertools import chain, islice
 from typing import Any, NamedTuple
@@ -12,15 +13,18 @@ from typing import Any, NamedTuple
 from kafkalint.core import crashes, render_commands
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import Reason
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
 from kafkalint.readers.kubernetes import helm
 from kafkalint.readers.kubernetes.helm import (
+    chart_values,
     deployed_charts,
     installations,
+    installers,
     known_charts,
     known_dependencies,
     local_charts,
@@ -30,9 +34,11 @@ from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
 from kafkalint.readers.kubernetes.helm.dependencies import chart_index
 from kafkalint.readers.kubernetes.helm.deployed_charts import UNRESOLVED
 from kafkalint.readers.kubernetes.helm.helmfiles import Helmfile
+from kafkalint.readers.kubernetes.helm.installers import Installer
 from kafkalint.readers.kubernetes.helm.known_dependencies import KnownCharts
 from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
 from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
+from kafkalint.readers.unread_forms import is_broker_chart
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import plain
 from kafkalint.workspace.discovery import Claims, Discovery
@@ -45,9 +51,12 @@ _CLUSTER_PART = regex(
 )
 # Our limit on the switches to try, since each costs a rendering of the chart.
 _MAX_SWITCHES = 3
+_MAX_INSTALLERS = 20  # of one release, for the same reason
 _TOO_MANY = f"only the first {MAX_RELEASES} installations of this chart are checked; use --values"
 
 _SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
+_NO_BROKERS = f"{NO_CLUSTER}: the values in these files switch its brokers off"
+_RENDER = ChartReference().advice([""])
 _PACKED = "no cluster could be read from this archive"
 
 
@@ -61,6 +70,10 @@ class _Result(NamedTuple):
     def has_brokers(self) -> bool:
         contents = (text.content for text in self.rendered.texts.values())
         return bool(self.known) or any(map(known_dependencies.BROKER.search, contents))
+
+    @property
+    def alerting_rules(self) -> list[str]:
+        return [text.content for text in self.rendered.texts.values() if "alert:" in text.content]
 
     def fingerprint(self) -> list[Any]:
         """Return what the release installs of Kafka, for comparison; empty if nothing."""
@@ -83,6 +96,9 @@ class Output(Rendering):
         defaults: The units of the charts that are rendered with their defaults, by template.
         switched_off: The directories of the charts whose values disable their Kafka dependency.
         unread: The unavailable values or incompletely rendered template of a unit.
+        installers: What passes values to Helm without being evaluated.
+        without_brokers: The notice for each chart whose releases all omit its brokers, by the
+            path of its Chart.yaml.
     """
 
     charts: list[RenderedChart] = field(default_factory=list)
@@ -91,6 +107,8 @@ class Output(Rendering):
     defaults: dict[str, Unit] = field(default_factory=dict)
     switched_off: set[str] = field(default_factory=set)
     unread: dict[Unit, UnreadInput] = field(default_factory=dict)
+    installers: list[Installer] = field(default_factory=list)
+    without_brokers: dict[str, Notice] = field(default_factory=dict)
 
     def remaining(self, discovered: Discovery) -> Discovery:
         """Return the discovered files without the claims that the releases replace."""
@@ -108,16 +126,51 @@ class Output(Rendering):
         paths = (path for path in (cluster.path, *cluster.files[:1]) if path in self.defaults)
         if cluster.unit is None and (unit := self.defaults.get(next(paths, ""))):
             cluster = replace(cluster.in_unit(unit), id=cluster.id)
-        if cluster.unit and (unread := self.unread.get(cluster.unit)):
+        if unread := self._unread_input(cluster):
             return replace(
                 cluster, gaps=replace(cluster.gaps, unread=(*cluster.gaps.unread, unread))
             )
         return cluster
 
+    def _unread_input(self, cluster: Cluster) -> UnreadInput | None:
+        if layered := self._layered_values(cluster):
+            return layered
+        return self.unread.get(cluster.unit) if cluster.unit else None
+
+    def _layered_values(self, cluster: Cluster) -> UnreadInput | None:
+        """Return the installer that adds values to the standalone ones of a public chart."""
+        unit = cluster.unit
+        if unit is None or cluster.source.reader != helm.NAME or unit.entry or unit.uses_defaults:
+            return None
+        directory = posixpath.dirname(unit.path)
+        for installer in self.installers:
+            if installations.is_evaluated_script(installer.path, directory):
+                continue
+            is_kafka = any(map(is_broker_chart, installer.words))
+            if (
+                is_kafka
+                and installer.passes(unit.path, directory)
+                and installer.adds_to(unit.files)
+            ):
+                reason = _unevaluated_reason(installer.path)
+                return UnreadInput(reason, _RENDER, default_files=frozenset(cluster.files))
+        return None
+
     def unchecked(self, audited: Sequence[Cluster]) -> Iterator[Notice]:
-        """Yield a notice for each archive whose parent chart has no audited cluster."""
+        """Yield notices for layered values, and for charts and archives without a cluster."""
+        for cluster in audited:
+            if layered := self._layered_values(cluster):
+                yield Notice("unreadable", cluster.anchor.path, 0, str(layered))
+        archives = list(filter(is_kafka_archive, self.packed))
+        deployed = {path for cluster in audited if brokers(cluster) for path in cluster.files}
+        for chart, notice in self.without_brokers.items():
+            subcharts = posixpath.join(posixpath.dirname(chart), "charts/")
+            has_archive = any(path.startswith(subcharts) for path in archives)
+            is_reported_below = has_archive and notice.path == chart
+            if deployed.isdisjoint((chart, notice.path)) and not is_reported_below:
+                yield notice
         audited_files = {path for cluster in audited for path in cluster.files}
-        for path in filter(is_kafka_archive, self.packed):
+        for path in archives:
             parent = path.rpartition("charts/")[0]
             if f"{parent}Chart.yaml" not in audited_files:
                 is_off = parent.rstrip("/") in self.switched_off
@@ -141,14 +194,14 @@ class Units:
         self._has_server = cache(lambda at: local_charts.has_server(at, files.read, files.below))
         self._installed: set[str] = set()
         self._helmfiles: list[Helmfile] = []
-        self._unevaluated: dict[str, str] = {}  # the file of such a release, by its chart
+        self._unevaluated: dict[tuple[ChartReference, str], None] = {}  # with the release's file
 
     def evaluate(
         self, discovered: Discovery, folders: set[str], built: Sequence[SourceFile]
     ) -> Output:
         """Evaluate the charts in `folders`, their parents, and the declared releases."""
         declared: dict[str, list[Release]] = {}
-        for release in (*self._declared(discovered), *self._of_overlays(built)):
+        for release in (*self._declared(discovered, folders), *self._of_overlays(built)):
             if release.chart.folder is not None:
                 declared.setdefault(release.chart.folder, []).append(release)
         wanted: dict[str, int] = {}
@@ -196,7 +249,7 @@ class Units:
             for name in ("", "charts", "helm"):
                 yield from self._files.folders(posixpath.join(above, name))
 
-    def _declared(self, discovered: Discovery) -> Iterator[Release]:
+    def _declared(self, discovered: Discovery, folders: set[str]) -> Iterator[Release]:
         # Values that are private to a CI job must not reach untrusted templates.
         claimed = (file.path for file in discovered.files if helm.NAME in file.sources)
         paths = [path for path in claimed if not self._files.trust_group(path)]
@@ -205,16 +258,28 @@ class Units:
         for path in paths:
             with crashes.contained(self._notices, "reading what it installs", path):
                 text = read_or_none(self._files, path) or Text(path, "")
-                for release in deployed_charts.read(
-                    text, self._files, self._notices, self._is_wanted
-                ):
-                    if release.chart.folder is None:
-                        if list(installations.of_release(release, [])):
-                            self._output.values_files.update(release.unit.files[1:])
-                    elif UNRESOLVED not in dict(release.layers) and "/templates/" not in f"/{path}":
-                        yield release
-                    elif release.layers:
-                        self._unevaluated[release.chart.folder] = path
+                yield from self._of_manifest(text, folders)
+
+    def _of_manifest(self, text: Text, folders: set[str]) -> Iterator[Release]:
+        """Yield the releases of local charts, and record those that cannot be evaluated."""
+
+        def is_wanted(chart: ChartReference) -> bool:
+            is_computed = UNRESOLVED in (chart.folder or chart.name)
+            if is_computed or chart.folder is None:
+                self._unevaluated[chart, text.path] = None
+            return not is_computed and self._is_wanted(chart)
+
+        declared = deployed_charts.read(text, self._files, self._notices, is_wanted, (), folders)
+        if not declared:
+            self._output.installers.extend(installers.find(text))
+        for release in declared:
+            if release.chart.folder is None:
+                if list(installations.of_release(release, [])):
+                    self._output.values_files.update(release.unit.files[1:])
+            elif UNRESOLVED not in dict(release.layers) and "/templates/" not in f"/{text.path}":
+                yield release
+            elif release.layers:
+                self._unevaluated[release.chart, text.path] = None
 
     def _of_overlays(self, built: Sequence[SourceFile]) -> Iterator[Release]:
         for file in built:
@@ -227,8 +292,11 @@ class Units:
                 )
                 for release in declared:
                     if release.chart.folder is None:
+                        self._unevaluated[release.chart, file.path] = None
                         self._output.values_files.update(release.unit.files[1:])
-                    elif UNRESOLVED not in dict(release.layers):
+                    elif UNRESOLVED in dict(release.layers):
+                        self._unevaluated[release.chart, file.path] = None
+                    else:
                         files = (*release.unit.files, *overlay.files)
                         name = f"{overlay.name}:{release.name}"
                         unit = replace(
@@ -258,6 +326,7 @@ class Units:
                 if release.chart.folder is not None:
                     yield release
                 elif self._is_selected(release):
+                    self._unevaluated[release.chart, helmfile.path] = None
                     self._output.values_files.update(release.unit.files)
                     self._add_clusters(release, [*installations.of_release(release, self._notices)])
 
@@ -285,20 +354,69 @@ class Units:
         origin = self._known.defaults(folder).origin
         return Release(ChartReference(folder=folder), origin, tuple(stack), unit)
 
-    def _unread_release(self, release: Release) -> tuple[str, str, str] | None:
+    def _unread_release(self, result: _Result) -> tuple[str, str, str] | None:
         """Return the file, the reason and the hint if the deployed values are not all known."""
+        release = result.release
         if release.missing:
             reason = Reason(
                 f"the values of {release.missing} are unavailable", release.missing_inputs
             )
             return release.origin.path, reason, "pass them with --values"
         folder = release.chart.folder
-        if folder is None or not release.unit.uses_defaults:
+        is_conventional = release.unit.uses_defaults or release.unit.values
+        if folder is None or not is_conventional or self._selection.values:
             return None
         path = next((file.path for file in self._helmfiles if file.may_release(folder)), "")
         hint = render_commands.helmfile(path) if path else release.chart.advice([""])
-        path = path or self._unevaluated.get(folder, "")
-        return (path, f"the releases of {path} could not be evaluated", hint) if path else None
+        path = path or self._unevaluated_release(folder)
+        if path and release.unit.uses_defaults:
+            return path, _unevaluated_reason(path), hint
+        path = path or self._differing_installer(result)
+        if not path:
+            return None
+        # A notice on one of the cluster's own files is dropped once the cluster is declared.
+        own = release.unit.path if release.unit.values else posixpath.join(folder, "Chart.yaml")
+        return own, _unevaluated_reason(path), hint
+
+    def _unevaluated_release(self, folder: str) -> str:
+        """Return the file of an unevaluated release that may install a local chart, or ""."""
+        description = self._index.description(folder)
+        name = description.word("name") if description else ""
+        for chart, path in self._unevaluated:
+            if chart.folder is not None:
+                pattern, actual = chart.folder, folder
+            elif chart.name and not chart_values.recognise(
+                chart.repository, chart.name, chart.version
+            ):
+                pattern, actual = posixpath.basename(chart.name), name  # a published copy
+            else:
+                continue
+            if pattern == UNRESOLVED:
+                text = read_or_none(self._files, path)
+                if text and name and name in text.plain:
+                    return path
+            elif fnmatchcase(actual, pattern.replace(UNRESOLVED, "*")):
+                return path
+        return ""
+
+    def _differing_installer(self, result: _Result) -> str:
+        """Return the file that installs a conventional release with another result, or ""."""
+        release = result.release
+        folder = release.chart.folder or ""
+        switches = release.layers[: len(release.unit.enabled_by)]
+        relevant = (item for item in self._output.installers if _installs(item, release))
+        for number, installer in enumerate(relevant):
+            layers = (*switches, *installer.layers(release.layers, folder, self._files))
+            installed = replace(release, layers=layers)
+            if number == _MAX_INSTALLERS or any(layer.values is None for layer in layers):
+                return installer.path
+            if plain(installed.values) == plain(release.values):
+                continue
+            other = self._evaluate(installed)
+            is_same_cluster = other.fingerprint() == result.fingerprint()
+            if not is_same_cluster or other.alerting_rules != result.alerting_rules:
+                return installer.path
+        return ""
 
     def _add_chart(self, folder: str, declared: Sequence[Release]) -> None:
         room = MAX_RELEASES
@@ -310,8 +428,17 @@ class Units:
                 if room < 0:
                     self._report(posixpath.join(folder, "Chart.yaml"), _TOO_MANY)
                     break
+            if declared:
+                self._report_unevaluated(folder)
         except BudgetExceeded as problem:
             self._report(folder, f"this chart {problem}; {render_commands.helm(folder or '.')}")
+
+    def _report_unevaluated(self, folder: str) -> None:
+        if not any(known_dependencies.broker_sources(folder, self._index)):
+            return
+        for chart, path in self._unevaluated:
+            if chart.folder == folder and "/templates/" not in f"/{path}":
+                self._report(path, f"{_unevaluated_reason(path)}; {chart.advice([''])}")
 
     def _if_enabled(self, folder: str, results: Iterator[_Result]) -> Iterator[_Result]:
         """Yield the results; if none has brokers, with Kafka enabled where only defaults forbid."""
@@ -322,10 +449,28 @@ class Units:
                 return
             without_brokers.append(result)
         defaults = self._known.defaults(folder)
+        final: list[_Result] = []
         for result in without_brokers:
             variants = known_dependencies.switched_on(result.release, defaults, self._index)
             enabled = map(self._evaluate, islice(variants, _MAX_SWITCHES))
-            yield next((variant for variant in enabled if variant.has_brokers), result)
+            final.append(next((variant for variant in enabled if variant.has_brokers), result))
+        if final and not any(result.has_brokers or result.problems for result in final):
+            self._record_without_brokers(folder, final)
+        yield from final
+
+    def _record_without_brokers(self, folder: str, results: Sequence[_Result]) -> None:
+        source = next(known_dependencies.broker_sources(folder, self._index), "")
+        chart = posixpath.join(folder, "Chart.yaml")
+        is_unknown_chart = source == chart and folder not in self._known.switched_off
+        if not source or is_unknown_chart or ".tgz/" in source:  # these have their own notices
+            return
+        # Brokers that the values of a deployment switch off are known not to be deployed.
+        uses_defaults = any(result.release.unit.uses_defaults for result in results)
+        is_unknown = uses_defaults or any(map(self._unread_release, results))
+        advice = ChartReference(folder=folder).advice([""])
+        message = f"{_NO_BROKERS}; pass others with --values, or {advice}"
+        kind = "unreadable" if is_unknown else "skipped"
+        self._output.without_brokers[chart] = Notice(kind, source, 0, message)
 
     def _results(self, folder: str, declared: Sequence[Release]) -> Iterator[_Result]:
         defaults, own = self._known.defaults(folder), self._known.files(folder)
@@ -367,12 +512,18 @@ class Units:
             if not self._is_selected(self._release(folder, stack)):
                 continue
             path, result = stack[-1].name, evaluate(stack)
+            is_example = releases.is_example(path) and path not in self._selection.paths
+            if is_example and not result.has_brokers and evaluate(()).has_brokers:
+                continue
             is_deployment = path in self._selection.paths or releases.names_deployment(
                 stack, folder
             )
             if is_deployment or result.fingerprint() != evaluate(stack[:-1]).fingerprint():
                 environment = _environment(path, folder)
-                if environment == "production" or (not environment and result.fingerprint()):
+                may_be_production = environment == "production" or (
+                    not environment and result.fingerprint()
+                )
+                if may_be_production and (result.has_brokers or not is_example):
                     needs_defaults = False
                 yield result
         if needs_defaults and self._is_selected(self._release(folder, ())):
@@ -397,14 +548,14 @@ class Units:
 
     def _add(self, result: _Result) -> None:
         release, chart, known, problems = result
-        self._add_clusters(release, known)
+        # Known charts make each value unknown that a missing layer may set.
+        unread = None if known and release.missing else self._unread_release(result)
+        self._add_clusters(release, known, unread[1] if unread and release.layers else "")
         for path, reason in problems:
             self._report(path, f"{reason}; pass its values with --values, or {release.advice}")
             self._output.unread[release.unit] = UnreadInput(
                 f"{path} is not fully rendered", release.advice
             )
-        # Known charts make each value unknown that a missing layer may set.
-        unread = None if known and release.missing else self._unread_release(release)
         if unread and result.fingerprint():
             path, reason, hint = unread
             defaults = {*self._index.below(chart.folder), *chart.templates}
@@ -431,11 +582,29 @@ class Units:
             if not self._selection.excluded.ignores(path)
         )
 
-    def _add_clusters(self, release: Release, known: Sequence[ChartValues]) -> None:
-        built = (
-            known_charts.cluster(installations.in_release(values, release)) for values in known
-        )
-        self._output.reading.clusters.extend(filter(None, built))
+    def _add_clusters(
+        self, release: Release, known: Sequence[ChartValues], unseen: str = ""
+    ) -> None:
+        for values in known:
+            bound = installations.in_release(values, release)
+            if cluster := known_charts.cluster(bound._replace(unseen=unseen or bound.unseen)):
+                self._output.reading.clusters.append(cluster)
+
+
+def _unevaluated_reason(path: str) -> str:
+    return f"the releases of {path} could not be evaluated"
+
+
+def _installs(installer: Installer, release: Release) -> bool:
+    """Return whether an installer may create the deployment that a conventional release models."""
+    folder = release.chart.folder or ""
+    if release.unit.values:
+        return installer.passes(release.unit.path, folder)
+    # The defaults stand for production, and most commands beside a chart only test it.
+    word = environment_word(
+        " ".join(("", installer.path, *installer.files, *sorted(installer.words)))
+    )
+    return environment_of(word) == "production" and installer.mentions(folder)
 
 
 def _environment(path: str, folder: str) -> str:
