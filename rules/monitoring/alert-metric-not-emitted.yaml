@@ -530,7 +530,7 @@ examples:
                 # finding: pods-not-selected
                 expr: kafka_server_replicamanager_underreplicatedpartitions{pod="orders-kafka-0"} > 0
   - bad: kafka.yaml
-    name: an allow list without the metric, and a monitor without the label that Prometheus selects
+    name: an allow list without the metric, and a monitor that is not selected
     files:
       kafka.yaml: |
         apiVersion: kafka.strimzi.io/v1
