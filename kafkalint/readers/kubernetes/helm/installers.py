@@ -89,7 +89,8 @@ class Installer:
 def find(text: Text) -> Iterator[Installer]:
     """Yield the Helm commands, `helm_release` resources and releases of other tools in a file."""
     source = _VARIABLE.sub("*", _COMMENT.sub("", text.plain))
-    for arguments in _COMMAND.findall(_CONTINUATION.sub(" ", source)):
+    commands = _COMMAND.findall(_CONTINUATION.sub(" ", source))
+    for arguments in dict.fromkeys(commands):
         if "--dry-run" not in arguments:
             yield _of_command(text.path, " " + arguments.replace('"', "").replace("'", ""))
     for block in _TERRAFORM_RELEASE.findall(source):

@@ -52,6 +52,8 @@ _CLUSTER_PART = regex(
 # Our limit on the switches to try, since each costs a rendering of the chart.
 _MAX_SWITCHES = 3
 _MAX_INSTALLERS = 20  # of one release, for the same reason
+_MAX_INSTALLER_CHARACTERS = 2_000_000
+_TOO_LONG = "the scripts are too long to search for Helm's commands; use --values"
 _TOO_MANY = f"only the first {MAX_RELEASES} installations of this chart are checked; use --values"
 
 _SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
@@ -193,6 +195,7 @@ class Units:
         self._values_files = releases.ValuesFiles(files)
         self._has_server = cache(lambda at: local_charts.has_server(at, files.read, files.below))
         self._installed: set[str] = set()
+        self._searchable_characters = _MAX_INSTALLER_CHARACTERS
         self._helmfiles: list[Helmfile] = []
         self._unevaluated: dict[tuple[ChartReference, str], None] = {}  # with the release's file
 
@@ -270,8 +273,8 @@ class Units:
             return not is_computed and self._is_wanted(chart)
 
         declared = deployed_charts.read(text, self._files, self._notices, is_wanted, (), folders)
-        if not declared:
-            self._output.installers.extend(installers.find(text))
+        if not declared and helm.may_pass_values(text.path, text.plain.encode(errors="replace")):
+            self._add_installers(text)
         for release in declared:
             if release.chart.folder is None:
                 if list(installations.of_release(release, [])):
@@ -280,6 +283,13 @@ class Units:
                 yield release
             elif release.layers:
                 self._unevaluated[release.chart, text.path] = None
+
+    def _add_installers(self, text: Text) -> None:
+        if len(text.content) <= self._searchable_characters:
+            self._searchable_characters -= len(text.content)
+            self._output.installers.extend(installers.find(text))
+        elif "kafka" in text.plain:
+            self._notices.append(Notice("skipped", text.path, 0, _TOO_LONG))
 
     def _of_overlays(self, built: Sequence[SourceFile]) -> Iterator[Release]:
         for file in built:
