@@ -115,14 +115,16 @@ def evaluate(
 ) -> Evaluation:
     """Evaluate every rule on every cluster.
 
-    The `detected` environment of a cluster takes precedence over `environment_name`, and is
-    required if that is AUTO. Implied findings have an empty message and fix, as do all if
+    The `detected` environment of a cluster takes precedence over `environment_name`.
+    Implied findings have an empty message and fix, as do all if
     `render_messages` is false. `progress` receives a description of each step.
     """
     suppressions = suppressions or Suppressions()
     results = Evaluation([], [], [], [], [], {})
+    is_auto = environment_name == AUTO
+    if is_auto and detected is None:
+        detected = environments.choose(clusters).by_cluster
     for number, cluster in enumerate(clusters, 1):
-        is_auto = environment_name == AUTO
         if detected:
             chosen = detected[cluster]
         else:

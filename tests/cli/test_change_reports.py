@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import commit, git
+from folders import commit, git, write
 
 from kafkalint import reporters
 from kafkalint.audit.examples import audit_example
@@ -125,6 +125,10 @@ def test_comment_explains_an_incomplete_check(check: Check) -> None:
 
 @pytest.mark.parametrize("form", ["text", "markdown", "concise", "html"])
 def test_harm_in_development_is_listed_with_the_assumption(check: Check, form: str) -> None:
+    write(Path(), {"prod/compose.yml": COMPOSE})
+    git("add", "prod")
+    git("commit", "-m", "Add production")
+    git("branch", "-f", "main")
     status, text = check(form, "--env", "auto", "--fail-on", "low")
     assert status == 0
     assert "assumed to be for development" in " ".join(text.split())

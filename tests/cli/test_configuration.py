@@ -291,9 +291,9 @@ class TestRevision:
         kafka = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    environment:\n"
         address = "      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://{}:9092\n"
         port = "    ports: ['9092:9092']\n"
-        folder = tree({"compose.yml": kafka + address.format("kafka.example.com") + port})
+        folder = tree({"demo/compose.yml": kafka + address.format("kafka.example.com") + port})
         commit()
-        (folder / "compose.yml").write_text(kafka + address.format("localhost") + port)
+        (folder / "demo/compose.yml").write_text(kafka + address.format("localhost") + port)
         assert report()["clusters"][0]["environment"] == "development"
         (notice,) = report("--suppressions-from", "HEAD")["notices"]
         assert notice["kind"] == "unreadable"

@@ -5,8 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from folders import write
+from portable_cluster import WRITERS, Spec
 
-from kafkalint.audit import Options, read_clusters
+from kafkalint.audit import Options, audit_paths, read_clusters
 from kafkalint.core.values import Origin
 from kafkalint.engine import environments
 from kafkalint.model import Cluster, Source, Unit
@@ -28,6 +30,10 @@ BROKER = """\
 """
 
 
+def alone(cluster: Cluster) -> environments.Environment:
+    return environments.choose([cluster]).by_cluster[cluster]
+
+
 def chosen(folder: Path, path: str, *advertised: str) -> environments.Environment:
     """The environment of a Compose project at `path` with a broker for each of `advertised`."""
     file = folder / path
@@ -37,7 +43,7 @@ def chosen(folder: Path, path: str, *advertised: str) -> environments.Environmen
     ]
     file.write_text("services:\n" + "".join(brokers))
     (cluster,), _, _ = read_clusters(["."], Options())
-    return environments.choose(cluster)
+    return alone(cluster)
 
 
 @pytest.fixture(autouse=True)
@@ -50,10 +56,10 @@ def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     "localhost kafka KAFKA1 host.docker.internal 172.17.0.1 192.168.99.100 169.254.7.7 [fe80::1] "
     "0.0.0.0 bus.localhost ${ADDRESS}".split(),
 )
-def test_compose_without_evidence_is_development(tmp_path: Path, host: str) -> None:
+def test_local_address_is_no_evidence(tmp_path: Path, host: str) -> None:
     advertised = f"INTERNAL://kafka:29092,EXTERNAL://{host}:9092"
     environment = chosen(tmp_path, "compose.yml", advertised, advertised)
-    assert environment[:2] == ("development", "Compose with no sign of production")
+    assert environment == environments.PRODUCTION_COMPOSE
 
 
 @pytest.mark.parametrize("path", ["compose.yml", "demo/compose.yml"])
@@ -68,7 +74,7 @@ def test_containers_on_servers_are_production(platform: str) -> None:
     cluster = Cluster(
         "orders", Origin("demo/kafka.yml"), platform=platform, source=Source(reader="compose")
     )
-    assert environments.choose(cluster).name == "production"
+    assert alone(cluster).name == "production"
 
 
 @pytest.mark.parametrize(
@@ -82,7 +88,7 @@ def test_containers_on_servers_are_production(platform: str) -> None:
         ("envs/PRD/demo/compose.yml", "production"),
         ("envs/staging/compose.yml", "test"),
         ("envs/pre-prod/compose.yml", "test"),
-        ("products/compose.yml", "development"),
+        ("products/demo/compose.yml", "development"),
     ],
 )
 def test_words_of_the_path_are_evidence(tmp_path: Path, path: str, name: str) -> None:
@@ -90,10 +96,46 @@ def test_words_of_the_path_are_evidence(tmp_path: Path, path: str, name: str) ->
     assert chosen(tmp_path, path, address).name == name
 
 
+LOCAL = "services:\n" + BROKER.format(
+    name="kafka", advertised="INTERNAL://kafka:29092,EXTERNAL://localhost:9092"
+)
+TOPIC = 'resource "kafka_topic" "orders" {\n  name = "orders"\n  replication_factor = 3\n}\n'
+
+
+@pytest.mark.parametrize(
+    ("others", "expected"),
+    [
+        ({}, "production"),
+        (WRITERS["msk"](Spec()), "development"),
+        (WRITERS["properties"](Spec()), "development"),
+        ({"prod/compose.yml": LOCAL}, "development"),
+        ({"staging/compose.yml": LOCAL}, "production"),
+        (WRITERS["properties"](Spec(brokers=1)), "production"),
+        ({"prod/topics.tf": TOPIC}, "production"),
+    ],
+    ids=["alone", "MSK", "machines", "Compose", "staging", "lone property file", "only topics"],
+)
+def test_compose_is_development_only_beside_production(
+    others: dict[str, str], expected: str
+) -> None:
+    write(Path(), {"shop/compose.yml": LOCAL, **others})
+    report = audit_paths(["."], Options("auto"))
+    (cluster,) = (cluster for cluster in report.clusters if "shop/compose.yml" in cluster.files)
+    assert len(report.clusters) == (2 if others else 1)
+    assert report.environment_of(cluster).name == expected
+
+
+@pytest.mark.parametrize(("environment", "is_reported"), [("auto", False), ("production", True)])
+def test_localhost_is_not_broken_by_assumption(environment: str, is_reported: bool) -> None:
+    write(Path(), {"compose.yml": LOCAL})
+    findings = audit_paths(["."], Options(environment)).findings
+    assert any(finding.code == "local-only" for finding in findings) == is_reported
+
+
 def test_attached_file_is_no_evidence() -> None:
     files = ("qa/kafka.yaml", "shared/alerts-prod.yaml")
     cluster = Cluster("orders", Origin(files[0]), files=files, unit=Unit("qa", "qa", files))
-    assert environments.choose(cluster).name == "test"
+    assert alone(cluster).name == "test"
 
 
 def test_env_file_of_a_broker_is_evidence() -> None:
@@ -101,7 +143,7 @@ def test_env_file_of_a_broker_is_evidence() -> None:
     broker = BROKER.format(name="kafka", advertised="INTERNAL://kafka:29092")
     Path("compose.yml").write_text(f"services:\n{broker}    env_file: prod.env\n")
     (cluster,), _, _ = read_clusters(["."], Options())
-    assert environments.choose(cluster).name == "production"
+    assert alone(cluster).name == "production"
 
 
 @pytest.mark.parametrize(
@@ -116,4 +158,4 @@ def test_env_file_of_a_broker_is_evidence() -> None:
 )
 def test_strictest_evidence_of_a_unit_wins(path: str, declared: str, expected: str) -> None:
     cluster = Cluster("orders", Origin("base/main.tf"), unit=Unit(path, path, environment=declared))
-    assert environments.choose(cluster).name == expected
+    assert alone(cluster).name == expected

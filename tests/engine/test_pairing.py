@@ -218,6 +218,34 @@ def test_stacks_that_one_revision_joins_are_compared_one_by_one(
     assert result.status == len(deleted)
 
 
+@pytest.mark.parametrize(("before", "after"), [("bus", "elsewhere"), ("elsewhere", "bus")])
+def test_dependency_that_one_revision_resolves_changes_nothing(
+    check: Check, before: str, after: str
+) -> None:
+    unit = """\
+terraform { source = "../../modules/topics" }
+dependency "kafka" { config_path = "../UNIT" }
+inputs = { servers = dependency.kafka.outputs.servers }
+"""
+    module = """\
+variable "servers" {}
+provider "kafka" { bootstrap_servers = var.servers }
+resource "kafka_topic" "orders" {
+  name               = "orders"
+  partitions         = 3
+  replication_factor = 1
+}
+"""
+    base = {
+        "modules/msk/main.tf": MODULE,
+        "modules/topics/main.tf": module,
+        "prod/bus/terragrunt.hcl": 'terraform { source = "../../modules/msk" }',
+        "prod/topics/terragrunt.hcl": unit.replace("UNIT", before),
+    }
+    result = check(base, {"prod/topics/terragrunt.hcl": unit.replace("UNIT", after)})
+    assert (result.status, result.effects) == (0, []), result.comment
+
+
 def test_stack_that_moves_to_another_cluster_loses_its_topics(check: Check) -> None:
     base = {
         "sales/main.tf": topics("lkc-7q2x", "orders"),
@@ -266,12 +294,12 @@ def test_missing_file_of_the_base_makes_the_check_incomplete(
 ) -> None:
     base = {
         "prod/kafka.yaml": KAFKA,
-        "dev/compose.yml": "services: {kafka: {image: apache/kafka:4.1.0}}",
+        "dev/kafka.yaml": KAFKA,
         "notes.txt": "first",
     }
     check(base, {"prod/kafka.yaml": "", "notes.txt": "second"}, accept="incomplete check")
     blob = git("rev-parse", "HEAD~2:notes.txt")
     Path(".git/objects", blob[:2], blob[2:]).unlink()
 
-    assert run(["check", "--since", "HEAD~2", "--format=markdown"]) == 3
+    assert run(["check", "--since", "HEAD~2", "--select=changes", "--format=markdown"]) == 3
     assert "partial clone" in capsys.readouterr().out

@@ -282,7 +282,7 @@ def test_requirements_are_evaluated_but_not_required_in_development(check: Check
 
     assert result.deviations() == {"min-isr": "not-met"}
     assert not result.requirement("min-isr")["required"]
-    assert (result.cluster()["verdict"], result.exit_status) == ("ready", 0)
+    assert (result.cluster()["verdict"], result.exit_status) == ("ready", 3)
 
 
 def test_declaration_applies_only_to_unknown_requirements(check: Check) -> None:

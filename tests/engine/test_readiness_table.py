@@ -61,7 +61,11 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "two brokers": (Spec(brokers=2, voters=2, zones=("a", "b")), NOT_MET, ALL),
         "one broker does not vote": (Spec(voters=2), NOT_MET, SELF_MANAGED),
         "a fourth broker does not vote": (Spec(brokers=4), MET, SELF_MANAGED),
-        "unresolved": (Spec(brokers=None), UNKNOWN, FILES - {"compose"}),
+        "unresolved": (
+            Spec(brokers=None, everywhere={RACK: UNRESOLVED}),
+            UNKNOWN,
+            FILES - {"compose"},
+        ),
     },
     "zones": {
         "three": (Spec(), MET, SEVERAL_HOSTS),

@@ -66,7 +66,7 @@ def test_types_follow_the_annotations(text: str, kind: str) -> None:
 @pytest.mark.parametrize(
     ("text", "message", "start", "end"),
     [
-        ("topc.min_isr > 1", "unknown name 'topc'; available: cluster, environment, top", 0, 4),
+        ("topc.min_isr > 1", "unknown name 'topc'; available: cluster, environment, may", 0, 4),
         (
             "topic.replicationfactor > 1",
             "Topic has no 'replicationfactor'; did you mean 'replication_factor'?",

@@ -99,10 +99,10 @@ def test_medium_finding_gets_a_line_only_if_something_does_not_work(cli: Cli) ->
 
 
 def test_development_clusters_get_the_matrix_for_production(cli: Cli) -> None:
-    text = cli.check({"a/compose.yml": COMPOSE, "b/compose.yml": COMPOSE})
+    text = cli.check({"dev/a/compose.yml": COMPOSE, "dev/b/compose.yml": COMPOSE})
     assert re.search(r"\nFor production\n +Quorum .*\n +a/compose.yml +✗", text)
     assert "To change that, use --env" in text
-    assert "\nFIT FOR DEVELOPMENT (2 of 2)" in text
+    assert "\nCHECKED ONLY FOR DEVELOPMENT (2 of 2)" in text
 
 
 def test_shared_file_does_not_fail_a_development_cluster(cli: Cli) -> None:
@@ -115,7 +115,11 @@ def test_shared_file_does_not_fail_a_development_cluster(cli: Cli) -> None:
 @pytest.mark.parametrize(
     ("arguments", "verdict", "command"),
     [
-        ("'my app' --select storage", "FIT FOR DEVELOPMENT", "check 'my app' --env production"),
+        (
+            "'my demo' --select storage",
+            "CHECKED ONLY FOR DEVELOPMENT",
+            "check 'my demo' --env production",
+        ),
         ("vm --select authorizer-missing", "NOT READY", "explain authorizer-missing vm"),
         (
             "vm --select authorizer-missing --kafka-version 3.9",
@@ -130,7 +134,7 @@ def test_report_ends_with_the_verdict_and_a_working_command(
     cli: Cli, arguments: str, verdict: str, command: str
 ) -> None:
     broker = f"{BROKER}controlled.shutdown.enable=false\n"
-    files = {"my app/compose.yml": COMPOSE, "vm/server.properties": broker}
+    files = {"my demo/compose.yml": COMPOSE, "vm/server.properties": broker}
     *lines, last = cli.check(files, *shlex.split(arguments)).splitlines()
     assert any(line.startswith(verdict) for line in lines[-4:])
     assert last == f"Next: kafkalint {command}"

@@ -92,11 +92,11 @@ def test_outages_precede_the_verdict() -> None:
 
 
 def test_development_cluster_is_never_called_ready() -> None:
-    text = written({"compose.yml": LOCAL})
+    text = written({"dev/compose.yml": LOCAL})
 
-    assert "Checked for development: Compose with no sign of production.\nTo change" in text
+    assert "Assumed to be for development: its path contains 'dev'.\nTo change" in text
     assert "  ✗ Zones           a single broker\n" in text
-    assert "FIT FOR DEVELOPMENT\nFor production, 0 of 9 requirements are met" in text
+    assert "CHECKED ONLY FOR DEVELOPMENT\nFor production, 0 of 9 requirements are met" in text
     assert "READY" not in text
 
 
