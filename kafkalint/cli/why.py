@@ -16,6 +16,7 @@ from kafkalint.cli.pages import error_page
 from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.core.errors import UsageError
 from kafkalint.engine import known_errors
+from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.reporters import _language
 from kafkalint.reporters.text.paint import Paint
@@ -43,7 +44,13 @@ def command(**params: Any) -> None:
     args = Arguments(**params)
     text = sys.stdin.read(_MOST_TEXT) if args.error == "-" else args.error
     errors = known_errors.find(text)
-    chosen = audit_options(click.get_current_context(), environment=AUTO, suppressions=False)
+    # No verdict depends on it, and production would withhold the repair of a plaintext listener.
+    chosen = audit_options(
+        click.get_current_context(),
+        environment=AUTO,
+        compose_default=DEVELOPMENT_COMPOSE,
+        suppressions=False,
+    )
     reports: list[Report] = []
     if args.bootstrap:
         brokers = running_cluster.ConnectionOptions.of(args, probe=True)
