@@ -23,11 +23,12 @@ from kafkalint.model.kubernetes.strimzi import (
 )
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import tree_node, yaml
+from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
 
 KINDS = (
     *("Application", "ApplicationSet", "Deployment", "HelmChart", "HelmRelease"),
-    *("Kustomization", "OCIRepository", "Subscription"),
+    *("Component", "Kustomization", "OCIRepository", "Subscription"),
 )
 """The resource kinds that can install the operator, or that a Flux `chartRef` refers to."""
 _NO_KIND = ""
@@ -88,16 +89,19 @@ def find_installers(
 ) -> list[KubernetesObject]:
     """Return the resources that install the operator, and such documents without a kind."""
     resources = [item for item in objects if item.kind in KINDS]
-    sources = {file.path: file for file in files if file.unit is None}
+    sources = [file for file in files if file.unit is None or is_kustomization(file.path)]
     for chart in sorted({file.chart for file in files if file.chart is not None}):
-        if text := read_or_none(workspace, posixpath.join(chart, "Chart.yaml")):
-            sources[text.path] = SourceFile(text.path, text)
-    for file in sources.values():
+        text = read_or_none(workspace, posixpath.join(chart, "Chart.yaml"))
+        if text and all(file.path != text.path for file in sources):
+            sources.append(SourceFile(text.path, text))
+    for file in sources:
         if _CHART not in file.text.plain:
             continue
         with suppress(InputError):  # The file's own reader reports it.
             for document in _documents(file, workspace):
-                resources.append(KubernetesObject("", _NO_KIND, "", "", {}, {}, document))
+                resources.append(
+                    KubernetesObject("", _NO_KIND, "", "", {}, {}, document, unit=file.unit)
+                )
     return [resource for resource in resources if any(_pins(resource))]
 
 
@@ -126,7 +130,9 @@ def _documents(file: SourceFile, workspace: Workspace) -> Iterator[Mapping]:
         return
     for document in yaml.read(file.text):
         nodes = document.root if isinstance(document.root, tree_node.Sequence) else [document.root]
-        yield from (node for node in nodes if isinstance(node, Mapping) and "kind" not in node)
+        for node in nodes:
+            if isinstance(node, Mapping) and not ("kind" in node and "apiVersion" in node):
+                yield node
 
 
 def _terraform_releases(file: SourceFile, workspace: Workspace) -> Iterator[Mapping]:

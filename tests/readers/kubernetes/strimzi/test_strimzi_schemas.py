@@ -112,6 +112,7 @@ PINS = {
     "main.tf": 'resource "helm_release" "operator" {\n chart = "CHART"\n version = "PIN"\n}\n',
     "oci.yaml": FLUX + "kind: OCIRepository\nspec: {url: 'oci://r/CHART', ref: {semver: 'PIN'}}",
     "source.yaml": FLUX + "kind: HelmChart\nspec: {chart: CHART, version: 'PIN'}",
+    "kustomization.yaml": "resources: [kafka.yaml]\nhelmCharts: [{name: CHART, version: 'PIN'}]",
     "fleet.yaml": "helm: {chart: CHART, version: 'PIN'}",
     "site.yml": "- tasks: [{kubernetes.core.helm: {chart_ref: s/CHART, chart_version: 'PIN'}}]",
     "set.yaml": (
