@@ -172,7 +172,10 @@ def _argo_releases(
 def _local_source(
     chart: ChartReference, folders: Collection[str], workspace: Workspace
 ) -> str | None:
-    """Return the directory of the only local chart with a private chart's name and version."""
+    """Return the directory of the only local chart with a private chart's name and major version.
+
+    The rest of the version may differ, because a chart is published before its releases follow.
+    """
     if (
         not chart.name
         or not chart.version
@@ -183,11 +186,10 @@ def _local_source(
     matches = set()
     for folder in folders:
         text = read_or_none(workspace, posixpath.join(folder, "Chart.yaml"))
-        described = yaml.mapping(text) if text and chart.version in text.plain else None
-        if described and (described.word("name"), described.word("version")) == (
-            name,
-            chart.version,
-        ):
+        described = yaml.mapping(text) if text and name in text.plain else None
+        if described is None or described.word("name") != name:
+            continue
+        if described.word("version").partition(".")[0] == chart.version.partition(".")[0]:
             matches.add(folder)
     return matches.pop() if len(matches) == 1 else None
 

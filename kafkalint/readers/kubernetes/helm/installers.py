@@ -140,8 +140,11 @@ def _parameter(path: str, key: str, value: str) -> list[Layer]:
     """Return the layer of a parameter, unless it is a credential or the image of a build."""
     if not key or is_sensitive(key) or "image" in key.lower():
         return []
-    if "*" in key or "[" in key:
+    if "*" in key:
         return [Layer("", None)]
+    if "[" in key:  # Setting an item replaces the whole list.
+        key = key.partition("[")[0]
+        value = "*"
     return [releases.parameter(key, Scalar(path, _START, value.replace("*", "${value}")))]
 
 
