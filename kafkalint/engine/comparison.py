@@ -140,6 +140,11 @@ class Comparison:
                     f"its entry no longer includes {path}, which may still be deployed",
                     "delete that file, or restore the entry in .kafkalint.yaml",
                 )
+        if head.source.gitops < base.source.gitops:
+            return (
+                "Flux or Argo CD may delete it, because these files no longer apply it",
+                "restore its Kustomization or Application, and the line that lists it",
+            )
         environment = self.head.environment_of(head)
         if not environment.is_production:
             return (
@@ -183,6 +188,7 @@ class Comparison:
         base = self.base_clusters.get(head)
         return (
             base is None
+            or head.source.gitops < base.source.gitops
             or self.base.environment_of(base).name != self.head.environment_of(head).name
             or (self._may_differ(head) and not is_same_model(base, head))
         )

@@ -55,7 +55,8 @@ class _Identity:
 
     @property
     def is_unused(self) -> bool:
-        return self.cluster.unit is not None and self.cluster.unit.uses_defaults
+        unit = self.cluster.unit
+        return unit is not None and unit.uses_defaults and not self.cluster.source.gitops
 
 
 def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
@@ -166,6 +167,8 @@ def _is_switched_on(old: _Identity, new: _Identity) -> bool:
         return False
     if old.cluster.enabled_by:
         return not new.cluster.enabled_by
+    if old.cluster.entry_point == new.cluster.entry_point:
+        return False  # It only gains inputs, and may have been applied with its defaults.
     is_first_use = old.is_unused and not new.is_unused and not _same_unit(old, new)
     return is_first_use and new.environment.is_production
 
@@ -175,7 +178,7 @@ def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
     if old.is_standalone or old.is_unused or old.files.isdisjoint(new.entry_files):
         return False
     unit = new.cluster.unit
-    if new.cluster.configured.declaration or (unit and unit.is_applied):
+    if new.cluster.configured.declaration or (unit and new.cluster.source.gitops):
         return False
     if _same_unit(old, new):
         return False
@@ -240,7 +243,9 @@ def _same_name(old: _Identity, new: _Identity) -> bool:
 
 
 def _same_environment(old: _Identity, new: _Identity) -> bool:
-    return old.environment.name == new.environment.name and old.is_unused == new.is_unused
+    if old.is_unused != new.is_unused and not _share_file(old, new):
+        return False  # An unrelated module is in no environment.
+    return old.environment.name == new.environment.name
 
 
 def _same_directory(old: _Identity, new: _Identity) -> bool:

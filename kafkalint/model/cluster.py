@@ -20,7 +20,7 @@ from kafkalint.model.addresses import Routes
 from kafkalint.model.container import Container, Definition, Pod
 from kafkalint.model.entity import Entity, FieldGroup
 from kafkalint.model.host_setup import HostSetup
-from kafkalint.model.inputs import Unit, UnreadInput
+from kafkalint.model.inputs import GitOps, Unit, UnreadInput
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.managed import Ingress, Managed
 from kafkalint.model.running import Canary, Certificate, Feature, Partition
@@ -636,6 +636,7 @@ class Source(FieldGroup):
     reader: str = ""  # the package that read it: "terraform", "cloudformation", "compose"…
     stacks: tuple[StackState, ...] = ()  # those that declare it or its parts
     target_id: str = ""  # the Confluent Cloud ID by which they refer to a cluster defined elsewhere
+    gitops: GitOps = GitOps.NONE
     is_job_service: bool = False  # a service container of a GitHub workflow job
     is_sample: bool = False  # the unchanged files of a Kafka release, whose nodes are left out
     owner_id: str = ""  # the cluster of another unit to which its topics and ACLs belong

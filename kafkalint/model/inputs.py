@@ -4,11 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from enum import IntEnum
 
 from kafkalint.core.values import Value, unknown
 
 _IDENTITY = ("process.roles",)
 """Without its role, a node would no longer count as a broker or a controller."""
+
+
+class GitOps(IntEnum):
+    """The evidence that Flux or Argo CD applies a cluster, from the weakest to the strongest."""
+
+    NONE = 0
+    APPLIED = 1  # a Flux Kustomization or an Argo CD Application refers to its files
+    LISTED = 2  # and a kustomization lists that resource
 
 
 @dataclass(frozen=True)
@@ -23,7 +32,6 @@ class Unit:
             `environment = "dev"`, or the name of a helmfile environment; "" if there is none.
         uses_defaults: Whether it is a base, module, role or chart that nothing in the repository
             uses. Its users may override the defaults with which it is audited.
-        is_applied: Whether a Flux Kustomization in the files applies it as it is.
         inherited: The files of its bases. Its fixes do not edit them, because that would change
             other units, which may not even be part of the audit.
         enabled_by: The variables or values whose defaults disable its cluster. It is audited as if
@@ -43,7 +51,6 @@ class Unit:
     entry: str = ""
     var_files: tuple[str, ...] = ()
     values: tuple[str, ...] = ()
-    is_applied: bool = False
 
     @property
     def identity(self) -> tuple[str, ...]:

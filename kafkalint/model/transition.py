@@ -14,7 +14,7 @@ from kafkalint.model.entity import Entity
 from kafkalint.syntax import tree_node
 
 _SOURCES = frozenset(
-    {"id", "discovered_id", "files", "default_files", "unit", "conditional", "var_file"}
+    {"id", "discovered_id", "files", "default_files", "unit", "conditional", "var_file", "gitops"}
 )
 """Attributes that say where something was written."""
 _SURROUNDINGS = frozenset({"index", "resolves", "moves", "released", "imported"})

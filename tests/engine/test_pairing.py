@@ -174,12 +174,39 @@ def test_first_call_of_a_module_adds_a_cluster(check: Check) -> None:
     assert "no longer found" not in result.comment
 
 
-def test_base_that_flux_applies_directly_stays_deployed(check: Check) -> None:
-    flux = (
+GITOPS = {
+    "Flux": (
         "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n"
         "metadata: {name: bus}\nspec: {path: ./messaging}\n"
-    )
-    assert check(kustomized("messaging"), {**WITHOUT_KAFKA, "flux/bus.yaml": flux}).status == 0
+    ),
+    "Argo CD": APPLICATION.replace("path: chart", "path: messaging"),
+}
+
+
+@pytest.mark.parametrize("tool", GITOPS)
+def test_base_that_is_applied_directly_stays_deployed(check: Check, tool: str) -> None:
+    head = {**WITHOUT_KAFKA, "apps/bus.yaml": GITOPS[tool]}
+    assert check(kustomized("messaging"), head).status == 0
+
+
+@pytest.mark.parametrize("tool", GITOPS)
+@pytest.mark.parametrize("deleted", [{}, {"prod/bus.yaml": ""}], ids=["unlisted", "deleted"])
+def test_losing_its_application_makes_the_check_incomplete(
+    check: Check, tool: str, deleted: dict[str, str]
+) -> None:
+    base = {
+        **kustomized("messaging"),
+        "prod/bus.yaml": GITOPS[tool],
+        "prod/kustomization.yaml": "resources: [namespace.yaml, bus.yaml]",
+    }
+    result = check(base, WITHOUT_KAFKA | deleted)
+    assert result.status == 3
+    assert "no longer apply it" in result.comment
+
+
+@pytest.mark.parametrize(("name", "rules"), [("bus", set()), ("events", {"resource-replaced"})])
+def test_first_variable_file_keeps_the_cluster(check: Check, name: str, rules: set[str]) -> None:
+    assert check({"main.tf": MODULE}, {"prod.tfvars": f'name = "{name}"'}).new_rules == rules
 
 
 @pytest.mark.parametrize(("other", "name"), [("dev", "orders"), ("prod-us", "billing")])

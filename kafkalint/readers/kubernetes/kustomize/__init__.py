@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from kafkalint.core.notices import Notice
-from kafkalint.model import Cluster
+from kafkalint.model import Cluster, platform_of
 from kafkalint.readers.interface import Rendering
+from kafkalint.readers.kubernetes.kustomize.gitops import Applications
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import Discovery
@@ -27,6 +28,14 @@ class Overlays(Rendering):
 
     replaced: set[tuple[str, str]] = field(default_factory=set)
     notices: list[Notice] = field(default_factory=list)
+    applications: Applications | None = None
+
+    def completed(self, cluster: Cluster) -> Cluster:
+        """Return a cluster with the evidence that Flux or Argo CD applies it."""
+        if self.applications is None or not platform_of(cluster).runs_on_kubernetes:
+            return cluster
+        source = replace(cluster.source, gitops=self.applications.evidence(cluster))
+        return replace(cluster, source=source)
 
     def unchecked(self, audited: Sequence[Cluster]) -> list[Notice]:
         """Return the notices for what the builds left out."""

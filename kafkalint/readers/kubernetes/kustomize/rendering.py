@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+from dataclasses import replace
 from functools import cache
 from pathlib import PurePosixPath
 
@@ -11,6 +12,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Selection, Workspace, read_or_none
 from kafkalint.readers.kubernetes.kustomize import PATCH_DEPTH, Overlays, mentions_kafka
+from kafkalint.readers.kubernetes.kustomize.gitops import Applications
 from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization
 from kafkalint.workspace.discovery import Discovery
 
@@ -35,12 +37,13 @@ def render(
     folders = {*map(posixpath.dirname, kustomizations)}
     beside = (file for file in discovered.files if posixpath.dirname(file.path) in folders)
     has_kafka_beside = any(b"kafka" in file.content for file in beside)
+    overlays = Overlays(notices=notices)
     with crashes.contained(notices, "finding the Kustomize overlays"):
         if has_flux or has_kafka_beside or _may_reach_kafka(kustomizations, workspace):
             from kafkalint.readers.kubernetes.kustomize import units
 
-            return units.build_all(discovered, selection, workspace)
-    return Overlays(notices=notices)
+            overlays = units.build_all(discovered, selection, workspace)
+    return replace(overlays, applications=Applications(discovered.files, workspace))
 
 
 def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:

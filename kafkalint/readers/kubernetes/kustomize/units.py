@@ -59,7 +59,7 @@ def build_all(discovered: Discovery, selection: Selection, workspace: Workspace)
     named = discovered.named_files | {file.path for file in discovered.files if file.named}
     tops = _find_entry_points(discovered, loader)
     folders = Counter(top.folder for top in tops)
-    for top, is_applied in tops.items():
+    for top in tops:
         texts = _inputs(top, loader)
         if excluded.ignores(top.root.path) or not any(map(mentions_kafka, texts)):
             continue
@@ -70,7 +70,7 @@ def build_all(discovered: Discovery, selection: Selection, workspace: Workspace)
             continue
         build.budget.steps = allowed = min(build.budget.steps, steps)
         with crashes.contained(notices, "building it", top.root.path):
-            manifests = _build(top, loader, build, folders[top.folder] > 1, is_applied)
+            manifests = _build(top, loader, build, folders[top.folder] > 1)
             replaced.update(_replaced(top, texts, build, loader))
             built += [
                 (reader, file._replace(named=not named.isdisjoint((file.path, *unit.files))))
@@ -80,7 +80,7 @@ def build_all(discovered: Discovery, selection: Selection, workspace: Workspace)
             if any(text.path in named for text in texts):
                 notices += _notices(top, build, texts)
         steps -= allowed - build.budget.steps
-    for file in _omitted(discovered, [*tops], loader):
+    for file in _omitted(discovered, tops, loader):
         content = file.content.decode(errors="replace")
         readers = (x for x in _READERS if x is not helm or _FLUX_RELEASE.search(content))
         if claims := {(x.NAME, file.path) for x in readers if x.NAME in file.sources}:
@@ -142,7 +142,7 @@ def _replaced(
 
 
 def _build(
-    top: Kustomization, loader: Loader, build: Build, shares_folder: bool, is_applied: bool
+    top: Kustomization, loader: Loader, build: Build, shares_folder: bool
 ) -> list[tuple[str, SourceFile]]:
     """Return the built manifests with their readers; a failure becomes the only gap."""
     try:
@@ -164,7 +164,6 @@ def _build(
         path=own,
         files=(path, *sorted({file for _, _, files in claimed for file in files} - {path})),
         uses_defaults=not is_flux and not _BASES.isdisjoint(top.folder.split("/")),
-        is_applied=is_applied,
         inherited=tuple(file for file in inputs if posixpath.relpath(file, own).startswith("../")),
     )
     return [(reader, SourceFile(text.path, text, unit=unit)) for reader, text, _ in claimed]
@@ -239,8 +238,8 @@ def _is_for_brokers(change: tree_node.Node) -> bool:
 # The kustomizations that are applied, as opposed to their bases.
 
 
-def _find_entry_points(discovered: Discovery, loader: Loader) -> dict[Kustomization, bool]:
-    """Return the entry points at or around the discovered files, and whether Flux applies each."""
+def _find_entry_points(discovered: Discovery, loader: Loader) -> list[Kustomization]:
+    """Return the kustomizations at or around the discovered files that are entry points."""
     folders = {
         posixpath.dirname(file.path) or "."
         for file in discovered.files
@@ -261,8 +260,7 @@ def _find_entry_points(discovered: Discovery, loader: Loader) -> dict[Kustomizat
         if user not in reached.get(base, ())  # a cycle is built, and so reported
         if user in overlays or not _is_other_environment(base, user)
     }
-    tops = [item for item in candidates if item not in used or item.folder in applied]
-    return {top: top.folder in applied for top in (*tops, *overlays)}
+    return [item for item in candidates if item not in used or item.folder in applied] + overlays
 
 
 def _owning_folders(discovered: Discovery, loader: Loader) -> Iterator[str]:
