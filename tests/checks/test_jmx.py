@@ -90,6 +90,8 @@ LOADS = "EnvironmentFile=-/etc/kafka/broker.vars"
         ({"kafka.service": unit(LOADS, PORT)}, "unknown"),
         ({"kafka.service": unit(), "kafka.env": "JMX_PORT=9010\n"}, "closed"),
         ({"kafka-env.sh": "PORT=9010\nexport JMX_PORT=$PORT # for the agent\n"}, "high"),
+        ({"confluent-server.service.d/jmx.conf": f"[Service]\n{PORT}\n"}, "high"),
+        ({"kafka.env": "JMX_PORT=9010\nKAFKA_JMX_OPTS='-Da=b\n-Dc=d'\n"}, "unknown"),
         ({"default/kafka-connect": "JMX_PORT=9010\n"}, "closed"),
         ({"a.service": unit(), "b.service": unit(PORT, command="kafka-server-start b")}, "closed"),
     ],

@@ -24,6 +24,7 @@ ENVIRONMENT_FILE = regex(
 )
 """Conventional names, which count only if no unit shows which files it loads."""
 
+PACKAGED_UNITS = ("kafka.service", "confluent-kafka.service", "confluent-server.service")
 _LOADS_SCRIPT = regex(r"""[\s'";](?:source|\.) """)
 _WORD = regex(r"""(?:\{\{[^{}]{0,300}\}\}|"[^"]*+"|'[^']*+'|\S)++""")
 _QUOTED = regex(r"""(["'])(.*?)\1""")
@@ -95,7 +96,7 @@ def _broker_unit(files: ServiceFiles, properties_name: str) -> list[Line]:
     own_units = [path for path in kafka_units if f"/{properties_name}" in commands[path]]
     units = own_units or kafka_units
     # A package may supply the unit itself.
-    names = [_installed_name(path) for path in units] or ["kafka.service"]
+    names = [_installed_name(path) for path in units] or PACKAGED_UNITS
     directories = {f"{name}.d" for name in names}
     drop_ins = sorted(path for path in files if basename(dirname(path)) in directories)
     return [line for path in (*units, *drop_ins) for line in files[path]]
@@ -149,10 +150,15 @@ def _load(lines: Sequence[Line], environment: dict[str, Value[str]]) -> None:
         if line.key != "export":
             words = [f"{line.key}={' '.join(words)}"]
         for name, value in _assignments(words, line):
-            if text.count('"') % 2:
+            if _has_open_quote(text):
                 environment[name] = unknown(f"{name} spans several lines", *value.origins)
             else:
                 environment[name] = _expanded(name, value, environment)
+
+
+def _has_open_quote(text: str) -> bool:
+    unquoted = _QUOTED.sub("", text)
+    return '"' in unquoted or "'" in unquoted
 
 
 def _expanded(name: str, value: Value[str], environment: Mapping[str, Value[str]]) -> Value[str]:

@@ -30,6 +30,7 @@ from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.service_environment import (
     ENVIRONMENT_FILE,
+    PACKAGED_UNITS,
     STARTS_KAFKA,
     UNIT,
     Line,
@@ -45,7 +46,8 @@ from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 ROLE = "host"
 
 _NEAR = (
-    *(".", "..", "systemd", "kafka.service.d", "default", "sysconfig"),
+    *(".", "..", "systemd", "default", "sysconfig"),
+    *(f"{unit}.d" for unit in PACKAGED_UNITS),
     *("../systemd", "logrotate.d", "../logrotate.d"),
     *("cron.d", "../cron.d", "cron.daily", "../cron.daily", "tmpfiles.d", "../tmpfiles.d"),
 )
@@ -62,7 +64,7 @@ _TEMPLATE = regex(r"\.j2$|(?:^|/)templates/[^/]+$")
 _STARTS_CLIENT = regex(r"(?m)^ExecStart=\S*kafka[-_]exporter\b")
 _HOST = regex(
     r"\.service(?:\.j2)?$|kafka[^/]*\.conf(?:\.j2)?$"
-    r"|(?:^|/)(?:tasks/[^/]+\.ya?ml|kafka\.service\.d/[^/]+\.conf)$"
+    r"|(?:^|/)(?:tasks/[^/]+\.ya?ml|[^/]+\.service\.d/[^/]+\.conf)$"
     r"|(?:mirror[-_.]?maker|mm2)[^/]*\.properties(?:\.j2)?$"
 )
 _CONTEXT = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$")
