@@ -186,9 +186,12 @@ def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
         return True
     if not _includes(old, new) or not old.cluster.is_kafka:
         return False
-    if unit is None:  # If the kustomization is deleted, its manifests may be applied directly.
-        return old.entry_files <= head.used_paths
-    return old.cluster.entry_point != new.cluster.entry_point
+    if unit is None:
+        # The manifests beside a deleted kustomization may be applied directly.
+        inherited = old.cluster.unit.inherited if old.cluster.unit else ()
+        return old.entry_files <= head.used_paths or new.entry_files <= set(inherited)
+    # A root module without its variable file deploys the same cluster only under the same name.
+    return old.cluster.entry_point != new.cluster.entry_point or old.name != new.name
 
 
 def _is_joined(old: _Identity, new: _Identity) -> bool:

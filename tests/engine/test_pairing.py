@@ -133,6 +133,20 @@ REMOVALS = {
         },
         {"prod/terragrunt.hcl": ""},
     ),
+    "variable file": (
+        {
+            "main.tf": PROVIDER + MODULE.replace('default = "bus"', ""),
+            "prod.tfvars": 'name = "bus"',
+        },
+        {"prod.tfvars": ""},
+    ),
+    "overlay of a manifest": (
+        {
+            "shared/kafka.yaml": KAFKA,
+            "prod/kustomization.yaml": "resources: [../shared/kafka.yaml]",
+        },
+        {"prod/kustomization.yaml": ""},
+    ),
     "base": (kustomized("base"), WITHOUT_KAFKA),
     "base with any name": (kustomized("messaging"), WITHOUT_KAFKA),
     "manifest": (

@@ -106,6 +106,7 @@ def test_conventional_values_are_unknown_if_something_adds_others(path: str, tex
     [
         INSTALL,
         f"{INSTALL} --set image.tag=$TAG,web.replicas=2 -f secrets.yaml",
+        f"{INSTALL} --set ingress.hosts[0]=shop.example.com",
         "helm install web charts/web -f charts/web/values-prod.yaml --set size=1",
         "helm install trial charts/orders --set size=1",
     ],
