@@ -318,7 +318,7 @@ def test_the_traceback_is_shown_on_request(
 def test_a_part_of_a_running_cluster_that_crashes_leaves_the_others(
     part: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def model_of(snapshot: Snapshot) -> Any:
+    def model_of(snapshot: Snapshot, *_: object) -> Any:
         assert not getattr(snapshot, part)
         return ()
 

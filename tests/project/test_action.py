@@ -186,7 +186,7 @@ class TestHostileCheckout:
     def test_its_text_is_no_workflow_command(self, hostile_job: Job) -> None:
         assert ":add-mask::" in hostile_job.log
         # The missing base, the file with an unreadable name, and one finding.
-        assert hostile_job.commands == ["warning", "error", "error"]
+        assert hostile_job.commands == ["error", "error", "error"]
         assert "\n::error title=The check is incomplete::" in hostile_job.log
 
     def test_its_text_is_no_markdown_and_no_output(self, hostile_job: Job) -> None:
@@ -349,7 +349,7 @@ def test_another_environment_and_folder(runner: Runner, project: Path) -> None:
         select="min-isr-blocks-writes",
     )
     assert job.status == 0, job.log  # medium in a test environment
-    assert "**Fit for test." in job.summary
+    assert "**Checked only for test." in job.summary
     assert "blob/0123abc/infra/kafka/server.properties#L7" in job.summary
 
 
