@@ -31,7 +31,7 @@ from kafkalint.model.facts.durability import mirrored_topics, two_zones_suffice
 from kafkalint.model.facts.effective_access import anonymous_bypasses_acls
 from kafkalint.model.facts.encryption import unencrypted_controller_listeners, uses_tls
 from kafkalint.model.facts.health.running_cluster import has_active_controller
-from kafkalint.model.facts.listeners.container_ports import is_local_access
+from kafkalint.model.facts.listeners.container_ports import is_exempt_loopback
 from kafkalint.model.facts.listeners.resolution import all_listeners, listeners
 from kafkalint.model.facts.managed import authenticates_only_by_iam
 from kafkalint.model.facts.monitoring import has_metrics_pipeline
@@ -371,7 +371,7 @@ def _from_files(name: str, cluster: Cluster, otherwise: str) -> Assessment:
 
 
 def _reachable(candidates: Iterable[Listener]) -> list[Listener]:
-    return [listener for listener in candidates if not is_local_access(listener)]
+    return [listener for listener in candidates if not is_exempt_loopback(listener)]
 
 
 def _failing(entities: Iterable[Any], holds: Callable[[Any], Value[bool]]) -> list[Any]:

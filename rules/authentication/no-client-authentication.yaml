@@ -3,7 +3,7 @@ title: Listener does not authenticate clients
 impact: exposure
 severity: {production: critical, test: high, development: off}
 escalate:
-  - when: listener.is_local_access
+  - when: listener.is_exempt_loopback
     severity: {production: low, test: low, development: off}
   - when: listener.node.denies_anonymous
     severity: {production: high, test: medium, development: off}

@@ -3,7 +3,7 @@ title: Clients authenticate over an unencrypted listener
 impact: exposure
 severity: {production: high, test: medium, development: low}
 escalate:
-  - when: listener.is_local_access
+  - when: listener.is_exempt_loopback
     severity: {production: low, test: low, development: off}
   - when: '"PLAIN" in listener.mechanisms'
     severity: {production: critical, test: high, development: low}

@@ -3,7 +3,7 @@ title: TLS listener does not authenticate clients
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_local_access
+  - when: listener.is_exempt_loopback
     severity: {production: low, test: low}
   - when: listener.exposure == "public" && !listener.node.denies_anonymous
     severity: {production: critical, test: high}

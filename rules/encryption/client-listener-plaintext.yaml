@@ -3,7 +3,7 @@ title: Client listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_local_access
+  - when: listener.is_exempt_loopback
     severity: {production: low, test: low, development: off}
   - when: listener.exposure == "public"
     severity: {development: medium}

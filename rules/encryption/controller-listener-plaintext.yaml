@@ -3,7 +3,7 @@ title: Controller listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_local_access
+  - when: listener.is_exempt_loopback
     severity: {production: low, test: off, development: off}
   - when: listener.serves_only_its_node
     severity: {production: medium, test: off}

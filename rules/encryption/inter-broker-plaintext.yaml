@@ -3,7 +3,7 @@ title: Inter-broker listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_local_access
+  - when: listener.is_exempt_loopback
     severity: {production: low, test: off}
   - when: cluster.broker_count == 1
     severity: {test: off}

@@ -205,7 +205,7 @@ def is_bound_to_loopback(listener: Listener) -> Value[bool]:
 
 
 @fact
-def is_local_access(listener: Listener) -> bool:
+def is_exempt_loopback(listener: Listener) -> bool:
     """Return whether the listener is on loopback, beside a broker listener that is not.
 
     Such a listener serves tools on the same machine, so it needs neither TLS nor authentication.
