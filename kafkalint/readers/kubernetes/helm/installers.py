@@ -7,16 +7,19 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kubernetes.helm import VALUES_FILE_KEYS, releases
 from kafkalint.readers.kubernetes.helm.releases import Layer
-from kafkalint.syntax import yaml
+from kafkalint.syntax import hcl, yaml
+from kafkalint.syntax.hcl.tree import Body, Call, Expression, List, Literal, Object, Template
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 
@@ -26,8 +29,6 @@ _VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\
 _COMMAND = regex(r"\bhelm [^\n;&|]{0,200}?\b(?:install|upgrade) ([^\n;&|]*)")
 _FILE_OPTION = regex(r"\s(?:-f|--values)[ =]+(\S+)")
 _SET_OPTION = regex(r"\s--set(?:-\w+)?[ =]+(\S+)")
-_TERRAFORM_RELEASE = regex(r'(?m)^resource "helm_release".*\n(?:[ \t].*\n|\r?\n)*+')
-_TERRAFORM_SET = regex(r'\bname *= *"([^"\n]+)"[\s,]*value *= *"?([^"\n]*)')
 _WORD = regex(r"[\w./*-]+")
 _INLINE_KEYS = ("values", "valuesInline", "valuesObject", "overrides", "release_values")
 _PARAMETER_KEYS = ("setValues", "setValueTemplates", "set")
@@ -93,8 +94,11 @@ def find(text: Text) -> Iterator[Installer]:
     for arguments in dict.fromkeys(commands):
         if "--dry-run" not in arguments:
             yield _of_command(text.path, " " + arguments.replace('"', "").replace("'", ""))
-    for block in _TERRAFORM_RELEASE.findall(source):
-        yield _of_terraform(text.path, block)
+    if text.path.endswith(".tf"):
+        with suppress(InputError):  # Terraform cannot apply an invalid file.
+            for block in hcl.read(text).of_type("resource"):
+                if block.labels[:1] == ("helm_release",):
+                    yield _of_terraform(text.path, block.body)
     if any(key in source for key in VALUES_FILE_KEYS):
         for document in yaml.roots(text):
             for node in document.all():
@@ -111,14 +115,40 @@ def _of_command(path: str, arguments: str) -> Installer:
     return _installer(path, arguments, files, inline)
 
 
-def _of_terraform(path: str, block: str) -> Installer:
-    files = [word for word in _WORD.findall(block) if word.endswith((".yaml", ".yml", "tpl"))]
+def _of_terraform(path: str, release: Body) -> Installer:
+    files: list[str] = []
     inline: list[Layer] = []
-    for key, value in _TERRAFORM_SET.findall(block):
-        inline += _parameter(path, key, value)
-    if any(mark in block for mark in ("encode(", "<<", 'dynamic "set')):
+    values = release.expression("values")
+    for item in _items(values):
+        if isinstance(item, Call) and item.name in ("file", "templatefile") and item.arguments:
+            files.append(_pattern(item.arguments[0]))
+        else:
+            inline.append(Layer("", None))
+    for block in release.of_type("set"):
+        name = _pattern(block.body.expression("name"))
+        inline += _parameter(path, name, _pattern(block.body.expression("value")))
+    for item in _items(release.expression("set")):  # version 3 of the provider
+        elements = item.elements if isinstance(item, Object) else ()
+        fields = {entry.key.source.strip('"'): _pattern(entry.value) for entry in elements}
+        inline += _parameter(path, fields.get("name", "*"), fields.get("value", "*"))
+    if release.of_type("dynamic"):
         inline.append(Layer("", None))
-    return _installer(path, block, files, inline)
+    names = [_pattern(release.expression(key)) for key in ("name", "namespace", "chart")]
+    return _installer(path, " ".join((*names, *files)), files, inline)
+
+
+def _items(expression: Expression | None) -> Sequence[Expression]:
+    """Return the items of a list, or the expression itself if it computes the list."""
+    if expression is None:
+        return ()
+    return expression.items if isinstance(expression, List) else (expression,)
+
+
+def _pattern(expression: Expression | None) -> str:
+    """Return the text of an expression, with * for each computed part."""
+    if isinstance(expression, Literal | Template):
+        return _VARIABLE.sub("*", expression.source).strip('"')
+    return "*"
 
 
 def _of_mapping(release: Mapping) -> Installer:

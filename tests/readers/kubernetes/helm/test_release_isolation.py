@@ -44,6 +44,7 @@ resource "helm_release" "orders" {
   }
 }
 """
+UNRELATED_TERRAFORM = TERRAFORM.replace('"size"', '"web.replicas"')
 SKAFFOLD = """\
 deploy:
   helm:
@@ -88,6 +89,8 @@ def notices() -> list[tuple[str, str]]:
         ("Makefile", f"deploy:\n\t{INSTALL} --set size=1"),
         (".github/workflows/release.yml", WORKFLOW),
         ("main.tf", TERRAFORM),
+        ("main.tf", TERRAFORM.replace("set {", "set = [{").replace("  }\n", "  }]\n")),
+        ("main.tf", UNRELATED_TERRAFORM.replace('")]', '"), var.extra_values]')),
         ("skaffold.yaml", SKAFFOLD),
         ("apps.yaml", APPLICATION_SET % (LIST, "chart: orders")),
         ("apps.yaml", APPLICATION_SET % ("{clusters: {}}", "path: charts/orders")),
@@ -115,6 +118,34 @@ def test_command_that_does_not_change_the_cluster_leaves_it_known(command: str) 
     write(Path(), {"deploy.sh": command})
     assert statuses("quorum") == ["met"]
     assert not notices()
+
+
+def test_terraform_that_does_not_change_the_cluster_leaves_it_known() -> None:
+    write(Path(), {"main.tf": UNRELATED_TERRAFORM})
+    assert statuses("quorum") == ["met"]
+
+
+def test_template_of_a_generator_overrides_the_common_one() -> None:
+    application_set = """\
+apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: orders}
+spec:
+  generators:
+    - list:
+        elements: [{site: east}]
+        template:
+          spec: {source: {helm: {valueFiles: [values-prod.yaml, presets/single.yaml]}}}
+  template:
+    metadata: {name: orders}
+    spec:
+      source:
+        repoURL: https://git.example.com/data
+        path: charts/orders
+        helm: {valueFiles: [values-prod.yaml]}
+"""
+    write(Path(), {"apps.yaml": application_set})
+    assert statuses("quorum") == ["not-met"]
 
 
 def test_declared_values_replace_the_doubt() -> None:
