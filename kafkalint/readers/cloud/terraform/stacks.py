@@ -6,7 +6,7 @@ import posixpath
 import sys
 from collections.abc import Collection, Hashable, Iterator, Sequence
 from contextlib import contextmanager
-from functools import partial
+from functools import partial, reduce
 
 from kafkalint.core import render_commands
 from kafkalint.core.graphs import connected_components
@@ -17,6 +17,7 @@ from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.knowledge.platforms import all_platforms, keywords
 from kafkalint.model import Cluster, Unit
+from kafkalint.readers.assembly.owners import with_part
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Resource, Stack
@@ -319,28 +320,13 @@ def _merge_shared(parts: Sequence[Cluster]) -> Cluster:
     first, units = parts[0], [part.unit for part in parts if part.unit]
     path = "/".join(common_prefix([unit.path.split("/") for unit in units])) or "."
     environments = {unit.environment for unit in units}
-    services = [part.managed for part in parts if part.managed]
     return replace(
-        first,
+        reduce(with_part, parts),
         id=f"{path}#{first.id.rpartition('#')[2]}",
         unit=Unit(
             f"{path} ({len(parts)} stacks)",
             path,
             tuple(dict.fromkeys(file for unit in units for file in unit.files)),
             environments.pop() if len(environments) == 1 else "",
-        ),
-        declared_topics=tuple(topic for part in parts for topic in part.declared_topics),
-        source=replace(
-            first.source, stacks=tuple(stack for part in parts for stack in part.source.stacks)
-        ),
-        acls=tuple(acl for part in parts for acl in part.acls),
-        quotas={name: limit for part in parts for name, limit in part.quotas.items()},
-        related_services=tuple(service for part in parts for service in part.related_services),
-        files=tuple(dict.fromkeys(file for part in parts for file in part.files)),
-        managed=first.managed
-        and replace(
-            first.managed,
-            grants=tuple(grant for service in services for grant in service.grants),
-            credentials=tuple(key for service in services for key in service.credentials),
         ),
     )

@@ -46,7 +46,7 @@ class Applications:
             spec = document.mapping("spec")
             if spec is None or not document.word("apiVersion").startswith(_APIS):
                 continue
-            for source in (spec, spec.get("source"), *_items(spec.get("sources"))):
+            for source in (spec, spec.get("source"), *(spec.sequence("sources") or ())):
                 if source and source.word("path"):
                     yield posixpath.normpath(source.word("path")).lstrip("/")
 
@@ -57,7 +57,7 @@ class Applications:
     def _resources(self, kustomization: ClaimedFile) -> Iterator[str]:
         directory = posixpath.dirname(kustomization.path)
         for document in self._documents(kustomization):
-            for item in _items(document.get("resources")):
+            for item in document.sequence("resources") or ():
                 if isinstance(item, tree_node.Scalar):
                     yield posixpath.normpath(posixpath.join(directory, item.text))
 
@@ -68,7 +68,3 @@ class Applications:
 
 def _mentions(file: ClaimedFile, path: str) -> bool:
     return posixpath.basename(path).encode(errors="replace") in file.content
-
-
-def _items(node: tree_node.Node | None) -> list[tree_node.Node]:
-    return list(node) if isinstance(node, tree_node.Sequence) else []
