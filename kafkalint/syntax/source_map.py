@@ -89,8 +89,10 @@ class SourceMap:
         self._indexes = indexes
         self._places = places
 
-    def origin(self, span: Span) -> Origin:
-        """Return the origin of a rendered span, or of the action that produced it."""
+    def origin(self, span: Span) -> Origin | None:
+        """Return the origin of a rendered span or of its action; None if the text has no marks."""
+        if not self._places:
+            return None
         start = self._index(span.line, span.column)
         end = max(start, self._index(span.end_line, span.end_column))
         value = self._value(start, end)

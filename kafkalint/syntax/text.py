@@ -80,7 +80,8 @@ class Text(NamedTuple):
     def origin(self, line: int, column: int, end_line: int, end_column: int) -> Origin:
         """Convert 1-based positions to an origin, applying the source map if there is one."""
         span = self.span(line, column, end_line, end_column)
-        return Origin(self.path, span) if self.places is None else self.places.origin(span)
+        mapped = self.places.origin(span) if self.places else None
+        return mapped or Origin(self.path, span)
 
 
 class Lines:

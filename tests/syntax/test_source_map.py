@@ -1,0 +1,11 @@
+"""Origins of rendered text."""
+
+from kafkalint.syntax import yaml
+from kafkalint.syntax.source_map import Marks
+from kafkalint.syntax.text import Text
+
+
+def test_rendered_text_without_marks_is_located_in_its_template() -> None:
+    content, places = Marks().read("kind: Service\n")
+    (root,) = yaml.roots(Text("templates/service.yaml", content, places=places))
+    assert root.origin.path == "templates/service.yaml"
