@@ -8,7 +8,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 
 from kafkalint.core.errors import InputError
@@ -16,6 +16,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.readers.interface import Workspace
+from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm import VALUES_FILE_KEYS, releases
 from kafkalint.readers.kubernetes.helm.releases import Layer
 from kafkalint.syntax import hcl, yaml
@@ -29,10 +30,11 @@ _VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\
 _COMMAND = regex(r"\bhelm [^\n;&|]{0,200}?\b(?:install|upgrade) ([^\n;&|]*)")
 _FILE_OPTION = regex(r"\s(?:-f|--values)[ =]+(\S+)")
 _SET_OPTION = regex(r"\s--set(?:-\w+)?[ =]+(\S+)")
+_TEMPLATE_LINE = regex(r"\s*\{\{(?!-?\s*end\b)")
 _WORD = regex(r"[\w./*-]+")
 _INLINE_KEYS = ("values", "valuesInline", "valuesObject", "overrides", "release_values")
 _PARAMETER_KEYS = ("setValues", "setValueTemplates", "set")
-_UNPARSED_KEYS = ("parameters", "set_values", "valuesFrom")
+_UNPARSED_KEYS = ("fileParameters", "set_values", "valuesFrom")
 _START = Span(1, 1, 1, 1)
 
 
@@ -106,6 +108,23 @@ def find(text: Text) -> Iterator[Installer]:
                     yield _of_mapping(node)
 
 
+def of_application_template(text: Text) -> Iterator[Installer]:
+    """Yield the Argo CD Applications of a Helm template that only fills in names and values.
+
+    An Application is left out if template logic may add or remove parts of its source.
+    """
+    lines = text.plain.split("\n")
+    for resource in objects.read(text).objects:
+        source = resource.root.mapping("spec", "source")
+        options = source.mapping("helm") if source else None
+        if resource.kind != "Application" or source is None or options is None:
+            continue
+        if "plugin" in source or any(map(_TEMPLATE_LINE.match, lines[source.span.line :])):
+            continue
+        chart = posixpath.basename(source.word("path").rstrip("/"))
+        yield replace(_of_mapping(options), words=frozenset({chart}))
+
+
 def _of_command(path: str, arguments: str) -> Installer:
     files = ",".join(_FILE_OPTION.findall(arguments)).split(",")
     inline: list[Layer] = []
@@ -158,6 +177,11 @@ def _of_mapping(release: Mapping) -> Installer:
     for key in _PARAMETER_KEYS:
         for entry in release.mapping(key) or ():
             inline += _parameter(release.path, entry.key.text, "".join(_texts(entry.value)))
+    if "parameters" in release and release.sequence("parameters") is None:
+        inline.append(Layer("", None))
+    for item in release.sequence("parameters") or ():
+        name = "".join(_texts(item.get("name"))) or "*"
+        inline += _parameter(release.path, name, "".join(_texts(item.get("value"))) or "*")
     return _installer(release.path, " ".join(_texts(release)), files, inline)
 
 

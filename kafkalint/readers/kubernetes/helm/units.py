@@ -275,6 +275,8 @@ class Units:
         declared = deployed_charts.read(text, self._files, self._notices, is_wanted, (), folders)
         if not declared and helm.may_pass_values(text.path, text.plain.encode(errors="replace")):
             self._add_installers(text)
+        elif declared and "/templates/" in f"/{text.path}":
+            self._output.installers.extend(installers.of_application_template(text))
         for release in declared:
             if release.chart.folder is None:
                 if list(installations.of_release(release, [])):
@@ -378,7 +380,7 @@ class Units:
             return None
         path = next((file.path for file in self._helmfiles if file.may_release(folder)), "")
         hint = render_commands.helmfile(path) if path else release.chart.advice([""])
-        path = path or self._unevaluated_release(folder)
+        path = path or self._unevaluated_release(release, folder)
         if path and release.unit.uses_defaults:
             return path, _unevaluated_reason(path), hint
         path = path or self._differing_installer(result)
@@ -388,11 +390,18 @@ class Units:
         own = release.unit.path if release.unit.values else posixpath.join(folder, "Chart.yaml")
         return own, _unevaluated_reason(path), hint
 
-    def _unevaluated_release(self, folder: str) -> str:
+    def _unevaluated_release(self, release: Release, folder: str) -> str:
         """Return the file of an unevaluated release that may install a local chart, or ""."""
         description = self._index.description(folder)
         name = description.word("name") if description else ""
+        comparable = {
+            installer.path
+            for installer in self._output.installers
+            if release.unit.values and _installs(installer, release)
+        }
         for chart, path in self._unevaluated:
+            if chart.folder == folder and path in comparable:
+                continue  # `_differing_installer` compares its values with those of the release.
             if chart.folder is not None:
                 pattern, actual = chart.folder, folder
             elif chart.name and not chart_values.recognise(

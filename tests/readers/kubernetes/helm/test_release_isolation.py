@@ -148,6 +148,47 @@ spec:
     assert statuses("quorum") == ["not-met"]
 
 
+APPLICATION_TEMPLATE = """\
+{{- if .Values.orders }}
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: orders}
+spec:
+  source:
+    repoURL: https://git.example.com/data
+    path: charts/orders
+    helm:
+      parameters:
+        - name: %s
+          value: {{ .Values.setting | quote }}
+      valueFiles:
+        - "values-{{ .Values.stage }}.yaml"
+        %s
+{{- end }}
+"""
+
+
+@pytest.mark.parametrize(
+    ("parameter", "more", "status"),
+    [
+        ("domain", "", "met"),
+        ("size", "", "unknown"),
+        ("domain", "- presets/single.yaml", "unknown"),
+        ("domain", "- {{ .Values.preset }}", "unknown"),
+        ("domain", "{{- toYaml .Values.presets | nindent 8 }}", "unknown"),
+    ],
+)
+def test_application_template_leaves_the_cluster_known_unless_it_may_change_it(
+    parameter: str, more: str, status: str
+) -> None:
+    files = {
+        "apps/Chart.yaml": "name: apps\nversion: 1.0.0\n",
+        "apps/templates/orders.yaml": APPLICATION_TEMPLATE % (parameter, more),
+    }
+    write(Path(), files)
+    assert statuses("quorum") == [status]
+
+
 def test_declared_values_replace_the_doubt() -> None:
     declaration = f"clusters: {{orders: {{path: {CHART}, values: [{CHART}/values-prod.yaml]}}}}"
     write(Path(), {"deploy.sh": f"{INSTALL} --set size=$SIZE", ".kafkalint.yaml": declaration})
