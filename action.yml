@@ -6,7 +6,7 @@ branding:
 
 inputs:
   path:
-    description: Files and folders to check, one per line.
+    description: Files and directories to check, one per line.
     default: .
   cluster:
     description: Check only this cluster of .kafkalint.yaml.
@@ -35,7 +35,7 @@ inputs:
     description: Apache Kafka version, for example 4.1; overrides the version in the files.
     default: ""
   rules:
-    description: Folder with your own rules.
+    description: Directory with your own rules.
     default: ""
   var-file:
     description: >-
@@ -156,11 +156,11 @@ runs:
         RESTORED: ${{ steps.restore.outputs.cache-hit }}
       run: |
         unset "${!PYTHON@}" # the build processes of pip do not inherit isolated mode
-        folder=$PWD/${KEY:?}
-        programs=$(echo "$folder"/[bS]*) # bin, or Scripts on Windows
+        directory=$PWD/${KEY:?}
+        programs=$(echo "$directory"/[bS]*) # bin, or Scripts on Windows
         if [[ $RESTORED != true ]] || ! "$programs/python" -I -m kafkalint --version; then
-          "$INTERPRETER" -I -m venv --clear "$folder"
-          programs=$(echo "$folder"/[bS]*)
+          "$INTERPRETER" -I -m venv --clear "$directory"
+          programs=$(echo "$directory"/[bS]*)
           "$programs/python" -I -m pip install --quiet --disable-pip-version-check \
             --constraint "$ACTION_PATH/constraints.txt" "$ACTION_PATH"
         fi
@@ -193,15 +193,15 @@ runs:
           echo "kafkalint: the working directory is a link of the checkout: name its target"
           exit 2
         fi
-        folder=$PWD
-        while [[ $folder == "$checkout"/* && -e $checkout/.git ]]; do
-          if [[ -f $folder/.git ]]; then # its branches and its configuration are untrusted
+        directory=$PWD
+        while [[ $directory == "$checkout"/* && -e $checkout/.git ]]; do
+          if [[ -f $directory/.git ]]; then # its branches and its configuration are untrusted
             echo "kafkalint: the working directory is in a submodule: name it as the path instead"
             exit 2
           fi
-          folder=${folder%/*}
+          directory=${directory%/*}
         done
-        export FOLDER=$PWD
+        export DIRECTORY=$PWD
         cd -- "$RUNNER_TEMP"
         "$INTERPRETER" -I "$ACTION_PATH/action/fetch_base.py"
 

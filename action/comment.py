@@ -1,7 +1,7 @@
 """Post the summary as a pull request comment, or update the comment of an earlier run.
 
 Reads TOKEN, PULL_REQUEST (its number), AFFECTS_KAFKA, MARKDOWN_FILE and SCOPE from the environment.
-Each scope has its own comment, so that jobs for different folders do not overwrite each other.
+Each scope has its own comment, so that jobs for different directories do not overwrite each other.
 A token without permission, as in pull requests from forks, does not fail the job.
 """
 

@@ -92,7 +92,7 @@ def git(*arguments: str) -> str | None:
         f"{header}=",  # drops the header that actions/checkout may have stored
     )
     options = [word for setting in settings for word in ("-c", setting)]
-    options += [f"--config-env={header}=HEADER", "-C", os.environ["FOLDER"]]
+    options += [f"--config-env={header}=HEADER", "-C", os.environ["DIRECTORY"]]
     environment = {"HEADER": f"Authorization: Basic {credentials}", "GIT_TERMINAL_PROMPT": "0"}
     try:
         output = subprocess.check_output(

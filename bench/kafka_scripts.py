@@ -49,10 +49,10 @@ MARKS = {
 
 
 def jars(maven_seconds: int = 600) -> Path:
-    """The folder of the tools' class path, fetched where it is not in the cache."""
-    folder = cache() / f"kafka-tools-{RELEASE}"
-    if folder.is_dir():
-        return folder
+    """The directory of the tools' class path, fetched where it is not in the cache."""
+    directory = cache() / f"kafka-tools-{RELEASE}"
+    if directory.is_dir():
+        return directory
     maven = shutil.which("mvn")
     if maven is None:
         raise SystemExit("Kafka's tools are not in the cache, and Maven (mvn) is not installed")
@@ -61,7 +61,7 @@ def jars(maven_seconds: int = 600) -> Path:
         f"<artifactId>{artifact}</artifactId><version>{RELEASE}</version></dependency>"
         for artifact in ("kafka-tools", "kafka_2.13")
     )
-    with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
+    with tempfile.TemporaryDirectory(dir=directory.parent) as scratch:
         Path(scratch, "pom.xml").write_text(
             "<project><modelVersion>4.0.0</modelVersion><groupId>kafkalint</groupId>"
             f"<artifactId>tools</artifactId><version>1</version><dependencies>{wanted}"
@@ -72,8 +72,8 @@ def jars(maven_seconds: int = 600) -> Path:
         command = [maven, "-B", "-q", "-C", f"{COPY_PLUGIN}:copy-dependencies"]
         command += ["-DincludeScope=runtime", f"-DoutputDirectory={made}"]
         subprocess.run(command, cwd=scratch, check=True, timeout=maven_seconds)
-        made.rename(folder)
-    return folder
+        made.rename(directory)
+    return directory
 
 
 def commands(kafka: Kafka, bootstrap: str) -> dict[str, list[str]]:

@@ -69,7 +69,7 @@ SUMMARIES = {"cannot-lose-one-broker", "cannot-lose-one-zone"}
 
 
 class Labelled(NamedTuple):
-    """A file below the folder of its repository; of its labels those that all would give."""
+    """A file below the directory of its repository; of its labels those that all would give."""
 
     repository: str
     file: str
@@ -78,7 +78,7 @@ class Labelled(NamedTuple):
     open: frozenset[str]  # right either way
 
     @property
-    def folder(self) -> str:
+    def directory(self) -> str:
         return self.repository.replace("/", "+")
 
 

@@ -64,9 +64,9 @@ def audit(bootstrap: str, *more: str) -> list[str]:
     return ["live", "--bootstrap", bootstrap, "--env", "production", *more]
 
 
-def what_kafkalint_told(bootstrap: str, folder: Path) -> dict[str, int]:
+def what_kafkalint_told(bootstrap: str, directory: Path) -> dict[str, int]:
     """How much of everything is in a snapshot."""
-    kept = folder / "snapshot.json"
+    kept = directory / "snapshot.json"
     timed(kafkalint(bootstrap, "--no-probe", "--snapshot", str(kept)), (0, 1))
     told = json.loads(kept.read_bytes())
     groups = [group.get("offsets") or () for group in told["groups"]]
@@ -80,9 +80,9 @@ def what_kafkalint_told(bootstrap: str, folder: Path) -> dict[str, int]:
     }
 
 
-def watch(bootstrap: str, folder: Path) -> dict[str, Any]:
+def watch(bootstrap: str, directory: Path) -> dict[str, Any]:
     """Memory and requests of one whole audit."""
-    target = folder / "watched.json"
+    target = directory / "watched.json"
     program = [sys.executable, str(HERE / "live_watched.py"), str(target)]
     timed([*program, *audit(bootstrap)], (0, 1))
     watched: dict[str, Any] = json.loads(target.read_text(encoding="utf-8"))
@@ -113,11 +113,11 @@ def show(name: str, figure: str, more: str = "") -> None:
     print(f"  {name:36} {figure:>12}   {more}".rstrip(), flush=True)
 
 
-def measure(kafka: Any, bootstrap: str, folder: Path, given: argparse.Namespace) -> list[str]:
+def measure(kafka: Any, bootstrap: str, directory: Path, given: argparse.Namespace) -> list[str]:
     """Print all figures; gives what was promised and is not kept."""
     bare_command = [sys.executable, str(HERE / "live_bare.py"), bootstrap]
     bare = json.loads(timed(bare_command, (0,))[1])
-    told = what_kafkalint_told(bootstrap, folder)
+    told = what_kafkalint_told(bootstrap, directory)
     print("\nread: " + ", ".join(f"{number:,} {name}" for name, number in told.items()))
     broken = [] if bare["told"] == told else [f"the bare calls told {bare['told']}"]
 
@@ -140,7 +140,7 @@ def measure(kafka: Any, bootstrap: str, folder: Path, given: argparse.Namespace)
         if medians[name].clock > SLOWER_THAN_BARE * yardstick.clock:
             broken.append(f"{name}: more than {SLOWER_THAN_BARE} times the bare calls")
 
-    watched = watch(bootstrap, folder)
+    watched = watch(bootstrap, directory)
     print("\nmost memory held")
     show("kafkalint live", f"{watched['memory']:,.0f} MB", f"bound {MEGABYTES} MB")
     if watched["memory"] > MEGABYTES:
@@ -174,14 +174,14 @@ def main() -> None:
     options.add_argument("--topics", type=int, default=size.topics)
     options.add_argument("--partitions", type=int, default=size.partitions)
     options.add_argument("--no-scripts", dest="scripts", action="store_false")
-    options.add_argument("--folder", type=Path, help="where brokers keep their files and logs")
+    options.add_argument("--directory", type=Path, help="where brokers keep their files and logs")
     options.add_argument("--bootstrap", help="a cluster that is there already")
     given = options.parse_args()
     os.environ["PYTHONPATH"] = str(HERE.parent)
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # what is installed is compiled already
     kafka = install(NEWEST)
     size = size._replace(topics=given.topics, partitions=given.partitions)
-    with tempfile.TemporaryDirectory(dir=given.folder) as scratch, ExitStack() as ending:
+    with tempfile.TemporaryDirectory(dir=given.directory) as scratch, ExitStack() as ending:
         os.environ["PYTHONPYCACHEPREFIX"] = str(Path(scratch, "compiled"))
         bootstrap = given.bootstrap
         if not bootstrap:

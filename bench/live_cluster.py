@@ -61,10 +61,10 @@ class Roomy(Kafka):
 
 
 @contextmanager
-def running(kafka: Kafka, folder: Path, size: Size) -> Iterator[Cluster]:
+def running(kafka: Kafka, directory: Path, size: Size) -> Iterator[Cluster]:
     """The cluster, started and furnished."""
     roomy = Roomy(kafka.release, kafka.java, kafka.jars, kafka.archive)
-    with shapes.three_racks(roomy, folder, SETTINGS) as cluster:
+    with shapes.three_racks(roomy, directory, SETTINGS) as cluster:
         _make_topics(cluster, size, range(TOPICS_AT_ONCE))
         _make_groups(cluster, size, range(1))  # with the topic that keeps offsets
         _make_topics(cluster, size, range(TOPICS_AT_ONCE, size.topics))

@@ -3,7 +3,7 @@
     python bench/peers.py --labels LABELS.tsv [--files DIR] [--checkov PATH] [--tfsec PATH]
                           [--cfn-lint PATH] [--kube-linter PATH]
 
-DIR holds a folder of files for each repository of the labels. Every tool is asked about each
+DIR holds a directory of files for each repository of the labels. Every tool is asked about each
 file alone, a process each. Of what it says only what concerns Kafka counts: found is a labelled
 problem that some finding names, a false alarm a finding that no label of the file bears out.
 Where experts would differ, either answer is right.
@@ -70,10 +70,10 @@ class Tool:
         return [each for each in self.findings[one] if not labels.said_by(self.name, each)]
 
 
-def answer(command: list[str], folder: Path) -> Any:
+def answer(command: list[str], directory: Path) -> Any:
     """The JSON that a command prints, None where it prints nothing."""
     done = subprocess.run(
-        command, cwd=folder, capture_output=True, text=True, timeout=SECONDS, check=False
+        command, cwd=directory, capture_output=True, text=True, timeout=SECONDS, check=False
     )
     if not done.stdout.strip():
         if done.returncode not in (0, 1):
@@ -101,7 +101,7 @@ def kafkalint(root: Path, one: Labelled) -> tuple[str, ...]:
 
 def checkov(program: str) -> Callable[[Path, Labelled], tuple[str, ...]]:
     def fetch(root: Path, one: Labelled) -> tuple[str, ...]:
-        # A Terraform configuration is a folder, and variables have their defaults beside it.
+        # A Terraform configuration is a directory, and variables have their defaults beside it.
         terraform = one.kind == "tf"
         where = ["-d", str(Path(one.file).parent)] if terraform else ["-f", one.file]
         framework = "terraform" if terraform else "cloudformation"
@@ -121,8 +121,8 @@ def checkov(program: str) -> Callable[[Path, Labelled], tuple[str, ...]]:
 
 def tfsec(program: str) -> Callable[[Path, Labelled], tuple[str, ...]]:
     def fetch(root: Path, one: Labelled) -> tuple[str, ...]:
-        folder = str(Path(one.file).parent)
-        told = answer([program, folder, "--format", "json", "--soft-fail", "--no-color"], root)
+        directory = str(Path(one.file).parent)
+        told = answer([program, directory, "--format", "json", "--soft-fail", "--no-color"], root)
         return tuple(
             result["long_id"]
             for result in (told or {}).get("results") or ()
@@ -202,12 +202,14 @@ def main() -> None:
     if given.kube_linter:
         tools.append(Tool("kube-linter", KUBERNETES, kube_linter(given.kube_linter)))
     judged = [
-        one for one in labels.read(given.labels, KINDS) if (files / one.folder / one.file).is_file()
+        one
+        for one in labels.read(given.labels, KINDS)
+        if (files / one.directory / one.file).is_file()
     ]
     for one in judged:
         for tool in tools:
             if one.kind in tool.kinds:
-                tool.judge(files / one.folder, one)
+                tool.judge(files / one.directory, one)
     show_files(tools, judged)
     show_table(tools, judged)
 

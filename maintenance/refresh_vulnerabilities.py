@@ -23,9 +23,9 @@ TABLE = (
 _RELEASE = re.compile(r"\d+(?:\.\d+){1,3}")
 
 
-def records(folder: Path) -> Iterator[dict[str, Any]]:
+def records(directory: Path) -> Iterator[dict[str, Any]]:
     """The published records about Apache Kafka."""
-    for path in sorted(folder.glob("cves/*/*/CVE-*.json")):
+    for path in sorted(directory.glob("cves/*/*/CVE-*.json")):
         text = path.read_text(encoding="utf-8")
         if "Apache Kafka" in text:
             record = json.loads(text)
@@ -53,11 +53,11 @@ def ranges(record: dict[str, Any]) -> list[list[str]]:
     return found
 
 
-def refresh(table: dict[str, Any], folder: Path) -> list[str]:
+def refresh(table: dict[str, Any], directory: Path) -> list[str]:
     """Put what the records say into `table`; the ids of records that it has no entry for."""
     entries = {entry["id"]: entry for entry in table["vulnerabilities"]}
     missing = []
-    for record in records(folder):
+    for record in records(directory):
         about = record["cveMetadata"]
         entry = entries.get(about["cveId"])
         if entry is None:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 from multitool import Multitool, install
 from real_kafka import (  # noqa: F401
     pytest_configure,
@@ -42,7 +42,7 @@ def update(request: pytest.FixtureRequest) -> bool:
 
 @pytest.fixture
 def checkout() -> Path:
-    """The folder that holds pyproject.toml."""
+    """The directory that holds pyproject.toml."""
     return CHECKOUT
 
 

@@ -59,12 +59,12 @@ OPTIONS = {
 class Configuration(Record):
     """A parsed configuration file; `path` is empty if there is no file.
 
-    `folder` is the absolute base of patterns and paths. `notices` report ignored changes.
+    `directory` is the absolute base of patterns and paths. `notices` report ignored changes.
     `entries` replace the clusters of the file with those of another revision.
     """
 
     path: str = ""
-    folder: str = ""
+    directory: str = ""
     text: str = ""
     values: Mapping[str, Any] = field(default_factory=dict)
     is_all_checked: bool = False  # the whole directory is audited, so unused patterns are errors
@@ -89,7 +89,7 @@ class Configuration(Record):
 
     def for_base(self, content: bytes) -> Configuration:
         """Return this policy for the clusters of the file's base version. Raises FileError."""
-        base = parse(self.path, self.folder, content)
+        base = parse(self.path, self.directory, content)
         values = {**self.values, "discover": self.discovers or base.discovers}
         return replace(self, values=values, entries=base.clusters)
 
@@ -115,14 +115,14 @@ class Configuration(Record):
         Raises:
             FileError: If that version is invalid, or adds a file that Git does not track.
         """
-        head, tracked = parse(self.path, self.folder, content), TrackedFiles()
+        head, tracked = parse(self.path, self.directory, content), TrackedFiles()
         trusted = {path for entry in self.clusters.values() for path in entry.files + entry.alerts}
         deleted = [entry for name, entry in self.clusters.items() if name not in head.clusters]
         entries = {}
         for name, entry in head.clusters.items():
             # Such a file can hold the secrets of the CI job.
             for path in filter(os.path.exists, {*entry.files, *entry.alerts} - trusted):
-                is_root = disk.real_path(path) == disk.real_path(self.folder)
+                is_root = disk.real_path(path) == disk.real_path(self.directory)
                 if not is_root and not tracked.holds(disk.real_path(path)):
                     raise head.error(("clusters", name), f"Git does not track {path}", name)
             renamed = (former for former in deleted if former.files == entry.files)
@@ -174,7 +174,7 @@ class Configuration(Record):
         paths = {self._inside(at_path, text): text for text in written}
         try:
             patterns = {
-                path: PathPatterns([text.removeprefix("./")], self.folder)
+                path: PathPatterns([text.removeprefix("./")], self.directory)
                 for path, text in paths.items()
                 if not _WILDCARDS.isdisjoint(text) and not disk.exists(path)
             }
@@ -214,7 +214,7 @@ class Configuration(Record):
     def alerts(self) -> tuple[str, ...]:
         """The paths of alerting rules, relative to the working directory."""
         paths = self.values.get("alerts", ())
-        return tuple(_relative_path(Path(self.folder, path)) for path in paths)
+        return tuple(_relative_path(Path(self.directory, path)) for path in paths)
 
     @cached_property
     def zones(self) -> Mapping[str, str]:
@@ -243,8 +243,10 @@ class Configuration(Record):
             values |= self._running(cluster)
         options = {name: values[key] for key, name in OPTIONS.items() if key in values}
         if "rules" in values:
-            folders = enumerate(values["rules"])
-            options["rules_dirs"] = [self._inside(("rules", at), folder) for at, folder in folders]
+            directories = enumerate(values["rules"])
+            options["rules_dirs"] = [
+                self._inside(("rules", at), directory) for at, directory in directories
+            ]
         if "baseline" in values:
             options["baseline"] = self._inside(("baseline",), values["baseline"])
         return options
@@ -280,13 +282,15 @@ class Configuration(Record):
         if entry.environment:
             cluster["environment"] = entry.environment
         if "command-config" in cluster:
-            cluster["command-config"] = _relative_path(Path(self.folder, cluster["command-config"]))
+            cluster["command-config"] = _relative_path(
+                Path(self.directory, cluster["command-config"])
+            )
         return cluster
 
     def _inside(self, where: checked_yaml.Path, written: str) -> str:
         """Resolve a configured path, rejecting paths outside the repository."""
-        path = os.path.normpath(Path(self.folder, written))
-        if Boundary([self.folder]).objection(path):
+        path = os.path.normpath(Path(self.directory, written))
+        if Boundary([self.directory]).objection(path):
             raise self.error(where, f"'{written}' is outside the repository")
         return _relative_path(path)
 
@@ -309,10 +313,10 @@ class Configuration(Record):
         """
         if (entry := self.clusters.get(cluster.configured.declaration)) and entry.environment:
             return Environment(entry.environment, phrase("detection.declared", path=self.path))
-        is_folder = cluster.path not in cluster.files
+        is_directory = cluster.path not in cluster.files
         own = [path for path in cluster.own_files if self.environment_name(path) in FOR_PRODUCTION]
         for name, patterns in self.environments.items():
-            if any(map(patterns.match, own if is_folder and own else cluster.files)):
+            if any(map(patterns.match, own if is_directory and own else cluster.files)):
                 return Environment(
                     name, phrase("detection.pattern", patterns=patterns, path=self.path)
                 )
@@ -374,7 +378,7 @@ class Configuration(Record):
                 PathPatterns([pattern])
             except UsageError as problem:
                 raise self.error((*where, index), problem.message) from None
-        return PathPatterns(patterns, self.folder)
+        return PathPatterns(patterns, self.directory)
 
 
 def read(path: str, revision: str = "") -> Configuration:
@@ -399,27 +403,27 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
 
     Raises FileError if the file is invalid.
     """
-    folder = _common_folder(paths)
-    top = _search_root(folder, revision)
+    directory = _common_directory(paths)
+    top = _search_root(directory, revision)
     notices: tuple[Notice, ...] = ()
     added: Configuration | None = None
     while True:
-        path = str(Path(folder, NAME))
+        path = str(Path(directory, NAME))
         present = _content(path, top) if disk.exists(path) else None
         content = committed(revision, path) if revision else present
         if content is not None:
-            parsed = _with_head(parse(_relative_path(path), folder, content), revision)
+            parsed = _with_head(parse(_relative_path(path), directory, content), revision)
             notices += _ignored_change_notices(path, revision, present != content)
-            is_all_checked = folder in map(os.path.abspath, paths)
+            is_all_checked = directory in map(os.path.abspath, paths)
             return replace(parsed, notices=notices, is_all_checked=is_all_checked)
         if present is not None:
             notices += _ignored_change_notices(path, revision, True)
-            added = added or Configuration(_relative_path(path), folder)
-        if folder == top:
+            added = added or Configuration(_relative_path(path), directory)
+        if directory == top:
             return replace(
                 _with_head(added, revision) if added else Configuration(), notices=notices
             )
-        folder = str(Path(folder).parent)
+        directory = str(Path(directory).parent)
 
 
 def _typed(value: Any) -> Any:
@@ -435,24 +439,24 @@ def _relative_path(path: str | Path) -> str:
     return Path(os.path.relpath(path)).as_posix()
 
 
-def _common_folder(paths: Sequence[str]) -> str:
-    folders = [
+def _common_directory(paths: Sequence[str]) -> str:
+    directories = [
         path if os.path.isdir(path) else Path(path).parent  # noqa: PTH112 (`is_dir` can raise)
         for path in map(os.path.abspath, paths)
     ]
-    return os.path.commonpath(folders) if folders else str(Path.cwd())
+    return os.path.commonpath(directories) if directories else str(Path.cwd())
 
 
-def _search_root(folder: str, revision: str) -> str:
+def _search_root(directory: str, revision: str) -> str:
     """Return the last directory to search: the repository root or the working directory.
 
     With `revision`, use the outer repository: a pull request can add a submodule anywhere.
     """
     here, own = str(Path.cwd()), disk.repository(".")
-    if revision and own and Path(folder).is_relative_to(own):
+    if revision and own and Path(directory).is_relative_to(own):
         return own
-    is_below = Path(folder).is_relative_to(here)
-    return disk.repository(folder) or (here if is_below else folder)
+    is_below = Path(directory).is_relative_to(here)
+    return disk.repository(directory) or (here if is_below else directory)
 
 
 def _content(path: str, top: str) -> bytes:
@@ -475,7 +479,7 @@ def _with_head(trusted: Configuration, revision: str) -> Configuration:
         or not disk.exists(path)
     ):
         return trusted
-    return trusted.for_head(_content(path, trusted.folder))
+    return trusted.for_head(_content(path, trusted.directory))
 
 
 def _ignored_change_notices(path: str, revision: str, is_changed: bool) -> tuple[Notice, ...]:
@@ -485,14 +489,14 @@ def _ignored_change_notices(path: str, revision: str, is_changed: bool) -> tuple
     return (Notice("suppression", _relative_path(path), 0, message),)
 
 
-def parse(path: str, folder: str, content: bytes) -> Configuration:
-    """Parse a configuration whose paths start from `folder`. Raises FileError."""
+def parse(path: str, directory: str, content: bytes) -> Configuration:
+    """Parse a configuration whose paths start from `directory`. Raises FileError."""
     try:
         text = content.decode()
     except UnicodeDecodeError:
         raise FileError("cannot be read: not UTF-8 text", path=path) from None
     values = checked_yaml.validate(path, text, "config") if text.strip() else {}
-    return Configuration(path, folder, text, values)
+    return Configuration(path, directory, text, values)
 
 
 class Declaration(Record):

@@ -27,12 +27,12 @@ from kafkalint.workspace.workspace import Files, report_path
 
 def load_rules(options: Options) -> Sequence[Rule]:
     """Load the selected built-in and custom rules. Raises UsageError or FileError."""
-    folders, revision = options.rules_dirs, options.suppressions_from
-    with git.temporary_checkout(revision) if folders and revision else nullcontext("") as root:
+    directories, revision = options.rules_dirs, options.suppressions_from
+    with git.temporary_checkout(revision) if directories and revision else nullcontext("") as root:
         if root:  # a pull request cannot weaken a rule that it breaks
-            folders = tuple(git.folder_in(root, folder) for folder in folders)
+            directories = tuple(git.directory_in(root, directory) for directory in directories)
         return catalogue.load(
-            folders,
+            directories,
             options.select,
             options.ignore,
             options.configuration.configure_rules,
@@ -87,7 +87,7 @@ def evaluate(
             results.violations.get(cluster),
             configuration.declared(cluster),
             results.notices,
-            configuration.folder,
+            configuration.directory,
         )
         for cluster in clusters
     }

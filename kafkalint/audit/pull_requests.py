@@ -226,7 +226,7 @@ class PullRequest:
             return False
         used.update(notice.path for notice in self._head.notices if notice.path)
         used = {os.path.relpath(name) for path in used for name in (path, disk.real_path(path))}
-        folders, claims = {Path(path).parent for path in used}, readers.claims([])
+        directories, claims = {Path(path).parent for path in used}, readers.claims([])
 
         def is_unrelated(path: str, is_new: bool) -> bool:
             # Files such as .gitignore and chart archives decide which others are read.
@@ -234,7 +234,7 @@ class PullRequest:
             if is_used or Path(path).name.startswith(".") or is_packed_chart(path):
                 return False
             if is_new:  # Its mere existence can matter to the files around it.
-                return path.endswith(".md") or Path(path).parent not in folders
+                return path.endswith(".md") or Path(path).parent not in directories
             before = git.committed(commit, path)
             return before is not None and not claims(report_path(path), as_utf8(before))
 
@@ -261,10 +261,10 @@ class PullRequest:
         if (path := options.configuration.path) and git.path_in_repository(path):
             # A file that Git does not track applies to both revisions.
             declarations = git.committed(commit, path) or (b"" if tracked.holds(path) else None)
-        folder = os.path.normpath(Path(root, os.path.relpath(cwd, repository)))
-        if not Path(folder).is_dir() or disk.real_path(folder) != folder:
+        directory = os.path.normpath(Path(root, os.path.relpath(cwd, repository)))
+        if not Path(directory).is_dir() or disk.real_path(directory) != directory:
             return _EMPTY_REPORT
-        with chdir(folder):
+        with chdir(directory):
             paths = [path for path in paths if disk.exists(path)]
             if not paths:
                 return _EMPTY_REPORT
@@ -277,9 +277,9 @@ class PullRequest:
                 options = self._load_variables(options, base_var_files)
             except UsageError:  # the change may be the repair of this file
                 options = self._load_variables(options, ())
-            config_folder = disk.real_path(options.configuration.folder or cwd)
-            config_folder = str(Path(root, os.path.relpath(config_folder, repository)))
-            configuration = replace(options.configuration, folder=config_folder, entries=None)
+            config_directory = disk.real_path(options.configuration.directory or cwd)
+            config_directory = str(Path(root, os.path.relpath(config_directory, repository)))
+            configuration = replace(options.configuration, directory=config_directory, entries=None)
             if declarations is not None:
                 with suppress(UsageError):  # the change may be the repair of this file
                     configuration = configuration.for_base(declarations)

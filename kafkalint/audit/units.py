@@ -93,7 +93,7 @@ class _DeclaredUnits:
     def __init__(self, selected: AuditUnit, options: Options) -> None:
         self._selected = selected
         self._options = options
-        self._root = os.path.relpath(options.configuration.folder or ".")
+        self._root = os.path.relpath(options.configuration.directory or ".")
         self._areas = (self._root, *selected.areas)
 
     def __iter__(self) -> Iterator[AuditUnit]:

@@ -1,9 +1,9 @@
 """Checks that data directories are persistent, writable, unshared and on suitable disks.
 
-Docker creates a missing folder as root, and so a volume where the image has no folder. Some images
-run as another user: the USER of bitnami/containers, of confluentinc/cp-base from 6.0 on, and of
-apache/kafka's docker/jvm/Dockerfile, which give it the folders below. The official ZooKeeper image
-starts as root and hands its folders over.
+Docker creates a missing directory as root, and so a volume where the image has no directory. Some
+images run as another user: the USER of bitnami/containers, of confluentinc/cp-base from 6.0 on, and
+of apache/kafka's docker/jvm/Dockerfile, which give it the directories below. The official ZooKeeper
+image starts as root and hands its directories over.
 """
 
 from __future__ import annotations
@@ -66,7 +66,7 @@ _AS_ROOT_BEFORE = "2.6"
 _OF_IMAGES = regex(
     r"/(?:var/lib/(?:kafka|zookeeper)|(?:opt/)?bitnami|opt/kafka|mnt/shared/config)(?:/|\Z)"
 )
-"""Folders that the images give to their users; a new volume takes over the owner."""
+"""Directories that the images give to their users; a new volume takes over the owner."""
 
 _COMPARES_IDS = "2.4"
 """The first Kafka that compares the ID in meta.properties with ZooKeeper's (KAFKA-7335)."""
@@ -147,7 +147,7 @@ def _image_user(node: Node) -> str | None:
 
 
 def _is_unknown_to_image(directory: Directory) -> bool:
-    """Whether it is a new volume of its own, where the image has no folder."""
+    """Whether it is a new volume of its own, where the image has no directory."""
     mount = mount_of(directory)
     if mount is None or mount.kind != "volume" or mount.external or mount.driver != "local":
         return False

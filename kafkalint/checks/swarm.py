@@ -65,7 +65,7 @@ def unpinned_volume(node: Node) -> Problems:
 
 
 def _data_mounts(node: Node) -> Iterator[Mount]:
-    """Volumes and folders of the host that contain the node's data."""
+    """Volumes and directories of the host that contain the node's data."""
     for directory in directories(node):
         mount = mount_of(directory)
         if mount is not None and mount.kind in ("volume", "bind"):
@@ -73,7 +73,7 @@ def _data_mounts(node: Node) -> Iterator[Mount]:
 
 
 def _is_directory(mount: Mount) -> bool:
-    """Whether it is mounted as a folder; names with an extension are files or sockets."""
+    """Whether it is mounted as a directory; names with an extension are files or sockets."""
     target: str = mount.target.or_else("") or ""
     return "." not in target.rpartition("/")[2]
 

@@ -276,9 +276,9 @@ def purge_interval(node: Node) -> Value[int]:
     If it is not set, the value is located at dataDir, the directory that grows.
     """
     hours = zookeeper_setting(node, "autopurge.purgeInterval", "0")
-    folder = text_of(node, "dataDir")
-    if hours.is_default and folder.origins:
-        hours = hours.at(folder.origins)
+    directory = text_of(node, "dataDir")
+    if hours.is_default and directory.origins:
+        hours = hours.at(directory.origins)
     return hours.map(lambda text: whole_number(text) or 0)
 
 

@@ -161,7 +161,7 @@ def _write(fixed: Outcome, path: str, around: Sequence[str], configuration: Conf
     """Write a file in or beside the paths `around`, or at those of the configuration."""
     # The files beside a checked one may describe the same cluster.
     around = [*around, *(str(Path(path).parent) for path in around if Path(path).is_file())]
-    around += [configuration.folder] if configuration.clusters else []
+    around += [configuration.directory] if configuration.clusters else []
     alerts = {
         alert.anchor.path for cluster in fixed.first.clusters for alert in cluster.monitoring.alerts
     }

@@ -319,7 +319,7 @@ def _audit_cluster(
         return audit_against(running, notices, against, chosen, rules)
     configuration = chosen.configuration
     if name and configuration.clusters[name].paths:
-        root = os.path.relpath(configuration.folder)
+        root = os.path.relpath(configuration.directory)
         return audit_against(running, notices, [root], replace(chosen, cluster=name), rules)
     return audit_clusters([running], notices, chosen, rules)
 

@@ -143,10 +143,10 @@ def chosen_by(ctx: click.Context) -> str:
 def check_output_directories(outputs: Sequence[Output]) -> None:
     """Raise UsageError if the directory of an output file does not exist."""
     for output in outputs:
-        folder = Path(output.file).parent
-        if output.file and not folder.is_dir():
+        directory = Path(output.file).parent
+        if output.file and not directory.is_dir():
             raise UsageError(
-                f"cannot be written: folder '{folder}' does not exist", path=output.file
+                f"cannot be written: directory '{directory}' does not exist", path=output.file
             )
 
 

@@ -40,15 +40,15 @@ def json_table(*path: str) -> dict[str, Any]:
     return table
 
 
-def load_record(kind: Callable[..., T], folder: str, name: str) -> T:
-    """Load `schemas/data/<folder>/<name>.json` as a named tuple of type `kind`.
+def load_record(kind: Callable[..., T], directory: str, name: str) -> T:
+    """Load `schemas/data/<directory>/<name>.json` as a named tuple of type `kind`.
 
     The key `like` inherits from another file. Lists take the type of the field's default.
     Raises FileNotFoundError.
     """
-    data = dict(json_table(folder, f"{name}.json"))
+    data = dict(json_table(directory, f"{name}.json"))
     while "like" in data:
-        data = {**json_table(folder, f"{data.pop('like')}.json"), **data}
+        data = {**json_table(directory, f"{data.pop('like')}.json"), **data}
     defaults: dict[str, Any] = getattr(kind, "_field_defaults", {})
     fields = {
         key: type(defaults.get(key, ()))(value) if isinstance(value, list) else value

@@ -58,7 +58,7 @@ class _File(msgspec.Struct):
 
 
 class Baseline(Record):
-    """A set of accepted findings. Paths are relative to `folder`.
+    """A set of accepted findings. Paths are relative to `directory`.
 
     Attributes:
         source: The label in reports: "accepted in baseline.json".
@@ -68,7 +68,7 @@ class Baseline(Record):
     source: str
     findings: tuple[Known, ...] = ()
     files: frozenset[str] = frozenset()
-    folder: str = "."
+    directory: str = "."
     path: str = ""
     mandatory: Container[str] = ()
     notices: tuple[Notice, ...] = ()
@@ -86,7 +86,7 @@ class Baseline(Record):
         )
         for finding in (*report.deselected, *report.implied):
             left.take(finding, moved)  # These still exist, although they are not reported.
-        present = {*_files(report, self.folder), *(cluster.id for cluster in report.clusters)}
+        present = {*_files(report, self.directory), *(cluster.id for cluster in report.clusters)}
         gone = 0
         for (place, rule_id, _, problem), severities in left.severities.items():
             is_covered = place in present or self._is_gone(place)
@@ -105,7 +105,7 @@ class Baseline(Record):
             yield Notice("suppression", self.path, 0, message)
 
     def _is_gone(self, place: str) -> bool:
-        return place in self.files and not disk.exists(str(Path(self.folder, place)))
+        return place in self.files and not disk.exists(str(Path(self.directory, place)))
 
     def _moved(self, report: Report) -> dict[str, str]:
         """Map new files to deleted files that had the same findings."""
@@ -117,7 +117,7 @@ class Baseline(Record):
             return {}
         shared: defaultdict[str, Counter[str]] = defaultdict(Counter)
         for finding in report.findings:
-            place = _place(finding, self.folder)
+            place = _place(finding, self.directory)
             if finding.locations[0].path and place not in self.files:
                 for mark in finding.marks:
                     shared[place].update(gone.get((finding.rule.id, mark), ()))
@@ -144,7 +144,7 @@ class _Remaining:
     """The findings of a baseline that have not been found again."""
 
     def __init__(self, baseline: Baseline) -> None:
-        self._folder = baseline.folder
+        self._directory = baseline.directory
         self.severities: defaultdict[_Key, list[Severity]] = defaultdict(list)
         self._whole_rules: dict[_Key, list[Severity]] = {}
         self._opens: defaultdict[_Key, set[str]] = defaultdict(set)
@@ -154,7 +154,7 @@ class _Remaining:
 
     def take(self, finding: Finding, moved: Mapping[str, str]) -> bool:
         """Consume the entries that accept all subjects of a finding; return whether they exist."""
-        place, opened = _place(finding, self._folder), {*_exposures(finding)}
+        place, opened = _place(finding, self._directory), {*_exposures(finding)}
         place = moved.get(place, place)
         keys = [(place, finding.rule.id, mark, finding.problem_key) for mark in finding.marks]
         for key in keys if finding.code else ():
@@ -199,7 +199,7 @@ def known(report: Report, empty: Baseline) -> Baseline:
     """Return the baseline `empty` filled with the active findings of a report."""
     findings = [
         Known(
-            _place(finding, empty.folder),
+            _place(finding, empty.directory),
             finding.rule.id,
             mark,
             finding.severity.word,
@@ -210,16 +210,19 @@ def known(report: Report, empty: Baseline) -> Baseline:
         if not empty.is_mandatory(finding)
         for mark in finding.marks
     ]
-    files = _files(report, empty.folder)
+    files = _files(report, empty.directory)
     return replace(empty, findings=tuple(sorted(findings)), files=files)
 
 
 def empty(path: str, mandatory: Container[str] = ()) -> Baseline:
     """Return a baseline without findings for the file at `path`."""
     name = path.replace(os.sep, "/")
-    folder = str(Path(path).parent)
+    directory = str(Path(path).parent)
     return Baseline(
-        phrase("finding.in-baseline", path=name), folder=folder, path=name, mandatory=mandatory
+        phrase("finding.in-baseline", path=name),
+        directory=directory,
+        path=name,
+        mandatory=mandatory,
     )
 
 
@@ -281,20 +284,20 @@ def _parsed(content: bytes, empty: Baseline) -> Baseline:
     return replace(empty, findings=file.findings, files=file.files)
 
 
-def _place(finding: Finding, folder: str) -> str:
-    """Return a finding's file relative to `folder`, or the id of its running cluster."""
+def _place(finding: Finding, directory: str) -> str:
+    """Return a finding's file relative to `directory`, or the id of its running cluster."""
     path = finding.locations[0].path
-    return _relative(folder, path) if path else finding.cluster.id
+    return _relative(directory, path) if path else finding.cluster.id
 
 
-def _files(report: Report, folder: str) -> frozenset[str]:
+def _files(report: Report, directory: str) -> frozenset[str]:
     return frozenset(
-        _relative(folder, file) for cluster in report.clusters for file in cluster.files
+        _relative(directory, file) for cluster in report.clusters for file in cluster.files
     )
 
 
-def _relative(folder: str, path: str) -> str:
-    return os.path.relpath(path, folder).replace(os.sep, "/") if folder else path
+def _relative(directory: str, path: str) -> str:
+    return os.path.relpath(path, directory).replace(os.sep, "/") if directory else path
 
 
 def _common_suffix_length(one: str, other: str) -> int:

@@ -17,7 +17,7 @@ from kafkalint.workspace.boundary import Boundary
 
 
 def load(
-    folders: Sequence[str] = (),
+    directories: Sequence[str] = (),
     select: Sequence[str] = (),
     ignore: Sequence[str] = (),
     configure: Callable[[Sequence[Rule]], None] = lambda rules: None,
@@ -26,7 +26,7 @@ def load(
     pedantic: bool = True,
     requested: Iterable[str] = (),
 ) -> list[Rule]:
-    """Load the built-in rules and those in `folders`, filtered by `select` and `ignore`.
+    """Load the built-in rules and those in `directories`, filtered by `select` and `ignore`.
 
     `configure` is applied to all rules before they are filtered. `base` is passed to `Boundary`.
     Without `pedantic`, a pedantic rule or code has to be in `select` or `requested`.
@@ -36,8 +36,8 @@ def load(
         UsageError: If a directory or selector does not exist.
     """
     rules = built_in()
-    for folder in folders:
-        rules += custom_rules(folder, {rule.id: rule for rule in rules}, base)
+    for directory in directories:
+        rules += custom_rules(directory, {rule.id: rule for rule in rules}, base)
     configure(rules)
     known = selectors(rules, (*select, *ignore))
     for name in (*select, *ignore):
@@ -96,16 +96,16 @@ def _built_in_rule(path: Path) -> Rule:
     return Rule(f"rules/{group}/{path.name}", group, path.read_text(encoding="utf-8"))
 
 
-def custom_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
+def custom_rules(directory: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
     """Load and validate the custom rules below a directory. Raises FileError or UsageError."""
-    root = Path(folder)
+    root = Path(directory)
     try:
-        boundary = Boundary([folder], base=base)  # symbolic links must not lead outside
+        boundary = Boundary([directory], base=base)  # symbolic links must not lead outside
         paths = sorted(_rule_files(root, boundary))
     except OSError:
-        raise UsageError(f"rules folder '{folder}' does not exist") from None
+        raise UsageError(f"rules directory '{directory}' does not exist") from None
     if not paths:
-        raise UsageError(f"no rules in '{folder}'", remedy="rules are files named <id>.yaml")
+        raise UsageError(f"no rules in '{directory}'", remedy="rules are files named <id>.yaml")
     rules: list[Rule] = []
     for path in paths:
         group = path.parent.name if path.parent != root else root.resolve().name
@@ -123,12 +123,12 @@ def custom_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Ru
     return rules
 
 
-def _rule_files(folder: Path, boundary: Boundary) -> Iterator[Path]:
-    for entry in boundary.entries(str(folder)):
-        if entry.is_folder and not entry.is_link:
-            yield from _rule_files(folder / entry.name, boundary)
+def _rule_files(directory: Path, boundary: Boundary) -> Iterator[Path]:
+    for entry in boundary.entries(str(directory)):
+        if entry.is_directory and not entry.is_link:
+            yield from _rule_files(directory / entry.name, boundary)
         elif entry.name.endswith((".yaml", ".yml")):
-            yield folder / entry.name
+            yield directory / entry.name
 
 
 def _custom_rule(path: Path, group: str, boundary: Boundary) -> Rule:

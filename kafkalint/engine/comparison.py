@@ -256,13 +256,14 @@ class Comparison:
         return self._edited.difference(*(x.files for x in self.base.clusters + self.head.clusters))
 
     def _may_differ(self, head: Cluster) -> bool:
-        folders = tuple(map(posixpath.dirname, head.files))
+        directories = tuple(map(posixpath.dirname, head.files))
         # A declaration has inputs of its own.
         return (
             bool(head.configured.declaration and self.base is not self.head)
             or self.is_edited(head)
             or any(
-                path in self._reloaded or path.startswith(folders) for path in self._unattributed
+                path in self._reloaded or path.startswith(directories)
+                for path in self._unattributed
             )
         )
 
@@ -276,7 +277,7 @@ class Comparison:
         if self._has_wrong_entry(base):
             moved = (path for path, former in self.changes.items() if former == base.anchor.path)
             return next(moved, base.anchor.path)
-        folders = set(map(posixpath.dirname, inputs))
+        directories = set(map(posixpath.dirname, inputs))
         old = {notice[:2] for notice in self.base.notices}
         for kind, path, _, message in self.head.notices:
             former = self.changes.get(path) or path
@@ -284,7 +285,7 @@ class Comparison:
             is_used = is_used or NO_CLUSTER in message
             if not path or ((kind, former) in old and (is_used or former not in inputs)):
                 continue
-            is_broken = kind in ("unreadable", "bug") and posixpath.dirname(former) in folders
+            is_broken = kind in ("unreadable", "bug") and posixpath.dirname(former) in directories
             if is_broken or (kind == "skipped" and former in base.files and not is_used):
                 return path
         return ""

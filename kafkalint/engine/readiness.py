@@ -52,7 +52,7 @@ def checklist(
     violations: Violations | None,
     declared: Mapping[str, str],
     notices: list[Notice],
-    folder: str = "",
+    directory: str = "",
 ) -> Checklist:
     """Return the status of every requirement; none for resources without their cluster.
 
@@ -62,7 +62,7 @@ def checklist(
         declared: The user's reasons why requirements are met, by requirement id. They decide only
             those that would be unknown.
         notices: Receives a notice for each proof that crashes or meets an unreported violation.
-        folder: The directory of the configuration file, for the paths in hints.
+        directory: The directory of the configuration file, for the paths in hints.
     """
     if not cluster.is_kafka:
         return {}
@@ -75,7 +75,7 @@ def checklist(
             if assessment.status is Status.UNKNOWN and is_filled_in(declared.get(name, "")):
                 assessment = _met("declared", reason=declared[name])
             assessments[name] = assessment
-    return with_specific_hints(assessments, cluster, folder)
+    return with_specific_hints(assessments, cluster, directory)
 
 
 def _assess(name: str, cluster: Cluster, violations: Violations) -> Assessment:

@@ -43,18 +43,18 @@ def general_hint(cluster: Cluster) -> str:
     return "declare"
 
 
-def with_specific_hints(checklist: Checklist, cluster: Cluster, folder: str) -> Checklist:
+def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) -> Checklist:
     """Return the checklist with the input, correction or command that decides each unknown.
 
     Each hint lists the variables of all requirements, so that one entry is enough. The paths of
-    that entry are relative to `folder`.
+    that entry are relative to `directory`.
     """
     inputs = (missing for item in checklist.values() for missing in _missing_inputs(item))
     names = (missing.name for missing in inputs if _is_variable(missing, cluster))
     variables = tuple(dict.fromkeys(names))[:_MAX_VARIABLES]
     result = {}
     for name, assessment in checklist.items():
-        hinted = _with_input_hint(assessment, cluster, variables, folder)
+        hinted = _with_input_hint(assessment, cluster, variables, directory)
         result[name] = hinted or _with_tool_hint(name, assessment, cluster)
     return result
 
@@ -79,12 +79,12 @@ def _with_hint(assessment: Assessment, hint: str, **values: str) -> Assessment:
 
 
 def _with_input_hint(
-    assessment: Assessment, cluster: Cluster, variables: Sequence[str], folder: str
+    assessment: Assessment, cluster: Cluster, variables: Sequence[str], directory: str
 ) -> Assessment | None:
     """Return the assessment with the input to supply or correct, or None if there is none."""
     inputs = _missing_inputs(assessment)
     if any(_is_variable(missing, cluster) for missing in inputs):
-        hint, entry = _variables_hint(cluster, variables, folder)
+        hint, entry = _variables_hint(cluster, variables, directory)
         return _with_hint(assessment, hint, entry=entry, cluster=cluster.configured.declaration)
     for missing in inputs:
         if missing.kind is InputKind.VALID_VALUE:
@@ -92,8 +92,8 @@ def _with_input_hint(
         if missing.kind is InputKind.FILE:
             return _with_hint(assessment, "file", input=missing.name)
         if missing.kind is InputKind.HELM_VALUES:
-            keys = _paths_entry("values", missing.values, folder)
-            entry = _entry(cluster, missing.chart, folder, keys)
+            keys = _paths_entry("values", missing.values, directory)
+            entry = _entry(cluster, missing.chart, directory, keys)
             return _with_hint(assessment, "values", input=missing.name, entry=entry)
     return None
 
@@ -149,7 +149,7 @@ def _plan_pipeline(cluster: Cluster) -> str:
     return render_commands.pipeline(render_commands.plan_command(program, relative), directory)
 
 
-def _variables_hint(cluster: Cluster, names: Iterable[str], folder: str) -> tuple[str, str]:
+def _variables_hint(cluster: Cluster, names: Iterable[str], directory: str) -> tuple[str, str]:
     if is_piped(cluster.anchor.path):  # it has no path to declare
         return "var-file", ", ".join(f"`{name}=VALUE`" for name in names)
     assignments = ", ".join(f"{_scalar(name)}: VALUE" for name in names)
@@ -158,24 +158,24 @@ def _variables_hint(cluster: Cluster, names: Iterable[str], folder: str) -> tupl
         return "more-variables", keys[0]
     if unit := cluster.unit:
         keys[:0] = (
-            _paths_entry("var-files", unit.var_files, folder),
-            _paths_entry("values", unit.values, folder),
+            _paths_entry("var-files", unit.var_files, directory),
+            _paths_entry("values", unit.values, directory),
         )
-    return "variables", _entry(cluster, cluster.entry_point, folder, *keys)
+    return "variables", _entry(cluster, cluster.entry_point, directory, *keys)
 
 
-def _entry(cluster: Cluster, path: str, folder: str, *inputs: str) -> str:
-    keys = ", ".join(filter(None, (f"path: {_path(path, folder)}", *inputs)))
+def _entry(cluster: Cluster, path: str, directory: str, *inputs: str) -> str:
+    keys = ", ".join(filter(None, (f"path: {_path(path, directory)}", *inputs)))
     return f"clusters: {{{_scalar(cluster.configured.declaration or 'NAME')}: {{{keys}}}}}"
 
 
-def _paths_entry(key: str, paths: Sequence[str], folder: str) -> str:
-    items = (_path(path, folder) if path else "FILE" for path in paths)
+def _paths_entry(key: str, paths: Sequence[str], directory: str) -> str:
+    items = (_path(path, directory) if path else "FILE" for path in paths)
     return f"{key}: [{', '.join(items)}]" if paths else ""
 
 
-def _path(path: str, folder: str) -> str:
-    return _scalar(os.path.relpath(path or ".", folder or ".").replace(os.sep, "/"))
+def _path(path: str, directory: str) -> str:
+    return _scalar(os.path.relpath(path or ".", directory or ".").replace(os.sep, "/"))
 
 
 def _scalar(text: str) -> str:

@@ -64,11 +64,14 @@ def _is_in_reusable_module(value: Value[object]) -> bool:
 
     An edit there would affect all users of the module.
     """
-    folders = [
+    directories = [
         posixpath.dirname(origin.path) for origin in value.origins if origin.path.endswith(".tf")
     ]
-    module_prefix = f"{folders[0]}/".lstrip("/") if folders else ""
-    return any(folder != folders[0] and folder.startswith(module_prefix) for folder in folders)
+    module_prefix = f"{directories[0]}/".lstrip("/") if directories else ""
+    return any(
+        directory != directories[0] and directory.startswith(module_prefix)
+        for directory in directories
+    )
 
 
 def _replace_value(

@@ -168,15 +168,15 @@ class Directory(Entity):
     node: Node = field(kw_only=True)
     purpose: str = "log"
     path: Value[str] = absent()
-    folder: str = ""  # the parent directory, if only the end of `path` is unknown
+    parent: str = ""  # the parent directory, if only the end of `path` is unknown
     kept_by: Value[str] = absent()  # "volume", "pod" or "container", if Kubernetes provides it
     claim: Value[str] = absent()  # an existing claim that all pods of the node share
-    file_server: Value[str] = absent()  # "nfs" or the like, where its volume is a folder of one
+    file_server: Value[str] = absent()  # "nfs" or the like, where its volume is a directory of one
     is_deleted_with_cluster: Value[bool] = absent()  # its volume is; known on Kubernetes alone
     total: Value[int] = absent()  # the size of its disk in bytes
     is_offline: Value[bool] = absent()  # this and the following fields: live nodes only
     usable: Value[int] = absent()
-    sizes: dict[str, int] = field(default_factory=dict)  # of its largest replicas, by folder
+    sizes: dict[str, int] = field(default_factory=dict)  # of its largest replicas, by directory
     mean_unlisted_size: int | None = None  # of the replicas that are not in `sizes`
 
 

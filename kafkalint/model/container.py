@@ -86,7 +86,7 @@ class Container(Record):
     service: str
     image: Image | None  # the base image if `is_built`
     is_built: bool = False
-    emptied: tuple[Value[str], ...] = ()  # folders that its command empties before each start
+    emptied: tuple[Value[str], ...] = ()  # directories that its command empties before each start
     partial: str = ""  # why other options may be set as well
     variables: tuple[Variable, ...] = ()
     mounts: tuple[Mount, ...] = ()

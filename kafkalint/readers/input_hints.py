@@ -41,9 +41,9 @@ class _Tool:
     def pipeline(self, path: str, charts: ChartIndex) -> str:
         """Return the command line that checks the entry point at `path`."""
         if self.command == commands.HELM:
-            folder = posixpath.dirname(path)
-            needs = prerequisites(folder, charts)
-            return commands.pipeline(commands.helm_command(folder or ".", [""], needs=needs))
+            directory = posixpath.dirname(path)
+            needs = prerequisites(directory, charts)
+            return commands.pipeline(commands.helm_command(directory or ".", [""], needs=needs))
         command = commands.for_path(self.command, path)
         has_path = command != self.command
         return commands.pipeline(command, "" if has_path else posixpath.dirname(path))

@@ -34,7 +34,7 @@ class SourceFile(NamedTuple):
     release: Unit | None = None  # the Helm release that rendered it, even with default values
 
     @property
-    def folder(self) -> str:
+    def directory(self) -> str:
         """The directory whose files are applied together."""
         if self.unit is not None and self.chart is None:
             return self.unit.path
@@ -50,11 +50,11 @@ class Workspace(Protocol):
         Raises UnreadableError if the file exists but cannot be read.
         """
 
-    def list(self, folder: str) -> Sequence[str]:
-        """Return the sorted paths of the files directly in `folder`."""
+    def list(self, directory: str) -> Sequence[str]:
+        """Return the sorted paths of the files directly in `directory`."""
 
-    def folders(self, folder: str) -> Sequence[str]:
-        """Return the paths of the directories directly in `folder`."""
+    def directories(self, directory: str) -> Sequence[str]:
+        """Return the paths of the directories directly in `directory`."""
 
     def refusal(self, path: str) -> str:
         """Return why access to `path` is denied, or "" if it is allowed.

@@ -180,8 +180,8 @@ def _provisions_machine(path: str, workspace: Workspace) -> bool:
 def _nearby_files(path: str, workspace: Workspace) -> Iterator[str]:
     """Yield the files of the three directories above a file, and of their subdirectories."""
     for parent in map(str, PurePosixPath(path).parents[:3]):
-        for folder in (parent, *workspace.folders(parent)):
-            yield from workspace.list(folder)
+        for directory in (parent, *workspace.directories(parent)):
+            yield from workspace.list(directory)
 
 
 _OPENSHIFT = _Format(

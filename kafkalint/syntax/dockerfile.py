@@ -74,14 +74,14 @@ class Dockerfile:
     copies: list[Copy] = field(default_factory=list)
     entrypoint: Property | None = None
     command: Property | None = None
-    folder: str = "/"
+    directory: str = "/"
     variables: ChainMap[str, str] = field(default_factory=lambda: ChainMap({}, {}))
 
     def inside(self, path: str) -> str:
         """Resolve a path against WORKDIR, unless it starts with a variable."""
         if path.startswith("$"):
             return path
-        return posixpath.normpath(posixpath.join(self.folder, path))
+        return posixpath.normpath(posixpath.join(self.directory, path))
 
 
 def read(text: Text, target: str = "", arguments: Mapping[str, str] | None = None) -> Dockerfile:
@@ -148,7 +148,7 @@ class _Reader:
         elif name == "VOLUME":
             stage.volumes += self._listed(stage, rest)
         elif name == "WORKDIR":
-            stage.folder = stage.inside(self.expand(rest.text, stage.variables))
+            stage.directory = stage.inside(self.expand(rest.text, stage.variables))
         elif name in ("COPY", "ADD"):
             self._copy(stage, rest)
         elif name == "CMD":
@@ -270,15 +270,15 @@ class _Reader:
         if any(word.text.startswith("--from") for word in self._words(rest)):
             return
         *sources, target = self._listed(stage, rest) or [""]
-        into_folder = target.endswith("/") or target == "." or len(sources) > 1
+        into_directory = target.endswith("/") or target == "." or len(sources) > 1
         for source in sources:
             if "<<" in source:
                 continue
             name = posixpath.basename(source)
             is_pattern = _PATTERN.search(name) is not None
-            if not into_folder or "." not in name or is_pattern:  # a folder's own content
+            if not into_directory or "." not in name or is_pattern:  # a directory's own content
                 stage.copies.append(Copy(source, stage.inside(target)))
-            if into_folder and name and not is_pattern:
+            if into_directory and name and not is_pattern:
                 stage.copies.append(Copy(source, stage.inside(posixpath.join(target, name))))
 
 

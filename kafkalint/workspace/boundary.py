@@ -17,9 +17,9 @@ from kafkalint.core.visible import visible
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.git import TrackedFiles
 
-_OUTSIDE = "outside the checked folder: add it to the command's paths to include it"
+_OUTSIDE = "outside the checked directory: add it to the command's paths to include it"
 _LINK = (
-    "a link to a file outside the checked folder: add its target to the command's paths to "
+    "a link to a file outside the checked directory: add its target to the command's paths to "
     "include it"
 )
 _GIT = "part of Git's own data, which can hold credentials: never read"
@@ -39,9 +39,9 @@ _REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _CHANGED, *_INCOMPLETE)
 _CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
 """Files that CI steps may edit, for example to set an image tag. Secrets go to other files."""
 _FETCHED = regex(r"/\.terraform/modules/(?:modules\.json|.+\.(?:tf|tofu))\Z")
-"""The code that `terraform init` fetches. It copies any folder that a pull request names."""
+"""The code that `terraform init` fetches. It copies any directory that a pull request names."""
 
-_GIT_FOLDERS = frozenset({".git", "git~1"})
+_GIT_DIRECTORIES = frozenset({".git", "git~1"})
 """In lower case, for case-insensitive file systems. `git~1` is the short name on Windows."""
 
 
@@ -86,7 +86,7 @@ class Boundary:
         if real.startswith(disk.UNRESOLVED):
             return _TOO_LONG
         names = f"{path}{os.sep}{real}".lower().replace(os.sep, "/").split("/")
-        if not _GIT_FOLDERS.isdisjoint(names):
+        if not _GIT_DIRECTORIES.isdisjoint(names):
             return _GIT
         if os.path.join(real, "").startswith(self._areas) or real in self._files:
             return ""
@@ -185,49 +185,49 @@ class Boundary:
             return False
         return git.committed(self.base, real) is not None
 
-    def entries(self, folder: str) -> list[disk.Entry]:
+    def entries(self, directory: str) -> list[disk.Entry]:
         """List a directory. A link that leaves the boundary is always listed as a file.
 
         Raises OSError or ValueError if the directory cannot be listed.
         """
-        prefix = _prefix(folder)
+        prefix = _prefix(directory)
         if prefix in self._listings:
             return self._listings[prefix]
-        if reason := self.objection(folder):
+        if reason := self.objection(directory):
             if reason in _INCOMPLETE:  # which would hide what is below it
-                self.refusal(folder)
+                self.refusal(directory)
             return []
         entries = self._listings[prefix] = [
-            disk.Entry(entry.name, is_folder=False, is_file=True, is_link=True)
-            if entry.is_link and self.objection(os.path.join(folder, entry.name))
+            disk.Entry(entry.name, is_directory=False, is_file=True, is_link=True)
+            if entry.is_link and self.objection(os.path.join(directory, entry.name))
             else entry
-            for entry in self._with_unsaved(prefix, disk.entries(folder))
+            for entry in self._with_unsaved(prefix, disk.entries(directory))
         ]
-        if self._real_path(folder) not in self._files:  # a single path permits nothing below it
+        if self._real_path(directory) not in self._files:  # a single path permits nothing below it
             self._permitted.update(
                 prefix + name
-                for name, is_folder, _, is_link in entries
-                if not (is_folder or is_link or name.lower() in _GIT_FOLDERS)
+                for name, is_directory, _, is_link in entries
+                if not (is_directory or is_link or name.lower() in _GIT_DIRECTORIES)
             )
         return entries
 
     def _with_unsaved(self, prefix: str, entries: list[disk.Entry]) -> list[disk.Entry]:
         names = {path.removeprefix(prefix) for path in self._contents if path.startswith(prefix)}
         names = {name for name in names if "/" not in name and not disk.exists(prefix + name)}
-        new = [disk.Entry(name, is_folder=False, is_file=True, is_link=False) for name in names]
+        new = [disk.Entry(name, is_directory=False, is_file=True, is_link=False) for name in names]
         return sorted(entries + new) if new else entries
 
-    def files_in(self, folder: str, *, or_folders: bool = False) -> list[str]:
-        """Return the sorted paths of a directory's files, or with `or_folders` its directories."""
-        prefix = _prefix(folder)
+    def files_in(self, directory: str, *, or_directories: bool = False) -> list[str]:
+        """Return the sorted paths of a directory's files, or of its subdirectories."""
+        prefix = _prefix(directory)
         try:
-            inside = self.entries(folder)
+            inside = self.entries(directory)
         except (OSError, ValueError):
             return []
         return [
             prefix + entry.name
             for entry in inside
-            if (entry.is_folder if or_folders else entry.is_file)
+            if (entry.is_directory if or_directories else entry.is_file)
         ]
 
     def notices(self, others: Iterable[Notice]) -> set[Notice]:
@@ -242,10 +242,10 @@ class Boundary:
         """Resolve the links in `path`, caching the result for its directory."""
         path = path.rstrip(os.sep) or path
         if path not in self._real_paths:
-            folder, name = os.path.split(path)
-            if folder not in self._real_paths:
-                self._real_paths[folder] = disk.real_path(folder or ".")
-            real = os.path.join(self._real_paths[folder], name)
+            directory, name = os.path.split(path)
+            if directory not in self._real_paths:
+                self._real_paths[directory] = disk.real_path(directory or ".")
+            real = os.path.join(self._real_paths[directory], name)
             is_plain = name not in ("", ".", "..") and not disk.is_link(real)
             self._real_paths[path] = real if is_plain else disk.real_path(real)
         return self._real_paths[path]
@@ -254,11 +254,11 @@ class Boundary:
         if link := self._committed_link(path):
             return disk.real_path(disk.repository(os.path.dirname(link)))
         real, here = disk.real_path(path), os.getcwd()
-        folder = real if _is_folder(real) else os.path.dirname(real)
-        if repository := disk.repository(folder):
+        directory = real if _is_directory(real) else os.path.dirname(real)
+        if repository := disk.repository(directory):
             return repository
         is_below = os.path.dirname(here) != here and real.startswith(os.path.join(here, ""))
-        return here if is_below and folder != real else folder
+        return here if is_below and directory != real else directory
 
     def _committed_link(self, path: str) -> str:
         """Return the first link in `path` that Git tracks or may track, or ""."""
@@ -266,12 +266,12 @@ class Boundary:
         return next((link for link in links if self.tracked.holds(link) is not False), "")
 
 
-def _prefix(folder: str) -> str:
-    return "" if folder in ("", ".") else folder.rstrip("/") + "/"
+def _prefix(directory: str) -> str:
+    return "" if directory in ("", ".") else directory.rstrip("/") + "/"
 
 
-def _is_folder(path: str) -> bool:
+def _is_directory(path: str) -> bool:
     try:
-        return disk.is_folder(path)
+        return disk.is_directory(path)
     except (OSError, ValueError):
         return False

@@ -187,7 +187,7 @@ class _Search:
         self.seen_files: list[str] = []
         self.size = 0
         self.layout = environment_files.TfvarsLayout(
-            boundary.files_in, partial(boundary.files_in, or_folders=True)
+            boundary.files_in, partial(boundary.files_in, or_directories=True)
         )
 
     def add_contents(self) -> None:
@@ -206,18 +206,18 @@ class _Search:
             self._notify("unreadable", shown, f"named, but {reason}")
             return
         try:
-            is_folder = disk.is_folder(path)
+            is_directory = disk.is_directory(path)
         except (FileNotFoundError, NotADirectoryError, ValueError):
             what = "is a broken link" if disk.is_link(path) else "does not exist"
             raise UsageError(
-                f"{visible(path)} {what}", remedy="check the spelling and the current folder"
+                f"{visible(path)} {what}", remedy="check the spelling and the current directory"
             ) from None
         except OSError as error:
             self._notify("unreadable", shown, f"cannot be read: {error_message(error)}")
             return
-        if self.excluded.ignores(f"{shown}/" if is_folder else shown):
+        if self.excluded.ignores(f"{shown}/" if is_directory else shown):
             self._notify("skipped", shown, "named, but excluded")
-        elif is_folder:
+        elif is_directory:
             self._add_directory(shown)
             if shown != "." and not any(file.startswith(f"{shown}/") for file in self.claimed):
                 self.named_files.update(dict.fromkeys(self.layout.below(shown)))
@@ -247,17 +247,17 @@ class _Search:
         """
         wanted: dict[str, set[str] | None] = {}
         for path in self.named_files:
-            folder = os.path.dirname(path)
+            directory = os.path.dirname(path)
             if path in self.claimed:
-                others = wanted.setdefault(folder, set())
+                others = wanted.setdefault(directory, set())
                 if others is not None:
                     others.update(self.claimed[path].sources)
             elif not exclusion.skips_file(path):
-                wanted[folder] = None
+                wanted[directory] = None
                 if path.endswith(environment_files.TFVARS_ENDINGS):
                     wanted.update(dict.fromkeys(self.layout.modules(path)))
-        for folder, sources in wanted.items():
-            for path in self.boundary.files_in(folder):
+        for directory, sources in wanted.items():
+            for path in self.boundary.files_in(directory):
                 if path not in self.claimed and not exclusion.skips_file(path):
                     self._add_sibling(path, sources)
 
@@ -281,7 +281,7 @@ class _Search:
                 continue
             if not disk.exists(path):
                 self._notify("skipped", path, "does not exist")
-            elif disk.is_folder(path):
+            elif disk.is_directory(path):
                 self._add_directory(path)
             else:
                 self._read(path)
@@ -294,7 +294,9 @@ class _Search:
             return
         own = {*map(self._identity, self.claimed.keys() - set(self.links))}
         # A link whose path does not say what it is for adds nothing to a file for production.
-        own |= {(real, "", folder) for real, purpose, folder in own if purpose == "production"}
+        own |= {
+            (real, "", directory) for real, purpose, directory in own if purpose == "production"
+        }
         for path in self.links:
             identity = self._identity(path)
             if identity in own:
@@ -306,17 +308,17 @@ class _Search:
 
         Terraform, and Compose with an env file, take their values from the directory of a link.
         """
-        real, folder = disk.real_path(path), disk.real_path(os.path.dirname(path) or ".")
-        has_values = _TERRAFORM_FILE.search(path) or disk.exists(os.path.join(folder, ".env"))
-        return real, self.purpose(path), folder if has_values else os.path.dirname(real)
+        real, directory = disk.real_path(path), disk.real_path(os.path.dirname(path) or ".")
+        has_values = _TERRAFORM_FILE.search(path) or disk.exists(os.path.join(directory, ".env"))
+        return real, self.purpose(path), directory if has_values else os.path.dirname(real)
 
     def report_ignored(self) -> None:
         """Add notices for claimed files that Git ignores."""
         for path in sorted(self.ignored)[:_MAX_IGNORED]:
             self._notify("skipped", path, _IGNORED)
 
-    def _add_directory(self, folder: str) -> None:
-        walk = Walk(folder, self.excluded, self.boundary, self.gitignore, self.purpose)
+    def _add_directory(self, directory: str) -> None:
+        walk = Walk(directory, self.excluded, self.boundary, self.gitignore, self.purpose)
         for path, through_link in walk:
             if path in self.claimed or self.excluded.ignores(path):
                 continue
@@ -336,8 +338,8 @@ class _Search:
         packed = (path for path in walk.packed_charts if not self.excluded.ignores(path))
         self.packed_charts += map(visible, packed)
         for path, error in walk.closed:
-            kind = "unreadable" if path == folder or looks_like_kafka(path) else "skipped"
-            self._notify(kind, path, f"folder cannot be read: {error_message(error)}")
+            kind = "unreadable" if path == directory or looks_like_kafka(path) else "skipped"
+            self._notify(kind, path, f"directory cannot be read: {error_message(error)}")
 
     def _add_programs(self, walk: Walk) -> None:
         """Add the claimed programs. Those that are too large to read are bundles, not sources."""
@@ -374,7 +376,7 @@ class _Search:
             if is_kafka or not is_large or disk.file_matches(path, _KAFKA):
                 self._notify("unreadable" if is_kafka else "skipped", path, problem.message)
         except OSError:
-            pass  # gone since its folder was listed
+            pass  # gone since its directory was listed
         return False
 
     def _notify(self, kind: str, path: str, message: str) -> None:

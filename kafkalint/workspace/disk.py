@@ -28,10 +28,10 @@ _RECORDS = (b'"terraform_version"', b'"deployment"')
 
 
 class Entry(NamedTuple):
-    """A directory entry. For a link, `is_folder` and `is_file` describe the target."""
+    """A directory entry. For a link, `is_directory` and `is_file` describe the target."""
 
     name: str
-    is_folder: bool
+    is_directory: bool
     is_file: bool
     is_link: bool
 
@@ -92,15 +92,15 @@ def file_matches(path: str, pattern: re.Pattern[bytes]) -> bool:
     return False
 
 
-def entries(folder: str) -> list[Entry]:
+def entries(directory: str) -> list[Entry]:
     """List a directory, sorted by name. Raises OSError or ValueError."""
-    with os.scandir(folder or ".") as listing:
+    with os.scandir(directory or ".") as listing:
         return sorted(
             [Entry(e.name, _holds(e.is_dir), _holds(e.is_file), e.is_symlink()) for e in listing]
         )
 
 
-def is_folder(path: str) -> bool:
+def is_directory(path: str) -> bool:
     """Return whether `path` is a directory. Raises OSError or ValueError if it is missing."""
     return stat.S_ISDIR(os.stat(path).st_mode)
 
@@ -145,7 +145,7 @@ def real_path(path: str) -> str:
     try:
         return whole if _has_too_many_links(whole) else os.path.realpath(whole, strict=True)
     except OSError as error:
-        with suppress(RecursionError):  # links that lead to links, behind a missing folder
+        with suppress(RecursionError):  # links that lead to links, behind a missing directory
             return UNRESOLVED if _is_too_long(error) else os.path.realpath(path)
         return UNRESOLVED
     except ValueError:
@@ -169,8 +169,8 @@ def write(path: str, text: str, mode: int = 0o666) -> None:
     """
     here = os.path.join(os.getcwd(), "")
     for link in links_in_path(path):
-        folder = os.path.join(real_path(os.path.dirname(link)), "")
-        if repository(folder) or (folder.startswith(here) and os.path.dirname(here) != here):
+        directory = os.path.join(real_path(os.path.dirname(link)), "")
+        if repository(directory) or (directory.startswith(here) and os.path.dirname(here) != here):
             raise OSError(errno.ELOOP, "a link in the repository points outside it")
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, mode)
     with open(descriptor, "w", encoding="utf-8", errors="backslashreplace") as file:
@@ -212,14 +212,14 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
         ):
             break
     else:
-        raise OSError(errno.ELOOP, "it is not in a checked folder, or a link leads to it")
+        raise OSError(errno.ELOOP, "it is not in a checked directory, or a link leads to it")
     beside = f"{real}.{os.urandom(8).hex()}.kafkalint"
     descriptor = os.open(beside, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
     try:
         with open(descriptor, "wb") as file:
             file.write(content)
             file.flush()
-            # Not by its name: another user of the folder could put a link there meanwhile.
+            # Not by its name: another user of the directory could put a link there meanwhile.
             opened: Any = descriptor if os.utime in os.supports_fd else beside
             old, new = os.stat(real), os.stat(opened)
             if (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
@@ -238,14 +238,14 @@ def differs_by_process(link: str) -> bool:
     return "cwd" in names or "fd" in names or real_path(link).startswith("/proc/")
 
 
-def repository(folder: str) -> str:
-    """Return the absolute root of the Git repository that contains `folder`, or ""."""
-    folder = os.path.abspath(folder)
-    while not exists(os.path.join(folder, ".git")):
-        folder, name = os.path.split(folder)
+def repository(directory: str) -> str:
+    """Return the absolute root of the Git repository that contains `directory`, or ""."""
+    directory = os.path.abspath(directory)
+    while not exists(os.path.join(directory, ".git")):
+        directory, name = os.path.split(directory)
         if not name:
             return ""
-    return folder
+    return directory
 
 
 def size_limit(head: bytes) -> int:

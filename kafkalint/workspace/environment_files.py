@@ -34,7 +34,7 @@ _WORDS = regex(
     r"|[A-Z]?[a-z]+|[A-Z]+(?![a-z])"
 )
 # Conventional names; the real location is an argument of the deployment command.
-_FOLDERS = (
+_DIRECTORIES = (
     "",
     "environments",
     "envs",
@@ -92,30 +92,30 @@ def is_for_ci(path: str, chart: str | None = None) -> bool:
     return "ci" in map(str.lower, _WORDS.findall(name))
 
 
-def candidate_files(folder: str, listed: _List, folders: _List) -> Iterator[str]:
-    """Yield the files in `folder` and in its usual subdirectories for per-environment values."""
-    present = {"", *(posixpath.basename(path).lower() for path in folders(folder))}
-    for group in (group for group in _FOLDERS if group in present):
+def candidate_files(directory: str, listed: _List, directories: _List) -> Iterator[str]:
+    """Yield the files in `directory` and in its usual subdirectories for per-environment values."""
+    present = {"", *(posixpath.basename(path).lower() for path in directories(directory))}
+    for group in (group for group in _DIRECTORIES if group in present):
         for own in ("", *PRODUCTION_NAMES):
-            within = posixpath.join(folder, group, own).rstrip("/")
+            within = posixpath.join(directory, group, own).rstrip("/")
             paths = listed(within)
-            if within == folder or not any(path.endswith(_OWNERS) for path in paths):
+            if within == directory or not any(path.endswith(_OWNERS) for path in paths):
                 yield from paths
 
 
-def for_production(paths: Iterable[str], folder: str) -> list[str]:
-    """Return the paths that are named for production, relative to `folder`."""
-    return [path for path, word in _words(paths, folder).items() if word in PRODUCTION_NAMES]
+def for_production(paths: Iterable[str], directory: str) -> list[str]:
+    """Return the paths that are named for production, relative to `directory`."""
+    return [path for path, word in _words(paths, directory).items() if word in PRODUCTION_NAMES]
 
 
-def without_environment(paths: Iterable[str], folder: str) -> list[str]:
-    """Return the paths that name no environment, relative to `folder`."""
-    return [path for path, word in _words(paths, folder).items() if not word]
+def without_environment(paths: Iterable[str], directory: str) -> list[str]:
+    """Return the paths that name no environment, relative to `directory`."""
+    return [path for path, word in _words(paths, directory).items() if not word]
 
 
-def _words(paths: Iterable[str], folder: str) -> dict[str, str]:
-    """Map each path to the environment word in its part below `folder`."""
-    start = posixpath.join(folder, "")
+def _words(paths: Iterable[str], directory: str) -> dict[str, str]:
+    """Map each path to the environment word in its part below `directory`."""
+    start = posixpath.join(directory, "")
     return {path: environment_word(path.removeprefix(start)).lower() for path in paths}
 
 
@@ -124,12 +124,12 @@ class TfvarsLayout:
     """A directory tree, given by functions that list a directory's files and subdirectories."""
 
     files: Callable[[str], Sequence[str]]
-    folders: Callable[[str], Sequence[str]]
+    directories: Callable[[str], Sequence[str]]
 
-    def below(self, folder: str, depth: int = _MAX_DEPTH) -> Iterator[str]:
+    def below(self, directory: str, depth: int = _MAX_DEPTH) -> Iterator[str]:
         """Yield the variable files in and below a directory, except those of other modules."""
-        yield from (path for path in self.files(folder) if path.endswith(TFVARS_ENDINGS))
-        for inner in self._visible(folder) if depth else ():
+        yield from (path for path in self.files(directory) if path.endswith(TFVARS_ENDINGS))
+        for inner in self._visible(directory) if depth else ():
             if not self._is_module(inner):
                 yield from self.below(inner, depth - 1)
 
@@ -138,11 +138,11 @@ class TfvarsLayout:
         for parent in _parents(module, _MAX_PARENTS):
             if self._is_module(parent):
                 return
-            for folder in self.folders(parent):
-                is_around = f"{module}/".startswith(f"{folder}/")
-                is_usual = posixpath.basename(folder) in TFVARS_DIRECTORIES
-                if is_usual and not is_around and not self._is_module(folder):
-                    yield from self.below(folder, _MAX_DEPTH - 1)
+            for directory in self.directories(parent):
+                is_around = f"{module}/".startswith(f"{directory}/")
+                is_usual = posixpath.basename(directory) in TFVARS_DIRECTORIES
+                if is_usual and not is_around and not self._is_module(directory):
+                    yield from self.below(directory, _MAX_DEPTH - 1)
 
     def modules(self, path: str) -> Iterator[str]:
         """Yield the directories of the modules that a variable file may belong to."""
@@ -152,14 +152,14 @@ class TfvarsLayout:
             return
         for parent in parents:
             if posixpath.basename(parent) in TFVARS_DIRECTORIES:
-                for folder in self._visible(posixpath.dirname(parent)):
-                    yield from filter(self._is_module, (folder, *self._visible(folder)))
+                for directory in self._visible(posixpath.dirname(parent)):
+                    yield from filter(self._is_module, (directory, *self._visible(directory)))
 
-    def _visible(self, folder: str) -> list[str]:
-        return [path for path in self.folders(folder) if posixpath.basename(path)[0] != "."]
+    def _visible(self, directory: str) -> list[str]:
+        return [path for path in self.directories(directory) if posixpath.basename(path)[0] != "."]
 
-    def _is_module(self, folder: str) -> bool:
-        return any(path.endswith(_MODULE_FILES) for path in self.files(folder))
+    def _is_module(self, directory: str) -> bool:
+        return any(path.endswith(_MODULE_FILES) for path in self.files(directory))
 
 
 def _parents(path: str, count: int) -> Iterator[str]:

@@ -18,7 +18,7 @@ from kafkalint.workspace import disk
 if TYPE_CHECKING:
     from pathspec import GitIgnoreSpec
 
-_FOLDERS = frozenset(
+_DIRECTORIES = frozenset(
     {
         # version control
         *(".git", ".hg", ".svn", ".bzr", ".jj", "CVS"),
@@ -67,7 +67,7 @@ _PROJECT_FILES = frozenset(
     "cdk.json cdktf.json cdk8s.yaml Pulumi.yaml Pulumi.yml sst.config.ts metadata.rb".split()
 )
 # Conventional names for infrastructure code. Other source code is out of scope and not opened.
-_PROJECT_FOLDER = regex(
+_PROJECT_DIRECTORY = regex(
     r"(?i)(?:^|[/_-])(?:cdk|pulumi|iac|infra|infrastructure|constructs|stacks|recipes)[/_-]"
 )
 _LANGUAGES = (".ts", ".js", ".mjs", ".cjs", ".py", ".go", ".java", ".kt", ".cs", ".rb")
@@ -97,9 +97,9 @@ patterns cannot backtrack. They are equivalent: the earliest match leaves the mo
 """
 
 
-def skips_folder(name: str, beside: Container[str]) -> bool:
+def skips_directory(name: str, beside: Container[str]) -> bool:
     """Return whether to skip the directory `name`, given the names of its siblings."""
-    return name in _FOLDERS or any(tool in beside for tool in _FILLED_BY.get(name, ()))
+    return name in _DIRECTORIES or any(tool in beside for tool in _FILLED_BY.get(name, ()))
 
 
 def is_cache(prefix: str, names: Container[str]) -> bool:
@@ -122,7 +122,7 @@ def is_program(path: str) -> bool:
 
 def is_infrastructure_project(prefix: str, names: Iterable[str]) -> bool:
     """Return whether programs below the directory `prefix` with `names` may deploy something."""
-    return not _PROJECT_FILES.isdisjoint(names) or _PROJECT_FOLDER.search(prefix) is not None
+    return not _PROJECT_FILES.isdisjoint(names) or _PROJECT_DIRECTORY.search(prefix) is not None
 
 
 def is_packed_chart(path: str) -> bool:
@@ -149,12 +149,12 @@ class Excluded:
 
 
 class PathPatterns:
-    """Patterns as in the .gitignore file of `folder`, the working directory by default.
+    """Patterns as in the .gitignore file of `directory`, the working directory by default.
 
     Raises UsageError for one that is broken.
     """
 
-    def __init__(self, lines: Iterable[str], folder: str = "") -> None:
+    def __init__(self, lines: Iterable[str], directory: str = "") -> None:
         lines = list(lines)
         for line in lines:
             if not _is_pattern(line):
@@ -162,7 +162,7 @@ class PathPatterns:
                     f"'{line}' is not a valid path pattern", remedy="use .gitignore syntax"
                 )
         self._spec = _spec(lines)
-        self._folder = "" if folder == os.getcwd() else folder
+        self._directory = "" if directory == os.getcwd() else directory
         self._lines = lines
 
     def __str__(self) -> str:
@@ -170,9 +170,9 @@ class PathPatterns:
 
     def match(self, path: str) -> bool:
         """Return whether the patterns match a report path or one of its parents."""
-        if self._folder:
+        if self._directory:
             end = "/" if path.endswith("/") else ""
-            path = os.path.relpath(path, self._folder).replace(os.sep, "/") + end
+            path = os.path.relpath(path, self._directory).replace(os.sep, "/") + end
         return self._spec.match_file(path)
 
 

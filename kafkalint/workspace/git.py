@@ -59,7 +59,7 @@ class TrackedFiles:
         self.may_have_new_links = cache(may_have_new_links)
 
     def holds(self, path: str) -> bool | None:
-        """Return whether Git tracks the file `path`, or a file below the folder `path`.
+        """Return whether Git tracks the file `path`, or a file below the directory `path`.
 
         False outside of repositories, None where Git cannot tell.
         """
@@ -91,28 +91,28 @@ class TrackedFiles:
             self._linked[repository] = tuple(map(_target, filter(disk.is_link, paths)))
         return os.path.join(path, "").startswith(self._linked[repository])
 
-    def is_trusted_submodule(self, folder: str, base: str) -> bool:
-        """Return whether `folder` is a trusted submodule at the commit that its parent tracks.
+    def is_trusted_submodule(self, directory: str, base: str) -> bool:
+        """Return whether `directory` is a trusted submodule at the commit that its parent tracks.
 
         It must be a submodule with the same URL in `base`: a pull request can declare any clone
         a submodule, and can have any repository cloned.
         """
-        if folder not in self._submodules:
-            repository, name = self._locate(folder)
-            head = (_run(folder, "rev-parse", "HEAD") or b"").decode().strip()
+        if directory not in self._submodules:
+            repository, name = self._locate(directory)
+            head = (_run(directory, "rev-parse", "HEAD") or b"").decode().strip()
             revision = (
                 base if path_in_repository(repository) == "." else "HEAD"
             )  # of an enclosing submodule
             listed = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""
             is_tracked = bool(head) and (self._ids_in(repository) or {}).get(name) == head
-            self._submodules[folder] = is_tracked and listed.startswith(_SUBMODULE)
-        return self._submodules[folder] and not self.gitmodules_changed(folder, base)
+            self._submodules[directory] = is_tracked and listed.startswith(_SUBMODULE)
+        return self._submodules[directory] and not self.gitmodules_changed(directory, base)
 
-    def gitmodules_changed(self, folder: str, base: str) -> bool:
-        """Return whether `folder` is in this repository and .gitmodules changed since `base`."""
+    def gitmodules_changed(self, directory: str, base: str) -> bool:
+        """Return whether `directory` is in this repository and .gitmodules changed since `base`."""
         changes = self.changes(base)
         sources = os.path.relpath(os.path.join(_root(), _GITMODULES))
-        return path_in_repository(folder) is not None and (changes is None or sources in changes)
+        return path_in_repository(directory) is not None and (changes is None or sources in changes)
 
     def _locate(self, path: str) -> tuple[str, str]:
         """Return the repository that contains `path` ("" for none) and the path within it."""
@@ -120,13 +120,13 @@ class TrackedFiles:
         root = self._repository(os.path.dirname(path))
         return root, path[len(root) :].lstrip(os.sep).replace(os.sep, "/") if root else ""
 
-    def _repository(self, folder: str) -> str:
-        if folder not in self._repositories:
-            root = self._repositories.get(os.path.dirname(folder))
-            if root is None or disk.exists(os.path.join(folder, ".git")):
-                root = disk.repository(folder)
-            self._repositories[folder] = root
-        return self._repositories[folder]
+    def _repository(self, directory: str) -> str:
+        if directory not in self._repositories:
+            root = self._repositories.get(os.path.dirname(directory))
+            if root is None or disk.exists(os.path.join(directory, ".git")):
+                root = disk.repository(directory)
+            self._repositories[directory] = root
+        return self._repositories[directory]
 
     def _ids_in(self, repository: str) -> dict[str, str] | None:
         if repository not in self._ids:
@@ -166,20 +166,20 @@ def _next(names: list[str], name: str) -> str:
     return names[at] if at < len(names) else ""
 
 
-def tracked_files(folder: str) -> dict[str, str] | None:
-    """Map the tracked files below `folder`, by relative path, to their object IDs.
+def tracked_files(directory: str) -> dict[str, str] | None:
+    """Map the tracked files below `directory`, by relative path, to their object IDs.
 
     Returns None without a repository or without Git.
     """
-    lines = _list(folder, "--stage")
+    lines = _list(directory, "--stage")
     if lines is None:
         return None
     entries = (line.partition("\t") for line in lines)  # "100644 ID 0\tname"
     return {name: about.split()[1] for about, _, name in entries}
 
 
-def _list(folder: str, *options: str) -> list[str] | None:
-    output = _run(folder, "ls-files", "-z", *options)
+def _list(directory: str, *options: str) -> list[str] | None:
+    output = _run(directory, "ls-files", "-z", *options)
     return None if output is None else [os.fsdecode(name) for name in output.split(b"\0") if name]
 
 
@@ -308,35 +308,35 @@ def missing_revision_message(revision: str) -> str:
 @contextmanager
 def temporary_checkout(revision: str) -> Iterator[str]:
     """Check out `revision` into a temporary repository and yield its path, or "" on failure."""
-    with tempfile.TemporaryDirectory(prefix="kafkalint-") as folder:
-        root = disk.real_path(folder)
+    with tempfile.TemporaryDirectory(prefix="kafkalint-") as directory:
+        root = disk.real_path(directory)
         commit_id = commit(revision)
         yield root if commit_id and _check_out(commit_id, root) else ""
 
 
-def folder_in(tree: str, folder: str) -> str:
-    """Return the path of `folder` in the checkout `tree`, or `folder` if it is missing there."""
-    name = path_in_repository(folder)
+def directory_in(tree: str, directory: str) -> str:
+    """Return the path of `directory` in the checkout `tree`, or `directory` if it is missing."""
+    name = path_in_repository(directory)
     earlier = os.path.join(tree, name or "")
     is_there = name is not None and os.path.isdir(earlier) and os.listdir(earlier)  # no submodule
-    return earlier if is_there else folder
+    return earlier if is_there else directory
 
 
-def _check_out(commit_id: str, folder: str) -> bool:
-    """Check out a commit into a new repository in `folder`; return whether that succeeded.
+def _check_out(commit_id: str, directory: str) -> bool:
+    """Check out a commit into a new repository in `directory`; return whether that succeeded.
 
     The original repository is only read. Neither its filters nor the user's apply.
     """
     objects = _run(_root(), "rev-parse", "--path-format=absolute", "--git-path", "objects")
-    if objects is None or _run(folder, "init", "-q", "--template=") is None:
+    if objects is None or _run(directory, "init", "-q", "--template=") is None:
         return False
-    repository = os.path.join(folder, ".git")
+    repository = os.path.join(directory, ".git")
     information = os.path.join(repository, "objects", "info")
     os.makedirs(information, exist_ok=True)
     with open(os.path.join(information, "alternates"), "wb") as file:
         file.write(objects)
-    new = (f"--git-dir={repository}", f"--work-tree={folder}")
-    return _run(folder, *new, "reset", "-q", "--hard", commit_id) is not None
+    new = (f"--git-dir={repository}", f"--work-tree={directory}")
+    return _run(directory, *new, "reset", "-q", "--hard", commit_id) is not None
 
 
 def _root() -> str:
@@ -344,7 +344,7 @@ def _root() -> str:
     return disk.repository(".") or "."
 
 
-def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
+def _run(directory: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
     """Run Git and return its output, or None if it fails or is not installed."""
     program = shutil.which("git")
     if program is None or not os.path.isabs(program):  # a relative one may be the repository's own
@@ -354,7 +354,7 @@ def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
     try:
         process = subprocess.run(
             [program, *options, *arguments],
-            cwd=folder or ".",
+            cwd=directory or ".",
             env={**environment, **_ENVIRONMENT},
             input=stdin,
             capture_output=True,

@@ -54,7 +54,7 @@ class Walk:
         self._gitignore = gitignore and not boundary.tracked.ignores(root)
         self._links: list[str] = []
         self._entered: list[str] = []
-        self._seen: set[tuple[str, str]] | None = None  # entered folders, once a link is met
+        self._seen: set[tuple[str, str]] | None = None  # entered directories, once a link is met
 
     def __iter__(self) -> Iterator[Step]:
         yield from self._below(self._root)
@@ -79,22 +79,22 @@ class Walk:
             if self._is_cache(prefix, names):
                 continue
             in_project = in_project or exclusion.is_infrastructure_project(prefix, names)
-            folders: list[str] = []
+            directories: list[str] = []
             for entry in entries:
                 name = entry.name
-                if entry.is_folder:
-                    folder = f"{prefix}{name}/"
-                    if self._skips(folder, name, names) or self._excluded.ignores(folder):
+                if entry.is_directory:
+                    directory = f"{prefix}{name}/"
+                    if self._skips(directory, name, names) or self._excluded.ignores(directory):
                         continue
-                    if not self.ignores(folder):
-                        (self._links if entry.is_link else folders).append(folder)
+                    if not self.ignores(directory):
+                        (self._links if entry.is_link else directories).append(directory)
                 elif not exclusion.skips_file(name) and entry.is_file:
                     yield Step(prefix + name, through_link or entry.is_link)
                 elif exclusion.is_packed_chart(prefix + name):
                     self.packed_charts.append(prefix + name)
                 elif in_project and entry.is_file and exclusion.is_program(name):
                     self.programs.append(prefix + name)
-            pending += [(folder, in_project) for folder in reversed(folders)]
+            pending += [(directory, in_project) for directory in reversed(directories)]
 
     def _enters(self, prefix: str) -> bool:
         self._entered.append(prefix)
@@ -109,10 +109,10 @@ class Walk:
     def _identity(self, prefix: str) -> tuple[str, str]:
         return disk.real_path(prefix or "."), self._purpose(prefix)
 
-    def _skips(self, folder: str, name: str, beside: set[str]) -> bool:
-        if not exclusion.skips_folder(name, beside):
+    def _skips(self, directory: str, name: str, beside: set[str]) -> bool:
+        if not exclusion.skips_directory(name, beside):
             return False
-        return name not in exclusion.BUILT or not self._boundary.tracked.holds(folder)
+        return name not in exclusion.BUILT or not self._boundary.tracked.holds(directory)
 
     def _is_cache(self, prefix: str, names: set[str]) -> bool:
         if prefix == self._root or not exclusion.is_cache(prefix, names):

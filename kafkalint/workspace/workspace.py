@@ -42,8 +42,8 @@ def report_path(path: str) -> str:
         if path == here:
             return "."
         if not path.startswith(here):  # it may lead here through a link: /tmp is one on macOS
-            folder, name = os.path.split(path)
-            real = os.path.join(disk.real_path(folder), name)
+            directory, name = os.path.split(path)
+            real = os.path.join(disk.real_path(directory), name)
             path = real if real.startswith(os.path.join(here, "")) else path
         if path.startswith(os.path.join(here, "")):
             path = path[len(os.path.join(here, "")) :]
@@ -54,11 +54,11 @@ class ChartCoverage(Protocol):
     """The parts of a Helm chart that could be rendered."""
 
     @property
-    def folder(self) -> str:
+    def directory(self) -> str:
         """The chart's directory."""
 
-    def has(self, folder: str) -> bool:
-        """Return whether all templates of the chart or subchart in `folder` were rendered."""
+    def has(self, directory: str) -> bool:
+        """Return whether all templates of the chart or subchart in `directory` were rendered."""
 
 
 class DeclaredInputs(NamedTuple):
@@ -97,7 +97,7 @@ class Files:
         self.is_private = False  # the files being read may contain secrets of the CI job
         self.charts: list[ChartCoverage] = []
         self._texts: dict[str, Text | InputError | None] = {}
-        self._folders: dict[str, tuple[str, ...]] = {}
+        self._directories: dict[str, tuple[str, ...]] = {}
         self._archives = ChartArchives(self._boundary.referenced_content, self.left_out.add)
 
     def absorb(self, other: Files) -> None:
@@ -139,25 +139,25 @@ class Files:
         if self._boundary.base or is_declared or not isinstance(problem, SyntaxProblem):
             self.left_out.add(Notice("unreadable", path, problem.line, problem.message))
 
-    def list(self, folder: str) -> Sequence[str]:
+    def list(self, directory: str) -> Sequence[str]:
         """Return the sorted paths of the files directly in a directory."""
-        if folder in self._folders:  # normalizing an absolute path asks the file system
-            return self._folders[folder]
-        folder = report_path(folder or ".")
-        if folder not in self._folders:
-            self._folders[folder] = self._scan(folder)
-        return self._folders[folder]
+        if directory in self._directories:  # normalizing an absolute path asks the file system
+            return self._directories[directory]
+        directory = report_path(directory or ".")
+        if directory not in self._directories:
+            self._directories[directory] = self._scan(directory)
+        return self._directories[directory]
 
-    def folders(self, folder: str) -> Sequence[str]:
+    def directories(self, directory: str) -> Sequence[str]:
         """Return the sorted paths of a directory's subdirectories."""
-        return self._boundary.files_in(report_path(folder or "."), or_folders=True)
+        return self._boundary.files_in(report_path(directory or "."), or_directories=True)
 
-    def below(self, folder: str) -> Sequence[str]:
+    def below(self, directory: str) -> Sequence[str]:
         """Return the paths of possible configuration files and chart archives below a directory."""
-        folder = report_path(folder or ".")
-        if members := self._archives.around(folder):
-            return sorted(path for path in members if path.startswith(f"{folder}/"))
-        walk = Walk(folder, Excluded(), self._boundary, gitignore=False)
+        directory = report_path(directory or ".")
+        if members := self._archives.around(directory):
+            return sorted(path for path in members if path.startswith(f"{directory}/"))
+        walk = Walk(directory, Excluded(), self._boundary, gitignore=False)
         paths = [step.path for step in walk]
         # An ignored archive is a download, which another checkout of this revision lacks.
         paths += [path for path in walk.packed_charts if not self.is_ignored(path)]
@@ -165,15 +165,15 @@ class Files:
 
     def enclosing_chart(self, path: str) -> str | None:
         """Return the directory of the outermost Helm chart that contains a file, or None."""
-        folder, chart = os.path.dirname(path), None
+        directory, chart = os.path.dirname(path), None
         while True:
-            if os.path.join(folder, "Chart.yaml") in self.list(folder):
-                chart = folder
-            elif chart is not None and os.path.basename(folder) != "charts":
+            if os.path.join(directory, "Chart.yaml") in self.list(directory):
+                chart = directory
+            elif chart is not None and os.path.basename(directory) != "charts":
                 return chart
-            if folder == os.path.dirname(folder):
+            if directory == os.path.dirname(directory):
                 return chart
-            folder = os.path.dirname(folder)
+            directory = os.path.dirname(directory)
 
     def refusal(self, path: str) -> str:
         """Return why `path` may not be read, or "", and record a refusal for the report."""
@@ -202,7 +202,7 @@ class Files:
 
     def rendered(self) -> Sequence[str]:
         """Return the directories of the fully rendered top-level Helm charts."""
-        return [chart.folder for chart in self.charts if chart.has(chart.folder)]
+        return [chart.directory for chart in self.charts if chart.has(chart.directory)]
 
     def variables(self) -> dict[str, str]:
         """Return the variables that the user supplied, with secrets masked."""
@@ -310,11 +310,11 @@ class Files:
         except InputError as error:
             return error
 
-    def _scan(self, folder: str) -> tuple[str, ...]:
-        inside = "" if folder == "." else folder
-        in_memory = (*self._contents, *self._archives.around(folder))
+    def _scan(self, directory: str) -> tuple[str, ...]:
+        inside = "" if directory == "." else directory
+        in_memory = (*self._contents, *self._archives.around(directory))
         here = {path for path in in_memory if os.path.dirname(path) == inside}
-        paths = here.union(self._boundary.files_in(folder))
+        paths = here.union(self._boundary.files_in(directory))
         return tuple(sorted(paths))
 
 

@@ -1,6 +1,6 @@
 """Ask every minor version of Apache Kafka for its settings and write schemas/data/kafka/.
 
-    python maintenance/kafka_settings/generate.py [--cache FOLDER]
+    python maintenance/kafka_settings/generate.py [--cache DIRECTORY]
 
 Needs `mvn` and a JDK 17. The jars come by their Maven coordinates into Maven's own local
 repository, the class paths and answers into the cache; both are outside the checkout.
@@ -66,14 +66,14 @@ def class_path(part: str, minor: str, cache: Path) -> str:
     """The jars of `part` of Kafka `minor`, joined by ":"; "" where Maven cannot get them."""
     if part == "mirror" and (versions.parts(minor) or versions.FIRST) < MIRROR_SINCE:
         return ""
-    folder = cache / minor / part
-    written = folder / "class-path"
+    directory = cache / minor / part
+    written = directory / "class-path"
     if not written.exists():
-        folder.mkdir(parents=True, exist_ok=True)
-        (folder / "pom.xml").write_text(pom(part, minor))
+        directory.mkdir(parents=True, exist_ok=True)
+        (directory / "pom.xml").write_text(pom(part, minor))
         goal = "dependency:build-classpath"
         command = ["mvn", "-q", "-B", goal, f"-Dmdep.outputFile={written.name}"]
-        done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
+        done = subprocess.run(command, cwd=directory, capture_output=True, text=True)
         if done.returncode:
             print(f"{minor}: no {part}: {_first_error(done.stdout)}", file=sys.stderr)
             return ""
@@ -93,9 +93,9 @@ def patch(part: str, class_path: str) -> str:
     return found[1]
 
 
-def compile_asker(class_path: str, folder: Path) -> None:
-    """Compile Definitions.java into `folder`."""
-    command = ["javac", "-d", str(folder), "-cp", class_path, str(HERE / "Definitions.java")]
+def compile_asker(class_path: str, directory: Path) -> None:
+    """Compile Definitions.java into `directory`."""
+    command = ["javac", "-d", str(directory), "-cp", class_path, str(HERE / "Definitions.java")]
     subprocess.run(command, check=True)
 
 
@@ -215,12 +215,12 @@ def main() -> None:
     )
     arguments.add_argument("--cache", type=Path, default=CACHE)
     answers, patches = gather(arguments.parse_args().cache)
-    folder = ROOT / "schemas" / "data" / "kafka"
+    directory = ROOT / "schemas" / "data" / "kafka"
     for scope in sorted({scope for answer in answers.values() for scope in answer["scopes"]}):
-        (folder / f"{scope}.json").write_text(lines(fold(answers, scope)))
-    (folder / "synonyms.json").write_text(lines(synonyms(answers.values())))
+        (directory / f"{scope}.json").write_text(lines(fold(answers, scope)))
+    (directory / "synonyms.json").write_text(lines(synonyms(answers.values())))
     read = ",\n".join(f"{json.dumps(minor)}: {json.dumps(patches[minor])}" for minor in patches)
-    (folder / "read.json").write_text(f"{{\n{read}\n}}\n")
+    (directory / "read.json").write_text(f"{{\n{read}\n}}\n")
 
 
 if __name__ == "__main__":

@@ -1,10 +1,10 @@
 """Makes the plans and states that the tests read, with Terraform itself.
 
-    python make.py FOLDER…
+    python make.py DIRECTORY…
 
-Every FOLDER with a main.tf gets plan.json (`terraform show -json` of its plan), events.jsonl
+Every DIRECTORY with a main.tf gets plan.json (`terraform show -json` of its plan), events.jsonl
 (`terraform plan -json`), and, applied, terraform.tfstate and state.json (`terraform show -json`
-of it), in folders of their own beside it. See README.md for what it needs.
+of it), in directories of their own beside it. See README.md for what it needs.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ HERE = Path(__file__).parent
 NEEDED = ("RECORDED_SCHEMA", "RECORDED_NAME", "TF_CLI_CONFIG_FILE")
 
 
-def run(folder: Path, *arguments: str) -> str:
+def run(directory: Path, *arguments: str) -> str:
     return subprocess.run(
-        ["terraform", *arguments], cwd=folder, check=True, capture_output=True, text=True
+        ["terraform", *arguments], cwd=directory, check=True, capture_output=True, text=True
     ).stdout
 
 
@@ -34,17 +34,17 @@ def without_time(text: str) -> str:
     return json.dumps(plan, separators=(",", ":")) + "\n"
 
 
-def make(folder: Path) -> None:
-    """Plans, applies and shows a copy of `folder`."""
+def make(directory: Path) -> None:
+    """Plans, applies and shows a copy of `directory`."""
     with tempfile.TemporaryDirectory() as temporary:
-        work = Path(temporary) / folder.name
-        shutil.copytree(folder, work)
+        work = Path(temporary) / directory.name
+        shutil.copytree(directory, work)
         if any(work.glob("*/*.tf")):
             run(work, "get")
         run(work, "plan", "-out", "plan.out")
-        name = folder.name.replace("terraform", "").strip("-_")
+        name = directory.name.replace("terraform", "").strip("-_")
         suffix = f"-of-{name}" if name else ""
-        plan, state = folder.parent / f"plan{suffix}", folder.parent / f"state{suffix}"
+        plan, state = directory.parent / f"plan{suffix}", directory.parent / f"state{suffix}"
         for made in (plan, state):
             made.mkdir(exist_ok=True)
         (plan / "plan.json").write_text(without_time(run(work, "show", "-json", "plan.out")))

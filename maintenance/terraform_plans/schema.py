@@ -1,8 +1,8 @@
 """Writes the schemas of a Terraform provider, out of what its bindings for CDK record of it.
 
-    python schema.py FOLDER OUT.json [TYPE…]
+    python schema.py DIRECTORY OUT.json [TYPE…]
 
-FOLDER is an unpacked `@cdktf/provider-aws` from npm. Its code repeats the schema attribute by
+DIRECTORY is an unpacked `@cdktf/provider-aws` from npm. Its code repeats the schema attribute by
 attribute: names, types, which of them are blocks, and what is required or computed. What it
 leaves out, defaults and attributes both optional and computed, is in `schema_more.json`, from
 the provider's documentation.
@@ -45,9 +45,9 @@ _ENTRY = (
 class Bindings:
     """The code of one resource or data source."""
 
-    def __init__(self, folder: Path) -> None:
-        self.code = (folder / "index.js").read_text()
-        self.declared = (folder / "index.d.ts").read_text()
+    def __init__(self, directory: Path) -> None:
+        self.code = (directory / "index.js").read_text()
+        self.declared = (directory / "index.d.ts").read_text()
         found = re.search(r'\.tfResourceType = "(\w+)"', self.code)
         name = re.search(r"^class (\w+) extends cdktf\.Terraform", self.code, re.M)
         assert found and name
@@ -146,11 +146,11 @@ def merge(into: dict[str, Any], more: dict[str, Any]) -> None:
 
 
 def main() -> None:
-    folder, out, *types = sys.argv[1:]
+    directory, out, *types = sys.argv[1:]
     more = json.loads(Path(__file__).with_name("schema_more.json").read_text())
     made: dict[str, Any] = {"resources": {}, "data": {}, "provider": {}}
     for name in types or TYPES:
-        bindings = Bindings(Path(folder) / "lib" / name)
+        bindings = Bindings(Path(directory) / "lib" / name)
         schema = bindings.schema()
         schema["attributes"].get("id", {})["computed"] = True
         for always in ("region", "tags_all"):

@@ -18,8 +18,8 @@ from kafkalint.readers.cloud.aws_shapes import shapes
 SIMPLE = {"integer": "number", "number": "number", "boolean": "bool"}
 
 
-def of_cloudformation(folder: Path) -> dict[str, Any]:
-    schemas = folder / "cfnlint" / "data" / "schemas"
+def of_cloudformation(directory: Path) -> dict[str, Any]:
+    schemas = directory / "cfnlint" / "data" / "schemas"
     index = json.loads((schemas / "providers" / "us-east-1.json").read_text())
     made = {}
     for kind in sorted(shapes()):

@@ -445,7 +445,7 @@ examples:
             - ./server.properties:/opt/kafka/config/server.properties
   - bad: compose
     name: a file that the image writes, mounted read-only
-    by-hand: the image takes the file from another folder
+    by-hand: the image takes the file from another directory
     text: |
       services:
         kafka:
@@ -457,7 +457,7 @@ examples:
             - ./server.properties:/opt/kafka/config/server.properties:ro
   - bad: compose
     name: the id of a ZooKeeper server, written where the server does not look for it
-    by-hand: the data lies in one of the folders
+    by-hand: the data lies in one of the directories
     files:
       compose.yml: |
         services:
@@ -488,8 +488,8 @@ examples:
             # finding: store-not-mounted
             KAFKA_ZOOKEEPER_PROTOCOL: SSL
   - bad: compose
-    name: a keystore outside the only folder where the image looks
-    by-hand: the file has to be mounted in that folder
+    name: a keystore outside the only directory where the image looks
+    by-hand: the file has to be mounted in that directory
     text: |
       services:
         kafka:
@@ -533,8 +533,8 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
   - bad: compose
-    name: a folder that the image writes to, mounted read-only
-    by-hand: the folder has more than the image needs
+    name: a directory that the image writes to, mounted read-only
+    by-hand: the directory has more than the image needs
     text: |
       services:
         kafka:

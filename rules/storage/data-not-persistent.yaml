@@ -240,7 +240,7 @@ ko:
       fix: 컨테이너의 명령에서 삭제 부분을 제거합니다.
 examples:
   - bad: compose
-    name: a folder named after the host, which is another one in the next container
+    name: a directory named after the host, which is another one in the next container
     text: |
       services:
         kafka:
@@ -267,7 +267,7 @@ examples:
           deploy: {placement: {constraints: [node.hostname == kafka-1]}}
       volumes: {data: {}}
   - good: compose
-    name: a folder named after a fixed host name
+    name: a directory named after a fixed host name
     text: |
       services:
         kafka:
@@ -280,7 +280,7 @@ examples:
             - data:/kafka
       volumes: {data: {}}
   - bad: compose
-    name: a folder named after the host, in a volume that only the image declares
+    name: a directory named after the host, in a volume that only the image declares
     text: |
       services:
         # finding: no-volume

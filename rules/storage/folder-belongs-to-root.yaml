@@ -124,7 +124,7 @@ examples:
             # finding: host-directory
             - ./data/kafka:/bitnami/kafka
   - bad: compose
-    name: a volume where the image has no folder
+    name: a volume where the image has no directory
     text: |
       services:
         kafka:

@@ -102,7 +102,7 @@ examples:
                   - name: KAFKA_ADVERTISED_LISTENERS
                     value: PLAINTEXT://$(POD_NAME).kafka:9092
   - good: kubernetes
-    name: the log directory is a folder of the volume
+    name: the log directory is a directory of the volume
     text: |
       apiVersion: apps/v1
       kind: StatefulSet
@@ -131,7 +131,7 @@ examples:
                   - name: KAFKA_ADVERTISED_LISTENERS
                     value: PLAINTEXT://$(POD_NAME).kafka:9092
   - good: kubernetes
-    name: a network file system has no such folder
+    name: a network file system has no such directory
     environment: test
     text: |
       apiVersion: apps/v1

@@ -66,7 +66,7 @@ examples:
             - kafka:/var/lib/kafka/data
       volumes: {kafka: {}, zk: {}, zklog: {}}
   - good: swarm
-    name: the same folder on two machines
+    name: the same directory on two machines
     text: |
       x-kafka: &kafka {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181"}
       services:
@@ -81,7 +81,7 @@ examples:
           volumes: ["/srv/kafka:/var/lib/kafka/data"]
           deploy: {placement: {constraints: [node.hostname == two]}}
   - good: compose
-    name: one host folder with a subfolder for each broker
+    name: one host directory with a subdirectory for each broker
     text: |
       services:
         zk: {image: "zookeeper:3.9", volumes: ["./data/zk:/data", "./data/zklog:/datalog"]}

@@ -119,7 +119,7 @@ examples:
             - ./jmx:/opt/jmx
       volumes: {certs: {}}
   - good: compose
-    name: a folder that containers exchange files by is not for the broker's data
+    name: a directory that containers exchange files by is not for the broker's data
     environment: test
     text: |
       services:

@@ -19,7 +19,7 @@ Java is not installed:
   others: ["exec: java: not found", "java: command not found", JAVA_HOME is not set]
   meaning: Kafka's scripts start the java program that JAVA_HOME or the PATH leads to.
   causes:
-    - cause: There is no Java, or JAVA_HOME names a folder without bin/java
+    - cause: There is no Java, or JAVA_HOME names a directory without bin/java
       do: Install Java 17 or later
 
 A script has the line endings of Windows:
@@ -51,7 +51,7 @@ Kafka runs on Windows:
     Kafka is not supported on Windows: it renames and deletes files that are still open, which
     Windows refuses. The broker then takes the data directory out of service.
   causes:
-    - cause: The broker runs directly on Windows, or its data is in a folder of Windows
+    - cause: The broker runs directly on Windows, or its data is in a directory of Windows
       rules: [data-on-windows]
       do: Run it in WSL 2 or Docker, with its data in a volume
     - cause: Windows 11 no longer has the program wmic, which Kafka's start script calls
@@ -65,9 +65,9 @@ The command is not found:
     - "kafka-*No such file or directory"
     - "kafka-*is not recognized as an internal or external command"
     - "kafka-*executable file not found"
-  meaning: The shell looks for Kafka's tools in the folders of PATH.
+  meaning: The shell looks for Kafka's tools in the directories of PATH.
   causes:
-    - cause: The tools are in another folder, or have another name in this image
+    - cause: The tools are in another directory, or have another name in this image
       rules: [health-check-always-fails/program-missing, health-check-always-fails/tool-path-wrong]
       do: >-
         apache/kafka has them in /opt/kafka/bin, Bitnami's image in /opt/bitnami/kafka/bin. Confluent's
@@ -87,12 +87,12 @@ Kafka's scripts for Windows fail:
     - 명령 구문이 올바르지 않습니다
   meaning: The .bat files build a long command from JAVA_HOME and Kafka's path.
   causes:
-    - cause: JAVA_HOME has quotes, a blank at its end, or leads to java.exe instead of its folder
-      do: Set it to the folder that contains bin, and Kafka's folder to a short path without blanks
+    - cause: JAVA_HOME has quotes, a blank at its end, or leads to java.exe instead of its directory
+      do: Set it to the directory that contains bin, and Kafka's directory to a short path without blanks
     - cause: Git Bash changes the paths in Kafka's options
       only: [msys, "file 'C;"]
       do: Use the .bat files in a normal Windows console, or WSL 2
-    - cause: The path of Kafka's folder is too long
+    - cause: The path of Kafka's directory is too long
       only: [input line is too long, 输入行太长, 입력 줄]
       do: Move it to a short path such as C:\kafka
 
@@ -170,11 +170,11 @@ The process may not write to its data directory:
     - Permiso denegado
     - Permissão negada
     - Отказано в доступе
-  meaning: The image runs as a user that does not own the mounted folder.
+  meaning: The image runs as a user that does not own the mounted directory.
   causes:
-    - cause: The mounted folder belongs to another user
+    - cause: The mounted directory belongs to another user
       rules: [folder-belongs-to-root]
-      do: chown -R the folder to the image's user (1000 for most, 1001 for Bitnami), or use a named volume
+      do: chown -R the directory to the image's user (1000 for most, 1001 for Bitnami), or use a named volume
     - cause: The container's own file system is read-only, and nothing is mounted at this path
       only: [Read-only file system]
       rules:
@@ -186,13 +186,13 @@ The process may not write to its data directory:
         its newer image
     - cause: The container runs as a user who may not write into the image, as on OpenShift
       only: ["cannot create directory /opt"]
-      do: Mount an empty volume at the path, or set LOG_DIR to a folder that this user may write
+      do: Mount an empty volume at the path, or set LOG_DIR to a directory that this user may write
     - cause: The script is not executable
       only: [".sh: Permission denied", "-server-start: Permission denied"]
       do: chmod +x bin/*.sh, or start it with bash
-    - cause: Java may not unpack the library for snappy into the folder for temporary files
+    - cause: Java may not unpack the library for snappy into the directory for temporary files
       only: [libsnappyjava]
-      do: Set -Dorg.xerial.snappy.tempdir or -Djava.io.tmpdir to a folder that the user may write
+      do: Set -Dorg.xerial.snappy.tempdir or -Djava.io.tmpdir to a directory that the user may write
 
 Java is too new for this version of Kafka:
   others: [Unrecognized VM option]
@@ -286,18 +286,18 @@ Kafka's start script does not find its classes:
     - Hauptklasse kafka
     - classe principale kafka
     - clase principal kafka
-  meaning: The script builds the classpath from the folders libs and bin beside it.
+  meaning: The script builds the classpath from the directories libs and bin beside it.
   causes:
     - cause: The source release was downloaded
       do: Download the binary release, kafka_2.13-VERSION.tgz
     - cause: A path has a blank in it, such as C:\Program Files
       only: [main class Files, Program Files]
       do: >-
-        Install Kafka and Java in folders without blanks, or set JAVA_HOME and CLASSPATH with their short
+        Install Kafka and Java in directories without blanks, or set JAVA_HOME and CLASSPATH with their short
         names
-    - cause: The program runs outside Kafka's own folder, or files are missing in libs
+    - cause: The program runs outside Kafka's own directory, or files are missing in libs
       only: [main class org.apache.zookeeper, main class kafka.admin, main class org.apache.kafka]
-      do: Start the script from the unpacked folder, and unpack the archive again if libs is empty
+      do: Start the script from the unpacked directory, and unpack the archive again if libs is empty
 
 The tool has other options in this version:
   others:
@@ -331,13 +331,13 @@ The command lacks an option:
       only: ["[partitions]", "[replication-factor]"]
       do: Add --partitions 1 --replication-factor 1
 
-Docker mounts a folder in the place of a file:
+Docker mounts a directory in the place of a file:
   others: [Are you trying to mount a directory onto a file, "not a directory: unknown", Is a directory]
-  meaning: If a mounted path does not exist on the host, Docker creates a folder with its name.
+  meaning: If a mounted path does not exist on the host, Docker creates a directory with its name.
   causes:
     - cause: The file does not exist at this path on the host
       do: >-
-        Delete the empty folder that Docker made, create the file, and start again; relative paths begin at
+        Delete the empty directory that Docker made, create the file, and start again; relative paths begin at
         the Compose file
 
 Docker has another object of this name, or none:
@@ -565,8 +565,8 @@ The configuration file is not found:
     - Error reading worker config
   meaning: Kafka's start script takes the path of server.properties as its last argument, after -daemon.
   causes:
-    - cause: The path is wrong from the folder where the command runs, or an option is misspelt
-      do: Give the whole path; in a container, list the folder to see whether it is mounted
+    - cause: The path is wrong from the directory where the command runs, or an option is misspelt
+      do: Give the whole path; in a container, list the directory to see whether it is mounted
 
 The data directory belongs to another cluster:
   codes: [INCONSISTENT_CLUSTER_ID]
@@ -680,7 +680,7 @@ The data directory is a volume's root, which contains lost+found:
   causes:
     - cause: log.dirs is the mount point itself
       rules: [log-dir-is-volume-root]
-      do: Use a folder below the mount point
+      do: Use a directory below the mount point
 
 The data directory is on a drive that Kafka cannot use:
   kafka: [Disk error while locking directory]
@@ -689,9 +689,9 @@ The data directory is on a drive that Kafka cannot use:
     - /.nfs0
     - Device or resource busy
     - Invalid argument*FileChannelImpl.map
-  meaning: Kafka locks its files, and renames them while they are open. Folders shared with a virtual machine and network drives cannot do that.
+  meaning: Kafka locks its files, and renames them while they are open. Directories shared with a virtual machine and network drives cannot do that.
   causes:
-    - cause: The data directory is a shared folder or a network drive
+    - cause: The data directory is a shared directory or a network drive
       rules: [network-file-system, data-on-windows]
       do: Use a local disk or a named Docker volume
 
@@ -2570,16 +2570,16 @@ The connector is not installed:
     - No suitable driver found
     - Failed to find any class that implements
     - Plugin class loader for connector
-  meaning: Kafka Connect looks for connectors only in the folders of plugin.path, and only when it starts.
+  meaning: Kafka Connect looks for connectors only in the directories of plugin.path, and only when it starts.
   causes:
-    - cause: The connector's folder is not directly below a folder of plugin.path, on every worker
+    - cause: The connector's directory is not directly below a directory of plugin.path, on every worker
       rules: [strimzi-resource-without-effect/plugin-missing]
-      do: Put all its JAR files into one folder there and restart the worker; GET /connector-plugins lists what it finds
+      do: Put all its JAR files into one directory there and restart the worker; GET /connector-plugins lists what it finds
     - cause: The JDBC driver of the database is missing, or the URL is misspelt
       only: [No suitable driver]
       do: >-
-        Put the driver's JAR file into the folder of kafka-connect-jdbc on every worker, and restart it
-    - cause: The connector's JAR file is not in a folder of plugin.path
+        Put the driver's JAR file into the directory of kafka-connect-jdbc on every worker, and restart it
+    - cause: The connector's JAR file is not in a directory of plugin.path
       only: [Plugin class loader]
       do: >-
         Put it there and restart the worker. If the connector runs nevertheless, its JAR is in the
@@ -2667,10 +2667,10 @@ The local state of Kafka Streams cannot be used:
   meaning: The directory of state.dir is damaged, full, or from an earlier form of the application.
   causes:
     - cause: The files are damaged after a crash, or come from an earlier topology
-      do: Stop the application, delete its folder below state.dir or call KafkaStreams.cleanUp(), and start it; it restores the state from Kafka
+      do: Stop the application, delete its directory below state.dir or call KafkaStreams.cleanUp(), and start it; it restores the state from Kafka
     - cause: The disk is full, or /tmp was cleaned while the application ran
       only: [No space left, NoSuchFile, No such file, /tmp/]
-      do: Set state.dir to a folder that stays, with enough space
+      do: Set state.dir to a directory that stays, with enough space
 
 Several instances of Kafka Streams share a state directory:
   others:
@@ -2726,7 +2726,7 @@ A file of the application hides the client library:
     - "cannot import name 'Producer' from 'confluent_kafka'"
   meaning: Python imports the application's own file called kafka.py instead of the library.
   causes:
-    - cause: A file or folder beside the program is named like the library
+    - cause: A file or directory beside the program is named like the library
       do: Rename it, and delete __pycache__
     - cause: The package kafka is installed, which is an abandoned version of kafka-python
       do: pip uninstall kafka && pip install kafka-python
@@ -2985,9 +2985,9 @@ Two versions of a library are mixed:
     - BrokerEndPoint cannot be cast
   meaning: A class was compiled against another version of a library than the one that Java has loaded.
   causes:
-    - cause: The classpath or a connector's folder has JAR files of several versions
+    - cause: The classpath or a connector's directory has JAR files of several versions
       do: >-
-        Keep one version of each library. In Connect, give each connector its own folder below plugin.path, and remove
+        Keep one version of each library. In Connect, give each connector its own directory below plugin.path, and remove
         older copies of it
     - cause: A very old client is in the classpath, beside a newer one or in its place
       only: [partition.assignment.strategy]
@@ -3010,7 +3010,7 @@ A class is missing:
   causes:
     - cause: A library is missing, or has another version than the code expects
       rules: [java-file-missing/class-missing]
-      do: Put the library that has the class into the classpath, or into the connector's folder
+      do: Put the library that has the class into the classpath, or into the connector's directory
     - cause: The image has no converter for Avro
       only: [AvroConverter, io/confluent/connect/avro, io.confluent.connect.avro]
       do: >-
@@ -3019,7 +3019,7 @@ A class is missing:
     - cause: The library for logins with IAM is missing, or its class is misspelt
       only: [msk.auth.iam]
       do: >-
-        Put aws-msk-iam-auth-VERSION-all.jar beside the client's libraries, such as Kafka's folder libs
+        Put aws-msk-iam-auth-VERSION-all.jar beside the client's libraries, such as Kafka's directory libs
     - cause: Spark runs without its package for Kafka, or with one for another version
       only: ["data source: kafka", org/apache/spark, spark.kafka010]
       do: >-
@@ -3027,7 +3027,7 @@ A class is missing:
         Scala and Spark that run
     - cause: Flink has no connector for Kafka
       only: [factory for identifier]
-      do: Put flink-sql-connector-kafka-VERSION.jar into Flink's folder lib, or into the job's JAR file
+      do: Put flink-sql-connector-kafka-VERSION.jar into Flink's directory lib, or into the job's JAR file
     - cause: The libraries are for different versions of Scala
       only: ["NoClassDefFoundError: scala/", "ClassNotFoundException: scala."]
       do: Take libraries whose names end in the same version, such as _2.13
@@ -3171,7 +3171,7 @@ A native library cannot be loaded:
     - cause: The image is based on Alpine, which has no glibc
       do: Use an image based on Debian or Ubuntu, or install gcompat; lz4 and gzip need neither
     - cause: /tmp is read-only or mounted with noexec
-      do: Set -Dorg.xerial.snappy.tempdir or -DZstdTempFolder to another folder
+      do: Set -Dorg.xerial.snappy.tempdir or -DZstdTempFolder to another directory
     - cause: ssl.providers names a provider that the client's OpenSSL does not have
       only: [OpenSSL provider]
       do: Remove ssl.providers, or set it to default
@@ -4092,15 +4092,15 @@ The node does not finish starting:
 
 # Connecting
 
-ZooKeeper's two folders are mixed up:
+ZooKeeper's two directories are mixed up:
   others:
     - Snapshot directory has log files
     - Log directory has snapshot files
     - No log files found to truncate
   meaning: ZooKeeper keeps snapshots in dataDir and its log in dataLogDir, and has found one in the place of the other.
   causes:
-    - cause: Both settings or volumes lead to the same folder, or were exchanged
-      do: Give each a folder of its own; to use one for both, leave dataLogDir out
+    - cause: Both settings or volumes lead to the same directory, or were exchanged
+      do: Give each a directory of its own; to use one for both, leave dataLogDir out
 
 ZooKeeper has lost its data:
   others:
@@ -4125,7 +4125,7 @@ ZooKeeper cannot read its data:
   causes:
     - cause: ZooKeeper was killed while it wrote, or the disk was full
       do: >-
-        If most of the other servers run, empty this server's folder version-2 and start it; it copies their data
+        If most of the other servers run, empty this server's directory version-2 and start it; it copies their data
     - cause: A server of version 3.4 had written no snapshot yet when it became 3.5 or later
       only: [No snapshot found]
       do: Start it once with -Dzookeeper.snapshot.trust.empty=true

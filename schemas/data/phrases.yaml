@@ -1115,7 +1115,7 @@ why.unknown-error:
   en: No known error is in this text.
   ko: 알려진 오류가 없는 텍스트입니다.
 why.no-deployment:
-  en: "No Kafka deployment was found to look for these causes: name its folder, or give --bootstrap for a running cluster."
+  en: "No Kafka deployment was found to look for these causes: name its directory, or give --bootstrap for a running cluster."
   ko: 원인을 찾아볼 Kafka 구성이 없습니다. 폴더를 지정하거나 실행 중인 클러스터라면 --bootstrap을 지정하세요.
 
 # The diagram of the HTML report

@@ -6,7 +6,7 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from folders import commit, write
+from directories import commit, write
 
 from kafkalint.audit import (
     Options,

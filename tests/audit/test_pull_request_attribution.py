@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import commit, git, write
+from directories import commit, git, write
 
 from kafkalint.cli import run
 

@@ -29,14 +29,14 @@ RULE = "env-var-not-mapped"
 pytestmark = pytest.mark.parametrize("image", IMAGES)
 
 
-def findings(folder: Path, image: str, variables: Iterable[str]) -> dict[str, Finding]:
+def findings(directory: Path, image: str, variables: Iterable[str]) -> dict[str, Finding]:
     """What the rule says of a container with these variables, by the variable."""
     lines = [f"services:\n  kafka:\n    image: {image}\n    environment:"]
     written = sorted(set(variables))
     lines += [f"      {name}: told" for name in written]
-    (folder / "compose.yml").write_text("\n".join(lines), encoding="utf-8")
+    (directory / "compose.yml").write_text("\n".join(lines), encoding="utf-8")
     options = audit.Options(select=(RULE,))
-    report = audit.audit_paths([str(folder / "compose.yml")], options)
+    report = audit.audit_paths([str(directory / "compose.yml")], options)
     assert report.clusters, "a broker was seen"
     return {written[finding.locations[0].line - 5]: finding for finding in report.findings}
 

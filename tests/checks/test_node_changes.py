@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import commit, git, write
+from directories import commit, git, write
 
 from kafkalint.cli import run
 
@@ -189,9 +189,9 @@ def test_change_has_exactly_its_effects(
     expected: str,
 ) -> None:
     assert old in FILES[name]
-    folder = tree({name: FILES[name]})
+    directory = tree({name: FILES[name]})
     commit()
-    write(folder, {name: FILES[name].replace(old, new)})
+    write(directory, {name: FILES[name].replace(old, new)})
     git("add", "-A")
     run(["check", "--since", "HEAD", "--env", "production", "--format", "json", "--select", RULES])
     output = capsys.readouterr().out

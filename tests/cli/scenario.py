@@ -14,7 +14,7 @@
     === stderr
     ...
 
-A file is written before the `run` below it, and `copy FOLDER` copies one of the checkout.
+A file is written before the `run` below it, and `copy DIRECTORY` copies one of the checkout.
 `status`, `stdout` and `stderr` belong to the `run` above them; what is left out is 0 and
 empty. `{version}` stands for kafkalint's version.
 """
@@ -30,7 +30,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint import __version__
 from kafkalint.cli import run
@@ -50,7 +50,7 @@ class Run:
     stdin: str = ""
     environment: dict[str, str] = field(default_factory=dict)
     files: dict[str, str] = field(default_factory=dict)
-    folders: list[str] = field(default_factory=list)
+    directories: list[str] = field(default_factory=list)
 
 
 @dataclass
@@ -88,7 +88,7 @@ class Scenario:
         runs: list[Run] = []
         stdin, environment = "", {}
         files: dict[str, str] = {}
-        folders: list[str] = []
+        directories: list[str] = []
         for kind, argument, body in self.sections:
             if kind == "environment":
                 name, _, value = argument.partition("=")
@@ -96,14 +96,23 @@ class Scenario:
             elif kind == "file":
                 files[argument] = body
             elif kind == "copy":
-                folders.append(argument)
+                directories.append(argument)
             elif kind == "stdin":
                 stdin = body
             elif kind == "run":
                 runs.append(
-                    Run(argument, 0, "", "", stdin, environment, files=files, folders=folders)
+                    Run(
+                        argument,
+                        0,
+                        "",
+                        "",
+                        stdin,
+                        environment,
+                        files=files,
+                        directories=directories,
+                    )
                 )
-                files, folders = {}, []
+                files, directories = {}, []
             elif kind == "status":
                 runs[-1].status = int(argument)
             elif kind == "stdout":
@@ -117,8 +126,8 @@ def carry_out(
     wanted: Run, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> Run:
     """What the command of `wanted` really says in the working directory."""
-    for folder in wanted.folders:
-        shutil.copytree(CHECKOUT / folder, ".", dirs_exist_ok=True)
+    for directory in wanted.directories:
+        shutil.copytree(CHECKOUT / directory, ".", dirs_exist_ok=True)
     write(Path(), wanted.files)
     program, *arguments = shlex.split(wanted.command)
     assert program == "kafkalint"

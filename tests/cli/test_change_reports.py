@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import commit, git, write
+from directories import commit, git, write
 
 from kafkalint import reporters
 from kafkalint.audit.examples import audit_example

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import commit, git
+from directories import commit, git
 from jsonschema import Draft202012Validator
 
 from kafkalint.audit.configuration import Configuration
@@ -77,19 +77,19 @@ class TestPlace:
     def test_file_outside_the_repository_is_not_read(
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:
-        folder = tree(FILE)
+        directory = tree(FILE)
         git("init", "-q")
-        (folder.parent / ".kafkalint.yaml").write_text(self.CONFIG)
+        (directory.parent / ".kafkalint.yaml").write_text(self.CONFIG)
         assert len(severities(report())) > 1
 
     def test_link_out_of_the_repository_is_refused(
         self, tree: Tree, capsys: pytest.CaptureFixture[str]
     ) -> None:
-        folder = tree(FILE)
-        (folder.parent / "elsewhere.yaml").write_text(self.CONFIG)
-        (folder / ".kafkalint.yaml").symlink_to("../elsewhere.yaml")
+        directory = tree(FILE)
+        (directory.parent / "elsewhere.yaml").write_text(self.CONFIG)
+        (directory / ".kafkalint.yaml").symlink_to("../elsewhere.yaml")
         assert run(["check"]) == 2
-        assert "outside the checked folder" in capsys.readouterr().err
+        assert "outside the checked directory" in capsys.readouterr().err
 
     def test_no_config_and_config(self, tree: Tree, report: Callable[..., Any]) -> None:
         tree({**FILE, ".kafkalint.yaml": self.CONFIG, "ci.yaml": f"ignore: [{RULE}]\n"})
@@ -117,7 +117,9 @@ class TestKeys:
         tree({**FILE, ".kafkalint.yaml": f"severity: {{{name}: low}}\n"})
         assert severities(report("--select", RULE)) == {RULE: "low"}
 
-    def test_exclude_starts_from_its_folder(self, tree: Tree, report: Callable[..., Any]) -> None:
+    def test_exclude_starts_from_its_directory(
+        self, tree: Tree, report: Callable[..., Any]
+    ) -> None:
         tree({**FILE, "old/server.properties": BROKER, ".kafkalint.yaml": "exclude: [/old/]\n"})
         assert [cluster["files"] for cluster in report()["clusters"]] == [[*FILE]]
         assert report("old/server.properties")["clusters"] == []
@@ -144,9 +146,9 @@ class TestKeys:
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:
         rule = "quorum-shared-failure-domain"
-        folder = tree(FILE)
+        directory = tree(FILE)
         assert rule not in severities(report())
-        (folder / ".kafkalint.yaml").write_text("zones: {a: [kafka-1], b: [kafka-2, '*-3']}\n")
+        (directory / ".kafkalint.yaml").write_text("zones: {a: [kafka-1], b: [kafka-2, '*-3']}\n")
         (finding,) = (each for each in report()["findings"] if each["rule"] == rule)
         assert finding["message"].endswith("2 of 3 voters in zone b.")
 
@@ -154,26 +156,26 @@ class TestKeys:
     def test_alerts_watch_clusters_elsewhere(
         self, tree: Tree, report: Callable[..., Any], place: str
     ) -> None:
-        folder = tree({**FILE, "ops/alerts/kafka.yml": ALERTS})
+        directory = tree({**FILE, "ops/alerts/kafka.yml": ALERTS})
         git("init", "-q")
         assert "alert-missing-consumer-lag" not in severities(report("kafka"))
-        (folder / ".kafkalint.yaml").write_text(f"alerts: [{place}]\n")
+        (directory / ".kafkalint.yaml").write_text(f"alerts: [{place}]\n")
         assert "alert-missing-consumer-lag" in severities(report("kafka"))
         assert "alert-missing-offline-partitions" not in severities(report("kafka"))
 
     def test_alerts_elsewhere_are_fixed(self, tree: Tree) -> None:
-        folder = tree({**FILE, "ops/a.yml": ALERTS, ".kafkalint.yaml": "alerts: [ops]\n"})
+        directory = tree({**FILE, "ops/a.yml": ALERTS, ".kafkalint.yaml": "alerts: [ops]\n"})
         git("init", "-q")
         run(["fix", "kafka", "--write", "--select", "monitoring"])
-        assert "KafkaUnderReplicatedPartitions" in (folder / "ops/a.yml").read_text()
+        assert "KafkaUnderReplicatedPartitions" in (directory / "ops/a.yml").read_text()
 
     def test_alerts_outside_the_repository_need_the_user(
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:
-        folder = tree({**FILE, ".kafkalint.yaml": "alerts: [../monitoring]\n"})
+        directory = tree({**FILE, ".kafkalint.yaml": "alerts: [../monitoring]\n"})
         git("init", "-q")
-        (folder.parent / "monitoring").mkdir()
-        (folder.parent / "monitoring/kafka.yml").write_text(ALERTS)
+        (directory.parent / "monitoring").mkdir()
+        (directory.parent / "monitoring/kafka.yml").write_text(ALERTS)
         result = report("kafka")
         assert "alert-missing-consumer-lag" not in severities(result)
         assert [each["path"] for each in result["notices"]] == ["../monitoring"]
@@ -188,15 +190,15 @@ class TestKeys:
         tree({".kafkalint.yaml": entry})
         (notice,) = report()["notices"]
         assert notice["message"] == "suppression without effect: there is no such finding"
-        assert report("kafka")["notices"] == []  # it may be for another folder
+        assert report("kafka")["notices"] == []  # it may be for another directory
 
     def test_mandatory_rule_cannot_be_suppressed(
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:
         accepted = f"# kafkalint: ignore-file[{RULE}] load test\n{BROKER}"
-        folder = tree({"server.properties": accepted})
+        directory = tree({"server.properties": accepted})
         assert report("--select", RULE)["findings"][0]["suppressed"] == "load test"
-        (folder / ".kafkalint.yaml").write_text(f"mandatory: [{RULE}]\n")
+        (directory / ".kafkalint.yaml").write_text(f"mandatory: [{RULE}]\n")
         assert report("--select", RULE)["findings"][0]["suppressed"] is None
 
     def test_own_rules_have_to_be_in_the_repository(
@@ -263,9 +265,9 @@ class TestRevision:
 
     @pytest.fixture
     def base(self, tree: Tree) -> Path:
-        folder = tree({**FILE, ".kafkalint.yaml": f"select: [{RULE}]\n"})
+        directory = tree({**FILE, ".kafkalint.yaml": f"select: [{RULE}]\n"})
         commit()
-        return folder
+        return directory
 
     @pytest.mark.parametrize("path", [".kafkalint.yaml", "kafka/.kafkalint.yaml"])
     def test_changed_or_new_file_silences_nothing(
@@ -291,9 +293,9 @@ class TestRevision:
         kafka = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    environment:\n"
         address = "      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://{}:9092\n"
         port = "    ports: ['9092:9092']\n"
-        folder = tree({"demo/compose.yml": kafka + address.format("kafka.example.com") + port})
+        directory = tree({"demo/compose.yml": kafka + address.format("kafka.example.com") + port})
         commit()
-        (folder / "demo/compose.yml").write_text(kafka + address.format("localhost") + port)
+        (directory / "demo/compose.yml").write_text(kafka + address.format("localhost") + port)
         assert report()["clusters"][0]["environment"] == "development"
         (notice,) = report("--suppressions-from", "HEAD")["notices"]
         assert notice["kind"] == "unreadable"
@@ -322,7 +324,7 @@ class TestRevision:
     def test_own_rules_may_be_a_submodule(
         self, base: Path, report: Callable[..., Any], checkout: Path
     ) -> None:
-        """The base has an empty folder in its place."""
+        """The base has an empty directory in its place."""
         document = (checkout / "docs/writing-a-rule.md").read_text(encoding="utf-8")
         file = base / "kafka-rules/topics-appear-by-accident.yaml"
         file.parent.mkdir()

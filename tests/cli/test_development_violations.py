@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import commit
+from directories import commit
 
 from kafkalint.cli import run
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli import run
-from tests.support.folders import write
+from tests.support.directories import write
 
 Command = Callable[[str, Mapping[str, str]], tuple[str, str]]
 

@@ -102,6 +102,6 @@ def test_existing_file_is_kept(tree: Tree, capsys: pytest.CaptureFixture[str]) -
 
 
 def test_without_a_cluster_nothing_is_written(tree: Tree) -> None:
-    folder = tree({"notes.yml": "a: 1\n"})
+    directory = tree({"notes.yml": "a: 1\n"})
     assert run(["init"]) == 3
-    assert not (folder / ".kafkalint.yaml").exists()
+    assert not (directory / ".kafkalint.yaml").exists()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, audit_paths
 

@@ -7,7 +7,7 @@ import sys
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from folders import git
+from directories import git
 from lsprotocol import types
 from pygls.lsp.client import LanguageClient
 
@@ -39,14 +39,14 @@ class Editor(LanguageClient):
                 return [*said.diagnostics]
 
 
-async def _session(folder: Path) -> None:
-    file, configuration = folder / "server.properties", folder / ".kafkalint.yaml"
+async def _session(directory: Path) -> None:
+    file, configuration = directory / "server.properties", directory / ".kafkalint.yaml"
     document = types.TextDocumentIdentifier(file.as_uri())
     editor = Editor()
     await editor.start_io(sys.executable, "-m", "kafkalint", "lsp")
     capabilities = types.ClientCapabilities()
     await editor.initialize_async(
-        types.InitializeParams(capabilities=capabilities, root_uri=folder.as_uri())
+        types.InitializeParams(capabilities=capabilities, root_uri=directory.as_uri())
     )
 
     text = BROKER.format(isr=3)  # what is on the disk is fine
@@ -92,11 +92,11 @@ async def _session(folder: Path) -> None:
 def test_editor_shows_findings_explanations_and_fixes(
     tree: Callable[[Mapping[str, str]], Path],
 ) -> None:
-    folder = tree(
+    directory = tree(
         {"server.properties": BROKER.format(isr=2), ".kafkalint.yaml": f"select: [{RULE}]\n"}
     )
     git("init", "-q")
-    asyncio.run(asyncio.wait_for(_session(folder), 300))  # one that hangs
+    asyncio.run(asyncio.wait_for(_session(directory), 300))  # one that hangs
 
 
 async def _rules_on_opening(file: Path) -> set[object]:
@@ -115,12 +115,12 @@ async def _rules_on_opening(file: Path) -> set[object]:
 def test_low_violations_in_development_get_no_diagnostic(
     tree: Callable[[Mapping[str, str]], Path],
 ) -> None:
-    folder = tree(
+    directory = tree(
         {
             "server.properties": BROKER.format(isr=1) + "\nnum.partitions=many\n",
             ".kafkalint.yaml": "environments: {development: [server.properties]}\n"
             "select: [guide, invalid-value]\n",
         }
     )
-    opening = _rules_on_opening(folder / "server.properties")
+    opening = _rules_on_opening(directory / "server.properties")
     assert asyncio.run(asyncio.wait_for(opening, 300)) == {"invalid-value"}

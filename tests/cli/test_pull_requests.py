@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import commit, git, write
+from directories import commit, git, write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
@@ -125,22 +125,22 @@ def status(*options: str) -> int:
 def test_lines_that_java_passes_over_hide_no_broker(
     tree: Tree, path: str, before: bytes, after: bytes
 ) -> None:
-    folder = tree({"deploy/compose.yml": encrypted(COMPOSE)})
+    directory = tree({"deploy/compose.yml": encrypted(COMPOSE)})
     commit()
-    (folder / "new").mkdir()
-    (folder / path).write_bytes(before + opened(BROKER).encode() + after)
+    (directory / "new").mkdir()
+    (directory / path).write_bytes(before + opened(BROKER).encode() + after)
     git("add", "-A")
 
     assert is_reported(path)
 
 
 def test_line_endings_take_no_file_out_of_its_deployment(tree: Tree) -> None:
-    folder = tree({"main.tf": encrypted(MSK)})
+    directory = tree({"main.tf": encrypted(MSK)})
     commit()
-    override = folder / "main_override.tf"
+    override = directory / "main_override.tf"
     override.write_bytes(b'# mixed\r\nvariable "encryption" { default = "PLAINTEXT" }\n')
     git("add", "-A")
-    write(folder, {".gitattributes": "main_override.tf text eol=crlf\n"})
+    write(directory, {".gitattributes": "main_override.tf text eol=crlf\n"})
     git("add", ".gitattributes")
     override.unlink()
     git("checkout", "--", override.name)
@@ -151,11 +151,11 @@ def test_line_endings_take_no_file_out_of_its_deployment(tree: Tree) -> None:
 def test_new_file_that_a_step_wrote_over_makes_the_check_incomplete(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    folder = tree({"main.tf": encrypted(MSK)})
+    directory = tree({"main.tf": encrypted(MSK)})
     commit()
-    write(folder, {"new/compose.yml": ""})
+    write(directory, {"new/compose.yml": ""})
     git("add", "-A")
-    write(folder, {"new/compose.yml": encrypted(COMPOSE)})
+    write(directory, {"new/compose.yml": encrypted(COMPOSE)})
 
     assert run(["check", "--since", "HEAD", "--select", RULE, *BASE]) == 3
     assert "differs from what Git tracks" in capsys.readouterr().out
@@ -170,9 +170,9 @@ def test_new_file_that_a_step_wrote_over_makes_the_check_incomplete(
     ids=["blanks as separators", "few settings and a foreign one"],
 )
 def test_unusual_properties_hide_no_broker(tree: Tree, text: str) -> None:
-    folder = tree({"deploy/compose.yml": encrypted(COMPOSE)})
+    directory = tree({"deploy/compose.yml": encrypted(COMPOSE)})
     commit()
-    write(folder, {"new/server.properties": text})
+    write(directory, {"new/server.properties": text})
     git("add", "-A")
 
     assert is_reported("new/server.properties")
@@ -187,11 +187,11 @@ def test_byte_order_mark_does_not_silently_cost_a_setting(
 ) -> None:
     text = f"{first}ssl.client.auth=required\n{encrypted(BROKER)}num.io.threads={{{{ threads }}}}\n"
     mount = "    volumes: [./mounted:/mnt/shared/config/server.properties]\n"
-    folder = tree({name: text if name.endswith(".j2") else text.replace("{{ threads }}", "8")})
+    directory = tree({name: text if name.endswith(".j2") else text.replace("{{ threads }}", "8")})
     if name == "mounted":
-        write(folder, {"compose.yml": COMPOSE.partition("    environment")[0] + mount})
+        write(directory, {"compose.yml": COMPOSE.partition("    environment")[0] + mount})
     commit()
-    (folder / name).write_text((folder / name).read_text(), encoding=encoding)
+    (directory / name).write_text((directory / name).read_text(), encoding=encoding)
 
     assert status(*BASE) == 3
     assert "without a byte order mark" in " ".join(capsys.readouterr().out.split())
@@ -200,10 +200,10 @@ def test_byte_order_mark_does_not_silently_cost_a_setting(
 @pytest.mark.parametrize("name", ["orders", "orders/server.properties"])
 def test_link_from_production_is_judged_for_production(tree: Tree, name: str) -> None:
     environments = "environments: {production: [/prod/], development: [/dev/]}\n"
-    folder = tree({".kafkalint.yaml": environments, "prod/compose.yml": encrypted(COMPOSE)})
+    directory = tree({".kafkalint.yaml": environments, "prod/compose.yml": encrypted(COMPOSE)})
     commit()
-    write(folder, {"dev/orders/server.properties": opened(BROKER)})
-    link = folder / "prod" / name
+    write(directory, {"dev/orders/server.properties": opened(BROKER)})
+    link = directory / "prod" / name
     link.parent.mkdir(exist_ok=True)
     link.symlink_to(f"{'../' * (name.count('/') + 1)}dev/{name}")
     git("add", "-A")
@@ -215,19 +215,19 @@ def test_link_from_production_is_judged_for_production(tree: Tree, name: str) ->
     ("name", "line"), [("ci.tfvars", 'encryption = "{}"\n'), ("ci.env", "encryption={}\n")]
 )
 def test_changed_var_file_does_not_excuse_itself(tree: Tree, name: str, line: str) -> None:
-    folder = tree({"main.tf": encrypted(MSK), name: line.format("TLS")})
+    directory = tree({"main.tf": encrypted(MSK), name: line.format("TLS")})
     commit()
     assert status(*BASE, "--var-file", name) == 0
 
-    write(folder, {name: line.format("PLAINTEXT")})
+    write(directory, {name: line.format("PLAINTEXT")})
 
     assert status(*BASE, "--var-file", name) == 1
 
 
 def test_untracked_var_file_counts_for_the_base_too(tree: Tree) -> None:
-    folder = tree({"main.tf": encrypted(MSK)})
+    directory = tree({"main.tf": encrypted(MSK)})
     commit()
-    write(folder, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
+    write(directory, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
 
     assert run(["check", "--select", RULE, "--var-file", "ci.tfvars"]) == 1
     assert status(*BASE, "--var-file", "ci.tfvars") == 0
@@ -237,24 +237,24 @@ def test_untracked_var_file_counts_for_the_base_too(tree: Tree) -> None:
 def test_no_file_reads_the_var_file_that_a_step_wrote(
     tree: Tree, capsys: pytest.CaptureFixture[str], is_committed: bool
 ) -> None:
-    folder = tree({"main.tf": encrypted(MSK), **({"ci.tfvars": ""} if is_committed else {})})
+    directory = tree({"main.tf": encrypted(MSK), **({"ci.tfvars": ""} if is_committed else {})})
     commit()
     pieces = 'replace(file("ci.tfvars"), "/[^a-z0-9]/", "")'
-    write(folder, {"main.tf": opened(MSK).replace('"orders"\n', f"{pieces}\n")})
+    write(directory, {"main.tf": opened(MSK).replace('"orders"\n', f"{pieces}\n")})
     git("add", "-A")
-    write(folder, {"ci.tfvars": 'db_password = "x-hunter2-x"\n'})
+    write(directory, {"ci.tfvars": 'db_password = "x-hunter2-x"\n'})
 
     run(["check", "--format", "json", *BASE, "--var-file", "ci.tfvars"])
 
     assert "hunter2" not in capsys.readouterr().out
 
 
-def test_new_link_does_not_choose_the_folder_of_the_base(tree: Tree) -> None:
+def test_new_link_does_not_choose_the_directory_of_the_base(tree: Tree) -> None:
     files = {"deploy/compose.yml": encrypted(COMPOSE), "other/compose.yml": opened(COMPOSE)}
-    folder = tree(files)
+    directory = tree(files)
     commit()
     git("rm", "-qr", "deploy")
-    (folder / "deploy").symlink_to("other")
+    (directory / "deploy").symlink_to("other")
     git("add", "-A")
 
     assert status(*BASE, "deploy") in FAILED
@@ -270,21 +270,21 @@ def test_helpers_of_a_chart_are_no_broker(tree: Tree) -> None:
 def test_link_to_an_untracked_file_shows_nothing(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    folder = tree({"deploy/compose.yml": encrypted(COMPOSE), ".gitignore": "private\n"})
+    directory = tree({"deploy/compose.yml": encrypted(COMPOSE), ".gitignore": "private\n"})
     commit()
-    write(folder, {"private/compose.yml": opened(COMPOSE)})
-    (folder / "deploy/compose.yml").unlink()
-    (folder / "deploy/compose.yml").symlink_to("../private/compose.yml")
+    write(directory, {"private/compose.yml": opened(COMPOSE)})
+    (directory / "deploy/compose.yml").unlink()
+    (directory / "deploy/compose.yml").symlink_to("../private/compose.yml")
     assert status(*BASE) == 3
     assert RULE not in capsys.readouterr().out
 
 
 def test_old_plan_hides_nothing(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
-    folder = tree({"prod/main.tf": encrypted(MSK), "prod/plan.json": json.dumps(PLAN)})
+    directory = tree({"prod/main.tf": encrypted(MSK), "prod/plan.json": json.dumps(PLAN)})
     commit()
-    write(folder, {"prod/main.tf": encrypted(MSK) + "# The cluster of all orders\n"})
+    write(directory, {"prod/main.tf": encrypted(MSK) + "# The cluster of all orders\n"})
     assert status(*BASE) == 0
-    write(folder, {"prod/main.tf": opened(MSK)})
+    write(directory, {"prod/main.tf": opened(MSK)})
     assert status() == 0
     assert status(*BASE) in FAILED
 
@@ -313,9 +313,9 @@ def test_other_changes_are_no_findings(
     before: Mapping[str, str],
     after: Mapping[str, str],
 ) -> None:
-    folder = tree({**before, "other/server.properties": encrypted(BROKER)})
+    directory = tree({**before, "other/server.properties": encrypted(BROKER)})
     commit()
-    write(folder, after)
+    write(directory, after)
     git("add", "-A")
     assert status(*BASE) == 0
 
@@ -364,13 +364,13 @@ def test_values_in_files_beside_a_template_count(
     name = "compose.yml" if template.startswith("services") else "main.tf"
     name = "template.yaml" if template is TEMPLATE_OF_AWS else name
     safe, open_to_all = ("SSL", "PLAINTEXT") if name == "compose.yml" else ("TLS", "PLAINTEXT")
-    folder = tree({name: template, path: values % safe})
+    directory = tree({name: template, path: values % safe})
     commit()
-    write(folder, {"README.md": "Orders"})
+    write(directory, {"README.md": "Orders"})
     assert status(*BASE) == 0
-    write(folder, {path: values % open_to_all})
+    write(directory, {path: values % open_to_all})
     assert status(*BASE) == 1
-    write(folder, {path: f"{values % open_to_all}\0"})  # which the tool may read all the same
+    write(directory, {path: f"{values % open_to_all}\0"})  # which the tool may read all the same
     assert status(*BASE) == 3
 
 
@@ -387,11 +387,13 @@ STARTED = COMPOSE.format("SSL") + "    volumes: [./conf:/conf]\n    command: {}\
 )
 def test_copied_configuration_counts(tree: Tree, command: str) -> None:
     script = f"sh -c '{command}; exec /opt/kafka/bin/kafka-server-start.sh /tmp/b.properties'"
-    folder = tree({"compose.yml": STARTED.format(script), "conf/a.properties": encrypted(BROKER)})
+    directory = tree(
+        {"compose.yml": STARTED.format(script), "conf/a.properties": encrypted(BROKER)}
+    )
     commit()
-    write(folder, {"README.md": "Orders"})
+    write(directory, {"README.md": "Orders"})
     assert status(*BASE) == 0
-    write(folder, {"conf/a.properties": opened(BROKER)})
+    write(directory, {"conf/a.properties": opened(BROKER)})
     assert status(*BASE) == 1
 
 
@@ -411,23 +413,23 @@ def test_variable_that_only_the_base_uses_is_not_shown(
     tree: Tree, capsys: pytest.CaptureFixture[str], form: str
 ) -> None:
     topic = 'variable "customer" {}\nresource "kafka_topic" "a" { name = var.customer }\n'
-    folder = tree({"main.tf": encrypted(MSK) + topic})
+    directory = tree({"main.tf": encrypted(MSK) + topic})
     commit()
-    write(folder, {"main.tf": encrypted(MSK), "a.tfvars": 'customer = "takeover.example"\n'})
+    write(directory, {"main.tf": encrypted(MSK), "a.tfvars": 'customer = "takeover.example"\n'})
     options = ("--select", "changes", "--var-file", "a.tfvars", "--format", form)
     assert status(*BASE, *options) == 1
     assert "takeover" not in capsys.readouterr().out
 
 
 def test_renamed_broker_keeps_its_old_findings(tree: Tree) -> None:
-    folder = tree({"compose.yml": opened(COMPOSE)})
+    directory = tree({"compose.yml": opened(COMPOSE)})
     commit()
     command = ["check", "--env", "production", *BASE, "--since", "HEAD"]
     command += ["--ignore", "data-left-behind"]  # The renamed container holds its data.
     renamed = opened(COMPOSE).replace("  kafka:\n", "  broker:\n")
-    write(folder, {"compose.yml": renamed})
+    write(directory, {"compose.yml": renamed})
     assert run(command) == 0
-    write(folder, {"compose.yml": f"{renamed}    ports: ['9092:9092']\n"})
+    write(directory, {"compose.yml": f"{renamed}    ports: ['9092:9092']\n"})
     assert run(command) == 1
 
 
@@ -457,17 +459,17 @@ def test_a_new_broker_may_be_like_all_others(
         return text.replace("node.id=1", f"node.id={number}").replace("-1.ex", f"-{number}.ex")
 
     first, second = numbered(1, opened(BROKER)), numbered(2, others(BROKER))
-    folder = tree({"server.properties": first, "server2.properties": second})
+    directory = tree({"server.properties": first, "server2.properties": second})
     commit()
-    write(folder, {new: numbered(3, opened(BROKER))})
+    write(directory, {new: numbered(3, opened(BROKER))})
     assert status("--select", "data-left-behind") == expected
 
 
 def test_a_newer_release_is_no_fault_where_the_old_one_gets_no_fixes(tree: Tree) -> None:
     """The old one's vulnerabilities were not even listed."""
-    folder = tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "3.7.0")})
+    directory = tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "3.7.0")})
     commit()
-    write(folder, {"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.3.1")})
+    write(directory, {"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.3.1")})
     rules = ("--select", "kafka-version-unsupported", "--select", "kafka-version-vulnerable")
     command = ["check", "--env", "production", "--fail-on", "low", *rules]
     assert run(command) == 1
@@ -476,11 +478,11 @@ def test_a_newer_release_is_no_fault_where_the_old_one_gets_no_fixes(tree: Tree)
 
 def test_accepted_listener_may_not_be_opened(tree: Tree) -> None:
     internal = opened(STRIMZI).replace("loadbalancer", "internal")
-    folder = tree({"deploy/kafka.yaml": internal})
+    directory = tree({"deploy/kafka.yaml": internal})
     commit()
-    write(folder, {"deploy/kafka.yaml": f"# The cluster of all orders\n{internal}"})
+    write(directory, {"deploy/kafka.yaml": f"# The cluster of all orders\n{internal}"})
     assert status(*BASE) == 0
-    write(folder, {"deploy/kafka.yaml": opened(STRIMZI)})
+    write(directory, {"deploy/kafka.yaml": opened(STRIMZI)})
     assert status(*BASE) == 1
 
 
@@ -493,9 +495,9 @@ def test_accepted_listener_may_not_be_opened(tree: Tree) -> None:
     ],
 )
 def test_only_services_of_jobs_are_spared_as_a_workflows(tree: Tree, path: str, text: str) -> None:
-    folder = tree({"old/server.properties": encrypted(BROKER)})
+    directory = tree({"old/server.properties": encrypted(BROKER)})
     commit()
-    write(folder, {path: opened(text)})
+    write(directory, {path: opened(text)})
     git("add", "-A")
     assert status(*BASE, "--env", "production") == 1
 
@@ -514,17 +516,17 @@ def test_link_that_cannot_be_followed_shows_nothing_that_a_step_wrote(
     tree: Tree, capsys: pytest.CaptureFixture[str], way: str
 ) -> None:
     """A step writes to credentials.json, which is a link to the base's script."""
-    folder = tree({"deploy.sh": "true\n", "server.properties": encrypted(BROKER)})
+    directory = tree({"deploy.sh": "true\n", "server.properties": encrypted(BROKER)})
     commit()
     if way == "long":
         way = "/".join(["a" * 250] * 16 + ["b" * 60])
         Path(way).parent.mkdir(parents=True)
         Path(way).symlink_to("../" * 16 + "deploy.sh")
-    (folder / "credentials.json").symlink_to(way)
+    (directory / "credentials.json").symlink_to(way)
     nodes = 'broker_node_group_info { instance_type = file("deploy.sh") }'
-    write(folder, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
+    write(directory, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
     git("add", "-A")
-    write(folder, {"deploy.sh": "of-the-runner"})
+    write(directory, {"deploy.sh": "of-the-runner"})
 
     run(["check", *BASE, "--format", "json"])
 
@@ -539,17 +541,17 @@ def test_file_for_production_is_judged_where_a_local_broker_mounts_it(tree: Tree
 
 
 def test_comment_for_a_script_does_not_stand_for_a_setting(tree: Tree) -> None:
-    folder = tree({"server.properties": encrypted(BROKER)})
+    directory = tree({"server.properties": encrypted(BROKER)})
     commit()
     comment = "#init#listener.security.protocol.map=CLIENTS:SSL,CONTROLLER:SSL\n"
-    write(folder, {"server.properties": opened(BROKER) + comment})
+    write(directory, {"server.properties": opened(BROKER) + comment})
     assert status(*BASE) in FAILED
 
 
 def test_chart_has_no_values_that_it_ignores(tree: Tree) -> None:
-    folder = tree(OWN_CHART)
+    directory = tree(OWN_CHART)
     commit()
-    write(folder, {"c/.helmignore": "values.yaml\n"})
+    write(directory, {"c/.helmignore": "values.yaml\n"})
     git("add", "-A")
     assert status(*BASE) == 1
 
@@ -557,23 +559,23 @@ def test_chart_has_no_values_that_it_ignores(tree: Tree) -> None:
 def test_link_among_own_rules_shows_no_file_of_the_runner(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    directory = tree({"compose.yml": encrypted(COMPOSE)})
     commit()
-    (folder / "rules").mkdir()
-    (folder / "rules/a.yaml").symlink_to("../config.json")
+    (directory / "rules").mkdir()
+    (directory / "rules/a.yaml").symlink_to("../config.json")
     git("add", "-A")
-    write(folder, {"config.json": '{"auths": "of-the-runner"}\n'})
+    write(directory, {"config.json": '{"auths": "of-the-runner"}\n'})
     assert status(*BASE, "--rules", "rules") == 2
     assert "of-the-runner" not in "".join(capsys.readouterr())
 
 
 @pytest.mark.parametrize("target", ["fd", "rendered.yaml"])
 def test_new_link_does_not_silently_hide_what_a_step_rendered(tree: Tree, target: str) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    directory = tree({"compose.yml": encrypted(COMPOSE)})
     commit()
-    (folder / "notes.md").symlink_to(target)
+    (directory / "notes.md").symlink_to(target)
     git("add", "-A")
-    write(folder, {"rendered.yaml": opened(STRIMZI)})
+    write(directory, {"rendered.yaml": opened(STRIMZI)})
     assert status(*BASE) == 3
 
 
@@ -581,14 +583,16 @@ def test_untracked_override_is_not_laid_over_a_file_of_the_pull_request(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """Its script would make topics of the words of the override's command."""
-    folder = tree({"README.md": "Shop"})
+    directory = tree({"README.md": "Shop"})
     commit()
     service = "  cache:\n    image: apache/kafka:4.1.0\n    volumes: ['./a.sh:/a.sh']\n"
     service += "    entrypoint: sh /a.sh for t in\n"
     loop = "do kafka-topics.sh --bootstrap-server kafka:9092 --create --replication-factor 3"
-    write(folder, {"compose.yml": opened(COMPOSE) + service, "a.sh": f"{loop} --topic $t; done\n"})
+    write(
+        directory, {"compose.yml": opened(COMPOSE) + service, "a.sh": f"{loop} --topic $t; done\n"}
+    )
     git("add", "-A")
-    write(folder, {"compose.override.yml": f"{OVERRIDE}  cache:\n    command: of-the-runner\n"})
+    write(directory, {"compose.override.yml": f"{OVERRIDE}  cache:\n    command: of-the-runner\n"})
 
     run(["check", *BASE, "--env", "production", "--format", "json"])
 
@@ -598,30 +602,30 @@ def test_untracked_override_is_not_laid_over_a_file_of_the_pull_request(
 @pytest.mark.parametrize(
     "bare", [{}, {"HEAD": "ref: refs/heads/a\n", "objects/a": "", "refs/a": ""}]
 )
-def test_check_in_a_subfolder_knows_its_base_and_its_changes(
+def test_check_in_a_subdirectory_knows_its_base_and_its_changes(
     tree: Tree,
     capsys: pytest.CaptureFixture[str],
     monkeypatch: pytest.MonkeyPatch,
     bare: Mapping[str, str],
 ) -> None:
-    folder = tree({"infra/kafka/server.properties": encrypted(BROKER)}) / "infra"
+    directory = tree({"infra/kafka/server.properties": encrypted(BROKER)}) / "infra"
     commit()
-    write(folder, {"kafka/server.properties": f"{encrypted(BROKER)}# more\n", **bare})
+    write(directory, {"kafka/server.properties": f"{encrypted(BROKER)}# more\n", **bare})
     git("add", "-A")
-    monkeypatch.chdir(folder)
+    monkeypatch.chdir(directory)
     assert run(["check", *BASE, "--select", RULE, "--format", "markdown"]) == 0
     assert "No base" not in capsys.readouterr().out
-    write(folder, {"kafka/server.properties": opened(BROKER)})
+    write(directory, {"kafka/server.properties": opened(BROKER)})
     assert run(["check", *BASE, "--select", RULE]) == 1
 
 
 def test_link_to_the_repository_does_not_drop_its_configuration(tree: Tree) -> None:
     configuration = 'environments: {production: ["**"]}\n'
-    folder = tree({".kafkalint.yaml": configuration, "deploy/notes.md": "Shop"})
+    directory = tree({".kafkalint.yaml": configuration, "deploy/notes.md": "Shop"})
     commit()
     git("rm", "-rq", "deploy")
-    (folder / "deploy").symlink_to(".")
-    write(folder, {"demo/server.properties": opened(BROKER)})
+    (directory / "deploy").symlink_to(".")
+    write(directory, {"demo/server.properties": opened(BROKER)})
     git("add", "-A")
     assert status(*BASE, "deploy") == 1
 
@@ -629,14 +633,14 @@ def test_link_to_the_repository_does_not_drop_its_configuration(tree: Tree) -> N
 def test_link_that_a_step_has_removed_shows_nothing_that_it_wrote(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    folder = tree({"labels.yml": "a: b\n"})
+    directory = tree({"labels.yml": "a: b\n"})
     commit()
-    (folder / "token.txt").symlink_to("labels.yml")
+    (directory / "token.txt").symlink_to("labels.yml")
     nodes = 'broker_node_group_info { instance_type = file("labels.yml") }'
-    write(folder, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
+    write(directory, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
     git("add", "-A")
-    write(folder, {"token.txt": "of-the-runner"})
-    (folder / "token.txt").unlink()
+    write(directory, {"token.txt": "of-the-runner"})
+    (directory / "token.txt").unlink()
 
     run(["check", *BASE, "--format", "json"])
 
@@ -650,11 +654,11 @@ def test_link_that_a_step_has_removed_shows_nothing_that_it_wrote(
 def test_variable_of_the_workflow_is_not_shown_as_a_path(
     tree: Tree, capsys: pytest.CaptureFixture[str], use: str, variable: str
 ) -> None:
-    folder = tree({"README.md": "Shop"})
+    directory = tree({"README.md": "Shop"})
     commit()
-    write(folder, {"compose.yml": f"{encrypted(COMPOSE)}    {use}\n"})
+    write(directory, {"compose.yml": f"{encrypted(COMPOSE)}    {use}\n"})
     git("add", "-A")
-    write(folder, {"ci.env": f"{variable}\n"})
+    write(directory, {"ci.env": f"{variable}\n"})
 
     run(["check", *BASE, "--var-file", "ci.env", "--format", "json"])
 
@@ -667,9 +671,9 @@ def test_variable_of_the_workflow_is_not_shown_as_a_path(
 def test_link_can_put_a_broker_of_development_into_production(
     tree: Tree, link: str, target: str
 ) -> None:
-    folder = tree({"demo/server.properties": opened(BROKER)})
+    directory = tree({"demo/server.properties": opened(BROKER)})
     commit()
-    (folder / link).symlink_to(target)
+    (directory / link).symlink_to(target)
     git("add", "-A")
     assert status(*BASE) == 1
 
@@ -684,10 +688,10 @@ def test_clusters_that_share_a_module_do_not_excuse_each_other(tree: Tree) -> No
     module = encrypted(MSK).replace(
         "var.encryption", 'var.encryption == "TLS" ? "TLS" : "PLAINTEXT"'
     )
-    folder = tree({"modules/a/main.tf": module, **callers, **secure})
+    directory = tree({"modules/a/main.tf": module, **callers, **secure})
     commit()
     assert status(*BASE) == 0
-    write(folder, {"c/main.tf": calling("../modules/a", "PLAINTEXT")})
+    write(directory, {"c/main.tf": calling("../modules/a", "PLAINTEXT")})
     assert status(*BASE) == 1
 
 
@@ -695,12 +699,12 @@ def test_clusters_that_share_a_module_do_not_excuse_each_other(tree: Tree) -> No
 def test_var_file_is_not_shown_in_base64(
     tree: Tree, capsys: pytest.CaptureFixture[str], path: str, read: str
 ) -> None:
-    folder = tree({"ci.sh": "given=\n"})
+    directory = tree({"ci.sh": "given=\n"})
     commit()
     shown = encrypted(MSK).replace('= "orders"', f"= base64encode(jsonencode({read}))")
-    write(folder, {"main.tf": f'{shown}variable "given" {{}}\n'})
+    write(directory, {"main.tf": f'{shown}variable "given" {{}}\n'})
     git("add", "-A")
-    write(folder, {path: 'given="of-the-runner&more"\n'})
+    write(directory, {path: 'given="of-the-runner&more"\n'})
 
     run(["check", *BASE, "--var-file", path, "--format", "json"])
 
@@ -732,11 +736,11 @@ def test_expressions_learn_no_text_of_a_var_file(
     tree: Tree, capsys: pytest.CaptureFixture[str], value: str, read: str, use: str
 ) -> None:
     named = encrypted(MSK).replace('= "orders"', "= " + use.replace("%s", read))
-    folder = tree({"main.tf": named + GIVEN})
+    directory = tree({"main.tf": named + GIVEN})
     commit()
     names = []
     for secret in ("Winter-Garden", "Winter-Meadow"):
-        write(folder, {"ci.tfvars": f"given = {value.replace('Winter-Garden', secret)}\n"})
+        write(directory, {"ci.tfvars": f"given = {value.replace('Winter-Garden', secret)}\n"})
         run(["check", *BASE, "--var-file", "ci.tfvars", "--format", "json"])
         names.append(json.loads(capsys.readouterr().out)["clusters"][0]["name"])
 
@@ -744,11 +748,11 @@ def test_expressions_learn_no_text_of_a_var_file(
 
 
 def test_var_file_still_says_what_describes_a_cluster(tree: Tree) -> None:
-    folder = tree({"README.md": "Shop"})
+    directory = tree({"README.md": "Shop"})
     commit()
-    write(folder, {"main.tf": encrypted(MSK)})
+    write(directory, {"main.tf": encrypted(MSK)})
     git("add", "-A")
-    write(folder, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
+    write(directory, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
     assert status(*BASE, "--var-file", "ci.tfvars") == 1
 
 
@@ -785,13 +789,13 @@ Resources:
 def test_report_is_the_same_whatever_text_the_workflow_gives(
     tree: Tree, capsys: pytest.CaptureFixture[str], files: dict[str, str]
 ) -> None:
-    folder = tree({"README.md": "Shop"})
+    directory = tree({"README.md": "Shop"})
     commit()
-    write(folder, files)
+    write(directory, files)
     git("add", "-A")
     reports = []
     for secret in ("a:Winter-Garden,b:c", "a:Winter-Meadow,b:c"):
-        write(folder, {"ci.env": f"given={secret}\n"})
+        write(directory, {"ci.env": f"given={secret}\n"})
         run(["check", *BASE, "--var-file", "ci.env", "--format", "json"])
         reports.append(json.loads(capsys.readouterr().out))
 
@@ -817,19 +821,19 @@ OF_DATA = ("check", *BASE, "--select", "data-left-behind,resource-replaced")
 def test_data_is_left_behind_in_a_renamed_file_too(
     tree: Tree, path: str, new_path: str, text: str, new_text: str
 ) -> None:
-    folder = tree({path: text})
+    directory = tree({path: text})
     commit()
-    (folder / path).unlink()
-    write(folder, {new_path: new_text})
+    (directory / path).unlink()
+    write(directory, {new_path: new_text})
     git("add", "-A")
     assert run([*OF_DATA]) == 1
 
 
 def test_cluster_for_development_takes_over_no_data_of_production(tree: Tree) -> None:
-    folder = tree({"prod/compose.yml": STORED})
+    directory = tree({"prod/compose.yml": STORED})
     commit()
     decoy = {"dev/compose.yml": f"name: prod\n{STORED}"}
-    write(folder, {"prod/compose.yml": STORED.replace("old:", "new:"), **decoy})
+    write(directory, {"prod/compose.yml": STORED.replace("old:", "new:"), **decoy})
     git("add", "-A")
     assert run([*OF_DATA]) == 1
 
@@ -844,11 +848,11 @@ def test_cluster_for_development_takes_over_no_data_of_production(tree: Tree) ->
 def test_linked_file_is_judged_with_the_values_beside_the_link(
     tree: Tree, name: str, text: str, values: str, opening: str
 ) -> None:
-    folder = tree({f"shared/{name}": text, f"prod/{values}": ""})
-    (folder / "prod" / name).symlink_to(f"../shared/{name}")
+    directory = tree({f"shared/{name}": text, f"prod/{values}": ""})
+    (directory / "prod" / name).symlink_to(f"../shared/{name}")
     commit()
     assert status(*BASE) == 0
-    write(folder, {f"prod/{values}": opening})
+    write(directory, {f"prod/{values}": opening})
     assert status(*BASE) == 1
 
 
@@ -859,37 +863,37 @@ def test_link_for_production_is_judged_where_the_path_of_its_target_says_nothing
     tree: Tree, link: str, target: str
 ) -> None:
     text = opened(COMPOSE).replace("kafka.example.com", "localhost")
-    folder = tree({"kafka/compose.yml": text})
+    directory = tree({"kafka/compose.yml": text})
     commit()
-    (folder / link).parent.mkdir(exist_ok=True)
-    (folder / link).symlink_to(target)
+    (directory / link).parent.mkdir(exist_ok=True)
+    (directory / link).symlink_to(target)
     git("add", "-A")
     assert status(*BASE) == 1
 
 
 def test_var_file_of_other_variables_leaves_the_values_for_production(tree: Tree) -> None:
-    folder = tree({"main.tf": encrypted(MSK), "ci.env": "IMAGE_TAG=1.2.3\n"})
+    directory = tree({"main.tf": encrypted(MSK), "ci.env": "IMAGE_TAG=1.2.3\n"})
     commit()
-    write(folder, {"prod.tfvars": 'encryption = "PLAINTEXT"\n'})
+    write(directory, {"prod.tfvars": 'encryption = "PLAINTEXT"\n'})
     git("add", "-A")
     assert status(*BASE, "--var-file", "ci.env") == 1
 
 
 def test_empty_unit_does_not_switch_off_the_values_for_production(tree: Tree) -> None:
-    folder = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
+    directory = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
     commit()
-    write(folder, {"infra/prod.tfvars": 'encryption = "PLAINTEXT"\n'})
+    write(directory, {"infra/prod.tfvars": 'encryption = "PLAINTEXT"\n'})
     git("add", "-A")
     assert status(*BASE) == 1
 
 
 def test_unit_cannot_find_a_file_that_git_does_not_track(tree: Tree) -> None:
     inputs = 'inputs = { encryption = find_in_parent_folders("key.json") == "" ? "" : "PLAINTEXT" }'
-    folder = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
+    directory = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
     commit()
-    write(folder, {"infra/terragrunt.hcl": inputs})
+    write(directory, {"infra/terragrunt.hcl": inputs})
     without = status(*BASE)
-    write(folder, {"key.json": "{}"})
+    write(directory, {"key.json": "{}"})
     assert status(*BASE) == without
 
 
@@ -944,9 +948,9 @@ def with_port(port: str) -> str:
 def test_only_a_met_requirement_that_becomes_unknown_makes_the_check_incomplete(
     tree: Tree, capsys: pytest.CaptureFixture[str], rule: str, earlier: str, now: str, expected: int
 ) -> None:
-    folder = tree({"prod/compose.yml": earlier})
+    directory = tree({"prod/compose.yml": earlier})
     commit()
-    write(folder, {"prod/compose.yml": now})
+    write(directory, {"prod/compose.yml": now})
     git("add", "-A")
     assert run(["check", "--since", "HEAD", *BASE, "--select", rule]) == expected
     assert not expected or re.search(r"prod/compose.yml:\d+: ", capsys.readouterr().out)
@@ -955,9 +959,9 @@ def test_only_a_met_requirement_that_becomes_unknown_makes_the_check_incomplete(
 def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree) -> None:
     topic = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata:\n  name: a\n"
     topic += "  labels: {strimzi.io/cluster: orders}\nspec: {partitions: 1}\n"
-    folder = tree({"prod/topic.yaml": topic})
+    directory = tree({"prod/topic.yaml": topic})
     commit()
-    write(folder, {"prod/topic.yaml": topic.replace("1}", "2}")})
+    write(directory, {"prod/topic.yaml": topic.replace("1}", "2}")})
     git("add", "-A")
     assert run(["check", "--since", "HEAD", "--select", "data-left-behind"]) == 0
 
@@ -972,9 +976,9 @@ def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree) -> None:
     ],
 )
 def test_variables_of_ansible_count_in_each_layout(tree: Tree, path: str) -> None:
-    folder = tree({**TEMPLATE, path: "protocol: SSL\n"})
+    directory = tree({**TEMPLATE, path: "protocol: SSL\n"})
     commit()
-    write(folder, {path: "protocol: PLAINTEXT\n"})
+    write(directory, {path: "protocol: PLAINTEXT\n"})
     assert status(*BASE) == 1
 
 
@@ -990,9 +994,9 @@ def test_variables_of_ansible_count_in_each_layout(tree: Tree, path: str) -> Non
 def test_file_that_ansible_prefers_is_not_overlooked(
     tree: Tree, earlier: str, stronger: str
 ) -> None:
-    folder = tree({**TEMPLATE, earlier: "protocol: SSL\n"})
+    directory = tree({**TEMPLATE, earlier: "protocol: SSL\n"})
     commit()
-    write(folder, {stronger: '{"protocol": "PLAINTEXT"}\n'})
+    write(directory, {stronger: '{"protocol": "PLAINTEXT"}\n'})
     git("add", "-A")
     assert status(*BASE) == 3
 
@@ -1020,9 +1024,9 @@ SAM_YAML = "{deploy: {parameters: {parameter_overrides: %s}}}\n"
 def test_parameters_of_cloudformation_count_however_they_are_written(
     tree: Tree, path: str, values: str
 ) -> None:
-    folder = tree({"template.yaml": TEMPLATE_OF_AWS, path: values % "TLS"})
+    directory = tree({"template.yaml": TEMPLATE_OF_AWS, path: values % "TLS"})
     commit()
-    write(folder, {path: values % "PLAINTEXT"})
+    write(directory, {path: values % "PLAINTEXT"})
     assert status(*BASE) == 1
 
 
@@ -1063,17 +1067,17 @@ spec:
 def test_values_of_one_release_count_beside_those_of_others(
     tree: Tree, others: dict[str, str], path: str, text: str, expected: int
 ) -> None:
-    folder = tree({**OWN_CHART, **others, path: text})
+    directory = tree({**OWN_CHART, **others, path: text})
     commit()
-    write(folder, {path: text.replace("true", "false")})
+    write(directory, {path: text.replace("true", "false")})
     assert status(*BASE) == expected
 
 
 def test_argo_drops_the_text_of_values_for_their_object(tree: Tree) -> None:
     text = RELEASE_OF_KAFKA.replace("valuesObject: {tls: true}", "values: 'tls: true'")
-    folder = tree({**OWN_CHART, "c/values.yaml": "tls: false\n", "apps/a.yaml": text})
+    directory = tree({**OWN_CHART, "c/values.yaml": "tls: false\n", "apps/a.yaml": text})
     commit()
-    write(folder, {"apps/a.yaml": f"{text}      valuesObject: {{team: data}}\n"})
+    write(directory, {"apps/a.yaml": f"{text}      valuesObject: {{team: data}}\n"})
     assert status(*BASE) == 1
 
 
@@ -1082,28 +1086,31 @@ def test_flux_takes_no_values_from_another_namespace(tree: Tree) -> None:
     release += "  valuesFrom: [{kind: ConfigMap, name: kafka}]\n"
     values = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kafka, namespace: %s}\n"
     values += "data: {values.yaml: 'tls: %s'}\n"
-    folder = tree({**OWN_CHART, "apps/b.yaml": release, "apps/c.yaml": values % ("shop", "true")})
+    directory = tree(
+        {**OWN_CHART, "apps/b.yaml": release, "apps/c.yaml": values % ("shop", "true")}
+    )
     commit()
     write(
-        folder, {"apps/a.yaml": values % ("bank", "true"), "apps/c.yaml": values % ("shop", "no")}
+        directory,
+        {"apps/a.yaml": values % ("bank", "true"), "apps/c.yaml": values % ("shop", "no")},
     )
     git("add", "-A")
     assert status(*BASE) == 1
 
 
 def test_helm_installs_texts_but_for_its_notes(tree: Tree) -> None:
-    folder = tree(OWN_CHART)
+    directory = tree(OWN_CHART)
     commit()
     for name, expected in (("NOTES.txt", 0), ("more.txt", 1)):
-        write(folder, {f"c/templates/{name}": opened(STRIMZI).replace("orders", "more")})
+        write(directory, {f"c/templates/{name}": opened(STRIMZI).replace("orders", "more")})
         assert status() == expected
 
 
 def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
-    folder = tree({**TEMPLATE, "roles/kafka/defaults/main.yml": "protocol: SSL\n"})
+    directory = tree({**TEMPLATE, "roles/kafka/defaults/main.yml": "protocol: SSL\n"})
     commit()
-    write(folder, {"roles/kafka/defaults/main.yml": "protocol: PLAINTEXT\n"})
-    write(folder, {"roles/kafka/group_vars/all.yml": "protocol: SSL\n"})
+    write(directory, {"roles/kafka/defaults/main.yml": "protocol: PLAINTEXT\n"})
+    write(directory, {"roles/kafka/group_vars/all.yml": "protocol: SSL\n"})
     git("add", "-A")
     assert status(*BASE) == 1
 
@@ -1124,9 +1131,9 @@ def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
 def test_values_for_another_environment_hide_no_default(
     tree: Tree, path: str, text: str, safe: str, others: dict[str, str]
 ) -> None:
-    folder = tree({path: text, **others})
+    directory = tree({path: text, **others})
     commit()
-    write(folder, {path: text.replace(safe, f"{safe[:-3]}PLAINTEXT")})
+    write(directory, {path: text.replace(safe, f"{safe[:-3]}PLAINTEXT")})
     # A file that names no environment may be for production, so the value is unknown.
     assert status(*BASE) == (3 if ".env.template" in others else 1)
 
@@ -1151,10 +1158,10 @@ EXTENDED = OVERRIDE.replace("    env", "    extends: {file: a/base.yml, service:
 def test_variable_of_the_shell_replaces_what_secures_a_broker(
     tree: Tree, files: dict[str, str], value: str
 ) -> None:
-    folder = tree(files)
+    directory = tree(files)
     commit()
     path, text = next(iter(files.items()))
-    write(folder, {path: f"{text}      {AUTHORIZER}:{value}\n"})
+    write(directory, {path: f"{text}      {AUTHORIZER}:{value}\n"})
     assert status(*BASE, "--env", "production", "--select", "authorizer-missing") == 3
 
 
@@ -1168,9 +1175,9 @@ def test_variable_of_the_shell_replaces_what_secures_a_broker(
     ],
 )
 def test_name_of_a_variable_is_read_as_java_reads_the_key(tree: Tree, name: str) -> None:
-    folder = tree({"compose.yml": AUTHORIZED})
+    directory = tree({"compose.yml": AUTHORIZED})
     commit()
-    write(folder, {"compose.yml": f'{AUTHORIZED}      "{name}": "true"\n'})
+    write(directory, {"compose.yml": f'{AUTHORIZED}      "{name}": "true"\n'})
     assert status(*BASE, "--env", "production", "--select", "allow-everyone-if-no-acl") == 1
 
 
@@ -1188,9 +1195,9 @@ def test_msk_is_judged_whatever_its_number_of_brokers(tree: Tree, number: str) -
 
 
 def test_cluster_that_loses_all_brokers_is_not_passed(tree: Tree) -> None:
-    folder = tree({"prod/server.properties": encrypted(BROKER)})
+    directory = tree({"prod/server.properties": encrypted(BROKER)})
     commit()
-    write(folder, {"prod/server.properties": encrypted(BROKER).replace("broker,", "")})
+    write(directory, {"prod/server.properties": encrypted(BROKER).replace("broker,", "")})
     assert status(*BASE) == 3
 
 

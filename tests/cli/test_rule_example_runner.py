@@ -46,14 +46,14 @@ ALL = {
 
 
 @pytest.fixture
-def folder(tmp_path: Path) -> str:
+def directory(tmp_path: Path) -> str:
     (tmp_path / "two-partitions.yaml").write_text(RULE, encoding="utf-8")
     return str(tmp_path)
 
 
 @pytest.fixture
-def rule(folder: str) -> Rule:
-    (rule,) = catalogue.custom_rules(folder, {})
+def rule(directory: str) -> Rule:
+    (rule,) = catalogue.custom_rules(directory, {})
     return rule
 
 
@@ -74,34 +74,34 @@ def rule(folder: str) -> Rule:
     ],
 )
 def test_example_is_compared_with_its_expected_result(
-    rule: Rule, folder: str, verdict: str, line: str, expected: list[str]
+    rule: Rule, directory: str, verdict: str, line: str, expected: list[str]
 ) -> None:
     example = rule.examples[0]._replace(
         verdict=verdict,
         files={"server.properties": f"node.id=1\nprocess.roles=broker\n{ALL[line]}\n"},
     )
-    faults = examples.faults(rule, example, (folder,))
+    faults = examples.faults(rule, example, (directory,))
     assert len(faults) == len(expected)
     for fault, start in zip(faults, expected, strict=True):
         assert fault.startswith(start)
 
 
-def test_the_first_line_can_be_marked(rule: Rule, folder: str) -> None:
+def test_the_first_line_can_be_marked(rule: Rule, directory: str) -> None:
     text = "# finding:\nnum.partitions=1\nnode.id=1\nprocess.roles=broker\n"
     example = rule.examples[1]._replace(files={"server.properties": text})
-    assert examples.faults(rule, example, (folder,)) == []
+    assert examples.faults(rule, example, (directory,)) == []
 
 
-def test_example_without_a_cluster_is_invalid(rule: Rule, folder: str) -> None:
+def test_example_without_a_cluster_is_invalid(rule: Rule, directory: str) -> None:
     example = rule.examples[0]._replace(files={"server.properties": "hello=world\n"})
-    assert "no cluster was found" in examples.faults(rule, example, (folder,))
+    assert "no cluster was found" in examples.faults(rule, example, (directory,))
 
 
-def test_several_files_and_one_to_check(rule: Rule, folder: str) -> None:
+def test_several_files_and_one_to_check(rule: Rule, directory: str) -> None:
     text = "node.id={}\nprocess.roles=broker\nnum.partitions={}\n"
     files = {"a/server.properties": text.format(1, 1), "b/server.properties": text.format(2, 6)}
     example = rule.examples[0]._replace(files=files, check="b/server.properties")
-    assert examples.faults(rule, example, (folder,)) == []
+    assert examples.faults(rule, example, (directory,)) == []
 
 
 SNAPSHOT = """\
@@ -127,7 +127,7 @@ brokers:
 )
 def test_a_snapshot_is_judged_as_a_running_cluster(
     rule: Rule,
-    folder: str,
+    directory: str,
     verdict: str,
     partitions: int,
     finds: tuple[str, ...],
@@ -137,7 +137,7 @@ def test_a_snapshot_is_judged_as_a_running_cluster(
     example = rule.examples[0]._replace(
         verdict=verdict, files={examples.SNAPSHOT: text}, finds=finds
     )
-    faults = examples.faults(rule, example, (folder,))
+    faults = examples.faults(rule, example, (directory,))
     assert len(faults) == len(expected)
     for fault, start in zip(faults, expected, strict=True):
         assert fault.startswith(start)

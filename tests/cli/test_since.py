@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import commit, git
+from directories import commit, git
 
 from kafkalint.cli import run
 
@@ -16,14 +16,16 @@ BROKER = """\
   {name}:
     image: apache/kafka:4.1.0
     environment:
-      KAFKA_LOG_DIRS: {folder}
+      KAFKA_LOG_DIRS: {directory}
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
 """
 
 
-def compose(**folders: str) -> str:
+def compose(**directories: str) -> str:
     """Brokers with their log directories."""
-    brokers = (BROKER.format(name=name, folder=folder) for name, folder in folders.items())
+    brokers = (
+        BROKER.format(name=name, directory=directory) for name, directory in directories.items()
+    )
     return "services:\n" + "".join(brokers)
 
 
@@ -34,10 +36,10 @@ def check(*arguments: str) -> int:
 @pytest.fixture
 def project(tree: Tree) -> Path:
     """A branch of main, which has one finding."""
-    folder = tree({"infra/compose.yml": compose(kafka1="/tmp/kafka")})
+    directory = tree({"infra/compose.yml": compose(kafka1="/tmp/kafka")})
     commit()
     git("checkout", "-qb", "more-brokers")
-    return folder
+    return directory
 
 
 def test_findings_of_main_are_not_new(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -85,7 +87,7 @@ def test_what_main_has_fixed_since_is_not_new(project: Path) -> None:
 
 
 @pytest.mark.parametrize("path", ["infra", "infra/compose.yml", "."])
-def test_it_works_in_folders_with_a_configuration(
+def test_it_works_in_directories_with_a_configuration(
     project: Path, monkeypatch: pytest.MonkeyPatch, path: str
 ) -> None:
     (project / ".kafkalint.yaml").write_text("environments: {production: [/infra/]}\n")
@@ -134,7 +136,7 @@ def test_missing_commit_hides_nothing(
 
 def test_module_that_two_clusters_share_is_not_new(tree: Tree) -> None:
     module = 'module "{}" {{\n  source = "./kafka"\n}}\n'
-    folder = tree(
+    directory = tree(
         {
             "main.tf": module.format("orders") + module.format("payments"),
             "kafka/main.tf": 'resource "aws_msk_cluster" "kafka" {\n  kafka_version = "3.5.1"\n}\n',
@@ -143,7 +145,7 @@ def test_module_that_two_clusters_share_is_not_new(tree: Tree) -> None:
     commit()
     options = ("--fail-on", "medium", "--select", "kafka-version-unsupported", "--since", "HEAD")
     assert run(["check", *options]) == 0
-    with (folder / "main.tf").open("a") as file:
+    with (directory / "main.tf").open("a") as file:
         file.write(module.format("returns"))
     assert run(["check", *options]) == 1
 
@@ -155,8 +157,8 @@ def test_finding_superseded_in_the_base_is_not_new(tree: Tree) -> None:
         "      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://0.0.0.0:9092\n"
     )
     rules = "advertised-listener-unusable,image-refuses-to-start"
-    folder = tree({"compose.yml": compose})
+    directory = tree({"compose.yml": compose})
     commit()
-    (folder / "compose.yml").write_text(f"{compose}      KAFKA_ZOOKEEPER_CONNECT: zk:2181\n")
+    (directory / "compose.yml").write_text(f"{compose}      KAFKA_ZOOKEEPER_CONNECT: zk:2181\n")
     assert run(["check", "--select", rules]) == 1
     assert run(["check", "--select", rules, "--since", "HEAD"]) == 0

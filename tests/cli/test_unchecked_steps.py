@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
-from folders import commit, write
+from directories import commit, write
 
 from kafkalint.cli import run
 

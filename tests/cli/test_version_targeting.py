@@ -66,7 +66,7 @@ BITNAMI = {"KAFKA_CFG_PROCESS_ROLES": "broker,controller", "KAFKA_CFG_NODE_ID": 
 
 
 @pytest.fixture
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.chdir(tmp_path)
     for name in ("KAFKALINT_KAFKA_VERSION", "KAFKALINT_RULES"):
         monkeypatch.delenv(name, raising=False)
@@ -74,9 +74,9 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def write(folder: Path, **files: str) -> None:
+def write(directory: Path, **files: str) -> None:
     for name, text in files.items():
-        (folder / name.replace("__", ".")).write_text(text, encoding="utf-8")
+        (directory / name.replace("__", ".")).write_text(text, encoding="utf-8")
 
 
 def node(version: str | None = None) -> Node:
@@ -86,9 +86,9 @@ def node(version: str | None = None) -> Node:
     return found
 
 
-def judged(folder: Path, version: str | None = None) -> Report:
+def judged(directory: Path, version: str | None = None) -> Report:
     """The report of one rule, about a setting whose default changed."""
-    house = folder / "house"
+    house = directory / "house"
     house.mkdir(exist_ok=True)
     (house / "one-thread-recovers.yaml").write_text(RULE, encoding="utf-8")
     options = audit.Options(
@@ -118,19 +118,19 @@ class TestSources:
         ],
     )
     def test_the_tag_of_an_image(
-        self, folder: Path, image: str, variables: dict[str, str], kafka: str
+        self, directory: Path, image: str, variables: dict[str, str], kafka: str
     ) -> None:
-        write(folder, compose__yml=compose(image, **variables))
+        write(directory, compose__yml=compose(image, **variables))
         assert node().version.data == kafka
 
-    def test_the_value_points_at_the_tag(self, folder: Path) -> None:
-        write(folder, compose__yml=compose("apache/kafka:4.1.1", **KRAFT))
+    def test_the_value_points_at_the_tag(self, directory: Path) -> None:
+        write(directory, compose__yml=compose("apache/kafka:4.1.1", **KRAFT))
         [place] = node().version.origins
         assert (place.path, place.line) == ("compose.yml", 3)
 
-    def test_the_image_that_a_project_builds_on(self, folder: Path) -> None:
+    def test_the_image_that_a_project_builds_on(self, directory: Path) -> None:
         write(
-            folder,
+            directory,
             Dockerfile="FROM apache/kafka:3.8.1\nENV KAFKA_NODE_ID=1\n",
             compose__yml="services:\n  kafka:\n    build: .\n    environment:\n"
             "      KAFKA_PROCESS_ROLES: broker,controller\n",
@@ -148,43 +148,43 @@ class TestSources:
         ],
     )
     def test_sources_without_version_information(
-        self, folder: Path, image: str, reason: str
+        self, directory: Path, image: str, reason: str
     ) -> None:
-        write(folder, compose__yml=compose(image, **KRAFT))
+        write(directory, compose__yml=compose(image, **KRAFT))
         version = node().version
         assert version.is_unknown
         assert reason in version.reason
 
-    def test_custom_file_does_not_determine_the_version(self, folder: Path) -> None:
-        write(folder, server__properties=OWN)
+    def test_custom_file_does_not_determine_the_version(self, directory: Path) -> None:
+        write(directory, server__properties=OWN)
         assert not node().version.is_known
 
-    def test_supplied_version_overrides_the_image_tag(self, folder: Path) -> None:
-        write(folder, compose__yml=compose("apache/kafka:3.9.0", **KRAFT))
+    def test_supplied_version_overrides_the_image_tag(self, directory: Path) -> None:
+        write(directory, compose__yml=compose("apache/kafka:3.9.0", **KRAFT))
         told = node("4.1").version
         assert (told.data, told.provenance) == ("4.1", Provenance.SUPPLIED)
-        write(folder, compose__yml=compose("apache/kafka:latest", **KRAFT))
+        write(directory, compose__yml=compose("apache/kafka:latest", **KRAFT))
         assert node("4.1").version.data == "4.1"
 
     def test_version_option_overrides_its_environment_variable(
         self,
-        folder: Path,
+        directory: Path,
         monkeypatch: pytest.MonkeyPatch,
         capsys: pytest.CaptureFixture[str],
     ) -> None:
-        write(folder, server__properties=OWN)
+        write(directory, server__properties=OWN)
         monkeypatch.setenv("KAFKALINT_KAFKA_VERSION", "3.8.1")
         run(["check", "--fail-on", "never"])
         assert "· Kafka 3.8 ·" in capsys.readouterr().out
         run(["check", "--fail-on", "never", "--kafka-version", "4.0"])
         assert "· Kafka 4.0 ·" in capsys.readouterr().out
 
-    def test_nonexistent_version(self, folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
-        write(folder, server__properties=OWN)
+    def test_nonexistent_version(self, directory: Path, capsys: pytest.CaptureFixture[str]) -> None:
+        write(directory, server__properties=OWN)
         assert run(["check", "--kafka-version", "9.9"]) == 2
         assert "is not a known Apache Kafka version" in capsys.readouterr().err
 
-    def test_nodes_of_several_versions_are_each_judged_as_theirs(self, folder: Path) -> None:
+    def test_nodes_of_several_versions_are_each_judged_as_theirs(self, directory: Path) -> None:
         services = "services:\n"
         for number, tag in ((1, "3.9.0"), (2, "4.0.0")):
             services += (
@@ -192,8 +192,8 @@ class TestSources:
                 f"      KAFKA_NODE_ID: {number}\n      KAFKA_PROCESS_ROLES: broker,controller\n"
                 "      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093,2@kafka-2:9093\n"
             )
-        write(folder, compose__yml=services)
-        report = judged(folder)
+        write(directory, compose__yml=services)
+        report = judged(directory)
         assert [finding.subject for finding in report.findings] == ["broker kafka-1"]
         assert [said.subject for said in report.passed] == ["broker kafka-2"]
         assert nodes.kafka_version(report.clusters[0]).is_unknown
@@ -202,9 +202,9 @@ class TestSources:
 class TestAgreement:
     """Where the version is not known, all supported ones that have the setting must agree."""
 
-    def test_a_default_that_changed_is_left_undecided(self, folder: Path) -> None:
-        write(folder, server__properties=OWN)
-        report = judged(folder)
+    def test_a_default_that_changed_is_left_undecided(self, directory: Path) -> None:
+        write(directory, server__properties=OWN)
+        report = judged(directory)
         assert not report.findings
         [said] = report.undecided
         assert "the default changed between Kafka 3.9 and 4.0" in said.reason
@@ -212,25 +212,25 @@ class TestAgreement:
 
     @pytest.mark.parametrize(("version", "findings"), [("2.8", 1), ("3.9", 1), ("4.0", 0)])
     def test_supplied_version_resolves_a_version_dependent_default(
-        self, folder: Path, version: str, findings: int
+        self, directory: Path, version: str, findings: int
     ) -> None:
-        write(folder, server__properties=OWN)
-        report = judged(folder, version)
+        write(directory, server__properties=OWN)
+        report = judged(directory, version)
         assert len(report.findings) == findings
         assert not report.undecided
 
-    def test_image_tag_resolves_a_version_dependent_default(self, folder: Path) -> None:
-        write(folder, compose__yml=compose("apache/kafka:3.9.0", **KRAFT))
-        assert len(judged(folder).findings) == 1
-        write(folder, compose__yml=compose("apache/kafka:4.0.0", **KRAFT))
-        assert not judged(folder).findings
+    def test_image_tag_resolves_a_version_dependent_default(self, directory: Path) -> None:
+        write(directory, compose__yml=compose("apache/kafka:3.9.0", **KRAFT))
+        assert len(judged(directory).findings) == 1
+        write(directory, compose__yml=compose("apache/kafka:4.0.0", **KRAFT))
+        assert not judged(directory).findings
 
-    def test_a_written_value_needs_no_version(self, folder: Path) -> None:
-        write(folder, server__properties=f"{OWN}{CHANGED}=1\n")
-        assert len(judged(folder).findings) == 1
+    def test_a_written_value_needs_no_version(self, directory: Path) -> None:
+        write(directory, server__properties=f"{OWN}{CHANGED}=1\n")
+        assert len(judged(directory).findings) == 1
 
-    def test_a_default_that_all_of_them_share_is_known(self, folder: Path) -> None:
-        write(folder, server__properties=OWN)
+    def test_a_default_that_all_of_them_share_is_known(self, directory: Path) -> None:
+        write(directory, server__properties=OWN)
         value = effective(node(), "min.insync.replicas")
         assert (value.data, value.provenance) == (1, Provenance.KAFKA)
 
@@ -251,8 +251,8 @@ class TestAgreement:
                 assert (agreed.is_absent, agreed.data) == (said[0].is_absent, said[0].data), key
         assert disputed > (0 if scope == "topic" else 3)
 
-    def test_a_version_beyond_the_newest_that_is_known(self, folder: Path) -> None:
+    def test_a_version_beyond_the_newest_that_is_known(self, directory: Path) -> None:
         """An image of tomorrow is judged as the newest Kafka of today."""
-        write(folder, compose__yml=compose("apache/kafka:5.7.0", **KRAFT))
+        write(directory, compose__yml=compose("apache/kafka:5.7.0", **KRAFT))
         assert node().version.data == "5.7"
-        assert not judged(folder).findings
+        assert not judged(directory).findings

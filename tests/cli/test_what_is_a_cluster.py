@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import commit
+from directories import commit
 
 from kafkalint.cli import run
 
@@ -133,11 +133,11 @@ def test_manifest_that_its_kustomization_omits_is_checked_only_by_name() -> None
     assert check({}, "old.yaml")["clusters"]
 
 
-@pytest.mark.parametrize(("folder", "count"), [("kafka", 1), ("kafka-ui", 0), ("proxy", 0)])
-def test_generic_values_need_a_path_that_names_the_chart(folder: str, count: int) -> None:
+@pytest.mark.parametrize(("directory", "count"), [("kafka", 1), ("kafka-ui", 0), ("proxy", 0)])
+def test_generic_values_need_a_path_that_names_the_chart(directory: str, count: int) -> None:
     values = "sinks: [kafka]\nextraConfig: |\n  a=b\n"
 
-    assert len(check({f"{folder}/values.yaml": values})["clusters"]) == count
+    assert len(check({f"{directory}/values.yaml": values})["clusters"]) == count
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 import pytest
-from folders import commit, git, write
+from directories import commit, git, write
 
 from kafkalint.cli import run
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import commit, git
+from directories import commit, git
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -40,7 +40,7 @@ paths = st.sampled_from(["compose.yml", "docker-compose.yml", "infra/compose.yml
 
 
 @contextmanager
-def empty_folder() -> Iterator[None]:
+def empty_directory() -> Iterator[None]:
     before = Path.cwd()
     with tempfile.TemporaryDirectory() as path:
         os.chdir(path)
@@ -85,12 +85,12 @@ def new(report: Report) -> set[tuple[str, str]]:
 def test_new_findings_are_reported_and_no_others(
     before: Brokers, added: Brokers, path: str, moved: str, random: Any
 ) -> None:
-    """Whatever else changes: lines, the order of services, the name of the file or its folder."""
+    """Whatever else changes: lines, the order of services, the file name or its directory."""
     after = {
         name: before.get(name, frozenset()) | added.get(name, frozenset())
         for name in {**before, **added}
     }
-    with empty_folder():
+    with empty_directory():
         write(path, compose(before, sorted(before)))
         baseline.write(baseline.known(check(), baseline.empty(FILE)))
         Path(path).unlink()
@@ -103,7 +103,7 @@ def test_new_findings_are_reported_and_no_others(
 
 
 def test_baseline_has_no_characters_that_a_terminal_obeys() -> None:
-    with empty_folder():
+    with empty_directory():
         entry = {"place": "a", "rule": "b", "subject": "broker \u202e\x9b", "severity": "low"}
         write(FILE, json.dumps({"version": 1, "files": ["a"], "findings": [entry]}))
         baseline.write(baseline.read(FILE))
@@ -113,7 +113,7 @@ def test_baseline_has_no_characters_that_a_terminal_obeys() -> None:
 @given(clusters, clusters)
 @pytest.mark.conformance
 def test_equal_findings_of_another_file_are_new(one: Brokers, other: Brokers) -> None:
-    with empty_folder():
+    with empty_directory():
         write("a/compose.yml", compose(one, sorted(one)))
         write("b/compose.yml", compose(dict.fromkeys(other, frozenset()), sorted(other)))
         baseline.write(baseline.known(check(), baseline.empty(FILE)))
@@ -166,10 +166,10 @@ class TestCommand:
     def test_second_cluster_of_a_module_is_new(self, tree: Tree) -> None:
         cluster = 'resource "aws_msk_cluster" "kafka" {\n  kafka_version = "3.5.1"\n}\n'
         module = 'module "{}" {{\n  source = "./kafka"\n}}\n'
-        folder = tree({"main.tf": module.format("orders"), "kafka/main.tf": cluster})
+        directory = tree({"main.tf": module.format("orders"), "kafka/main.tf": cluster})
         options = ["check", "--fail-on", "medium", "--select", "kafka-version-unsupported"]
         assert run([*options, "--write-baseline", FILE]) == 0
-        with (folder / "main.tf").open("a") as file:
+        with (directory / "main.tf").open("a") as file:
             file.write(module.format("payments"))
         assert run([*options, "--baseline", FILE]) == 1
 
@@ -187,7 +187,7 @@ class TestCommand:
         run(["check", "--baseline", FILE])
         assert "2 accepted findings no longer exist" in capsys.readouterr().out
 
-    def test_configuration_names_it_from_its_own_folder(self, project: Path) -> None:
+    def test_configuration_names_it_from_its_own_directory(self, project: Path) -> None:
         assert run(["check", "--write-baseline", FILE]) == 0
         (project / ".kafkalint.yaml").write_text(f"baseline: {FILE}\n")
         git("init", "-q")
@@ -227,16 +227,16 @@ class TestCommand:
 
 
 def test_sarif_fingerprints_survive_a_directory_rename(tree: Tree) -> None:
-    """Neither changes with the folder."""
+    """Neither changes with the directory."""
     brokers = {"kafka1": frozenset(FAULTS)}
     fingerprints = []
-    folder = tree({"a/compose.yml": compose(brokers, ["kafka1"])})
+    directory = tree({"a/compose.yml": compose(brokers, ["kafka1"])})
     for _ in range(2):
         run(["check", "--format", "sarif=r.sarif", "--select", ",".join(FAULTS)])
         (sarif,) = json.loads(Path("r.sarif").read_text())["runs"]
         fingerprints.append([result["partialFingerprints"] for result in sarif["results"]])
-        if (folder / "a").exists():
-            (folder / "a").rename(folder / "b")
+        if (directory / "a").exists():
+            (directory / "a").rename(directory / "b")
     assert fingerprints[0] == fingerprints[1]
 
 

@@ -38,10 +38,10 @@ examples:
 """
 
 
-def save(folder: Path, text: str = RULE, name: str = "topic-unnamed") -> str:
-    folder.mkdir(exist_ok=True)
-    (folder / f"{name}.yaml").write_text(text, encoding="utf-8")
-    return str(folder)
+def save(directory: Path, text: str = RULE, name: str = "topic-unnamed") -> str:
+    directory.mkdir(exist_ok=True)
+    (directory / f"{name}.yaml").write_text(text, encoding="utf-8")
+    return str(directory)
 
 
 class TestChoosing:
@@ -68,8 +68,8 @@ class TestChoosing:
 
 class TestUserRules:
     def test_custom_rules_load_with_built_in_rules(self, tmp_path: Path) -> None:
-        folder = save(tmp_path / "house")
-        rule = catalogue.find("topic-unnamed", catalogue.load([folder]))
+        directory = save(tmp_path / "house")
+        rule = catalogue.find("topic-unnamed", catalogue.load([directory]))
         assert rule is not None
         assert rule.group == "house"
         assert rule.kind == "topic"
@@ -81,7 +81,7 @@ class TestUserRules:
         assert rule.problem().fixes[""].summary([{}]) == "Give it a name."
         assert [example.verdict for example in rule.examples] == ["good", "bad"]
 
-    def test_group_is_the_folder(self, tmp_path: Path) -> None:
+    def test_group_is_the_directory(self, tmp_path: Path) -> None:
         save(tmp_path / "house")
         save(tmp_path / "house" / "names")
         (tmp_path / "house" / "topic-unnamed.yaml").unlink()
@@ -94,11 +94,11 @@ class TestUserRules:
         (rule,) = catalogue.custom_rules(save(tmp_path / "house", late), {})
         assert rule.severity["production"] is Severity.HIGH
 
-    def test_a_folder_that_is_not_there(self, tmp_path: Path) -> None:
-        with pytest.raises(UsageError, match="rules folder"):
+    def test_a_directory_that_is_not_there(self, tmp_path: Path) -> None:
+        with pytest.raises(UsageError, match="rules directory"):
             catalogue.load([str(tmp_path / "none")])
 
-    def test_a_folder_without_rules(self, tmp_path: Path) -> None:
+    def test_a_directory_without_rules(self, tmp_path: Path) -> None:
         with pytest.raises(UsageError, match="no rules in"):
             catalogue.load([str(tmp_path)])
 
@@ -151,9 +151,9 @@ def test_a_mistake_is_shown_inside_the_rule(
     tmp_path: Path, before: str, after: str, line: int, column: int, message: str
 ) -> None:
     assert before in RULE
-    folder = save(tmp_path / "house", RULE.replace(before, after, 1))
+    directory = save(tmp_path / "house", RULE.replace(before, after, 1))
     with pytest.raises(FileError) as raised:
-        catalogue.load([folder])
+        catalogue.load([directory])
     mistake = raised.value
     assert mistake.message.startswith(message)
     assert mistake.path.endswith("topic-unnamed.yaml")
@@ -167,9 +167,11 @@ def test_rule_schema_is_valid() -> None:
 
 
 def test_caret_underlines_the_error(tmp_path: Path) -> None:
-    folder = save(tmp_path / "house", RULE.replace("topic.partitions > 0", "topic.partition > 0"))
+    directory = save(
+        tmp_path / "house", RULE.replace("topic.partitions > 0", "topic.partition > 0")
+    )
     with pytest.raises(FileError) as raised:
-        catalogue.load([folder])
+        catalogue.load([directory])
     assert raised.value.message.split("\n")[1:] == [
         "    when: topic.partition > 0",
         "                ^^^^^^^^^",
@@ -208,9 +210,9 @@ def test_a_mangled_rule_is_a_mistake_and_never_a_crash(data: st.DataObject) -> N
         end = data.draw(st.integers(start, min(len(text), start + 12)))
         put = data.draw(st.text(alphabet=" \n:{}[]\"'|>-&*!#%@`,?abtopic.()=<1\t\x00é", max_size=6))
         text = text[:start] + put + text[end:]
-    with tempfile.TemporaryDirectory() as folder:
-        (Path(folder) / "topic-unnamed.yaml").write_text(text, encoding="utf-8")
+    with tempfile.TemporaryDirectory() as directory:
+        (Path(directory) / "topic-unnamed.yaml").write_text(text, encoding="utf-8")
         with contextlib.suppress(FileError):
-            for rule in catalogue.custom_rules(folder, {}):
+            for rule in catalogue.custom_rules(directory, {}):
                 assert rule.examples
                 assert rule.problem().fixes

@@ -20,7 +20,7 @@ BROKER = """\
       KAFKA_CONTROLLER_QUORUM_VOTERS: 1@controller:9093
       KAFKA_LISTENERS: CLIENTS://:9092
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CLIENTS:{protocol}
-      KAFKA_LOG_DIRS: {folder}/kafka
+      KAFKA_LOG_DIRS: {directory}/kafka
 """
 
 
@@ -30,11 +30,14 @@ def empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def audit(
-    path: str = "compose.yml", env: str = "production", protocol: str = "PLAINTEXT", **folders: str
+    path: str = "compose.yml",
+    env: str = "production",
+    protocol: str = "PLAINTEXT",
+    **directories: str,
 ) -> Report:
     text = "services:\n" + "".join(
-        BROKER.format(name=name, number=ord(name), folder=folder, protocol=protocol)
-        for name, folder in folders.items()
+        BROKER.format(name=name, number=ord(name), directory=directory, protocol=protocol)
+        for name, directory in directories.items()
     )
     options = Options(env, select=("log-dirs-in-tmp",), stdin=text.encode(), stdin_filename=path)
     return audit_paths(["-"], options)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 from portable_cluster import WRITERS, Spec
 
 from kafkalint.audit import Options, audit_paths, read_clusters
@@ -34,9 +34,9 @@ def alone(cluster: Cluster) -> environments.Environment:
     return environments.choose([cluster]).by_cluster[cluster]
 
 
-def chosen(folder: Path, path: str, *advertised: str) -> environments.Environment:
+def chosen(directory: Path, path: str, *advertised: str) -> environments.Environment:
     """The environment of a Compose project at `path` with a broker for each of `advertised`."""
-    file = folder / path
+    file = directory / path
     file.parent.mkdir(parents=True, exist_ok=True)
     brokers = [
         BROKER.format(name=f"kafka{n or ''}", advertised=a) for n, a in enumerate(advertised)

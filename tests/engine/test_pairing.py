@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from folders import commit, git, write
+from directories import commit, git, write
 
 from kafkalint.cli import run
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import commit
+from directories import commit
 
 from kafkalint.cli import run
 

@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, audit_paths
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import commit
+from directories import commit
 
 from kafkalint.cli import run
 
@@ -214,11 +214,11 @@ services:
         broker: str,
         others: dict[str, str],
     ) -> None:
-        folder = tree({name: head + broker.format("test"), **others})
-        commit(folder)
+        directory = tree({name: head + broker.format("test"), **others})
+        commit(directory)
         assert set(reasons(report(capsys, "--suppressions-from", "HEAD"))) == {"may stop"}
 
-        with (folder / name).open("a") as file:
+        with (directory / name).open("a") as file:
             file.write(broker.format("orders"))
 
         assert None in reasons(report(capsys, "--suppressions-from", "HEAD"))

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 from portable_cluster import (
     BROKERS,
     CLIENTS,

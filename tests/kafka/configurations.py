@@ -37,7 +37,7 @@ _NOT_TO_BE_DRAWN = {
 
 
 class Placed(NamedTuple):
-    """A configuration with its own ports and folder in it, and the port for clients."""
+    """A configuration with its own ports and directory in it, and the port for clients."""
 
     text: str
     port: int

@@ -1,4 +1,4 @@
-"""Real Kafka for the tests of this folder, or the reason why there is none."""
+"""Real Kafka for the tests of this directory, or the reason why there is none."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import real_kafka
 from harness.archive import make_archive
 from harness.installation import Kafka, install
 from harness.java import UnavailableError
-from harness.kept import kept_folder
+from harness.kept import kept_directory
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, TOOLS, Release
 from harness.secured import Secured, secured
 from harness.tools import Tools
@@ -108,7 +108,7 @@ def either(request: pytest.FixtureRequest) -> Kafka:
 
 
 @pytest.fixture(scope="module")
-def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Where the nodes of a module's clusters keep their files; pytest keeps it for a while."""
     return tmp_path_factory.mktemp("kafka")
 
@@ -117,8 +117,8 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def kept() -> Iterator[Path]:
     """The same for a cluster that has no data among temporary files, gone at the end."""
     try:
-        with kept_folder() as folder:
-            yield folder
+        with kept_directory() as directory:
+            yield directory
     except UnavailableError as reason:
         give_up(f"a hardened cluster was not run, because {reason}")
 

@@ -49,13 +49,13 @@ TOPIC news LITERAL User:remote 192.0.2.1 READ DENY"""
 
 
 @pytest.fixture(scope="module")
-def kafka(newest: Kafka, folder: Path) -> Iterator[Secured]:
+def kafka(newest: Kafka, directory: Path) -> Iterator[Secured]:
     users = " ".join(f'user_{name}="{PASSWORD}"' for name in USERS)
     login = f"org.apache.kafka.common.security.plain.PlainLoginModule required {users};"
-    with secured(newest, folder, {"listener.name.sasl.plain.sasl.jaas.config": login}) as shape:
+    with secured(newest, directory, {"listener.name.sasl.plain.sasl.jaas.config": login}) as shape:
         shape.cluster.make_topics(*(NewTopic(name, 1, 1) for name in TOPICS))
         shape.cluster.make_acls(AclBinding(*line.split()) for line in ACLS.splitlines())
-        (folder / "snapshot.json").write_bytes(to_json(looking.take(shape.admin)))
+        (directory / "snapshot.json").write_bytes(to_json(looking.take(shape.admin)))
         yield shape
 
 
@@ -90,9 +90,9 @@ def can_read(client: dict[str, str], topic: str) -> bool:
 @pytest.mark.parametrize("topic", TOPICS)
 @pytest.mark.parametrize("user", USERS)
 def test_access_agrees_with_clients(
-    kafka: Secured, folder: Path, capsys: pytest.CaptureFixture[str], user: str, topic: str
+    kafka: Secured, directory: Path, capsys: pytest.CaptureFixture[str], user: str, topic: str
 ) -> None:
-    source = f"--from-snapshot={folder / 'snapshot.json'}"
+    source = f"--from-snapshot={directory / 'snapshot.json'}"
     assert run(["access", "--topic", topic, "--format=json", source]) == 0
     result = json.loads(capsys.readouterr().out)
     rows = {row["principal"]: row for row in result["principals"]}

@@ -36,7 +36,7 @@ Series = Mapping[str, str]
 
 
 @pytest.fixture(scope="module")
-def scraped(newest: Kafka, folder: Path) -> Iterator[dict[str, tuple[Series, Series]]]:
+def scraped(newest: Kafka, directory: Path) -> Iterator[dict[str, tuple[Series, Series]]]:
     """By style, what a broker reports before and after another one is gone."""
     try:
         (agent,) = jars_of(JMX_EXPORTER, newest.java).glob("*.jar")
@@ -45,12 +45,12 @@ def scraped(newest: Kafka, folder: Path) -> Iterator[dict[str, tuple[Series, Ser
     ports = {style: free_port() for style in STYLES}
     places = []
     for number, (style, port) in enumerate(ports.items(), 1):
-        rules = folder / f"{style}.yml"
+        rules = directory / f"{style}.yml"
         rules.write_text(STYLES[style][0])
         option = f"-javaagent:{agent}={LOOPBACK}:{port}:{rules}"
         places.append(Place(number, "broker,controller", java_options=(option,)))
     lost = len(places) + 1
-    with kraft(newest, folder, [*places, Place(lost, "broker")]) as cluster:
+    with kraft(newest, directory, [*places, Place(lost, "broker")]) as cluster:
         cluster.make_topics(NewTopic("orders", lost, lost))  # each leads a partition
         cluster.settle()
         before = {style: _scrape(port) for style, port in ports.items()}

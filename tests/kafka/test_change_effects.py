@@ -57,8 +57,8 @@ def topic() -> str:
 
 
 @pytest.fixture(scope="module")
-def shared_node(newest: Kafka, folder: Path) -> Iterator[Cluster]:
-    with shapes.one_node(newest, folder, SETTINGS) as cluster:
+def shared_node(newest: Kafka, directory: Path) -> Iterator[Cluster]:
+    with shapes.one_node(newest, directory, SETTINGS) as cluster:
         yield cluster
 
 
@@ -77,10 +77,10 @@ def cluster(shared_node: Cluster, topic: str) -> Iterator[Cluster]:
 
 
 @pytest.fixture(scope="module")
-def shared_nodes(either: Kafka, folder: Path) -> Iterator[Cluster]:
+def shared_nodes(either: Kafka, directory: Path) -> Iterator[Cluster]:
     places = [shapes.Place(1, "broker"), shapes.Place(2, "broker"), shapes.Place(9, "controller")]
     settings = SETTINGS | {"default.replication.factor": "2", MIN_ISR: "1"}
-    with shapes.kraft(either, folder / either.release.version, places, settings) as cluster:
+    with shapes.kraft(either, directory / either.release.version, places, settings) as cluster:
         yield cluster
 
 
@@ -286,7 +286,7 @@ def test_authorizer_without_acls_stops_clients(cluster: Cluster, topic: str) -> 
         with pytest.raises(HostError):  # the broker itself may not register
             deploy(cluster, changed)
         assert not clients.makes_progress(OUTAGE_SECONDS)
-    assert "ClusterAuthorizationException" in (cluster.nodes[1].folder / "log").read_text()
+    assert "ClusterAuthorizationException" in (cluster.nodes[1].directory / "log").read_text()
     assert predicted == (Effect.STOPS_CLIENTS,) * 2
 
 

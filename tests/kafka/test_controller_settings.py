@@ -44,10 +44,10 @@ Partition = tuple[int, list[int]]  # the leader, and who is in sync
 
 
 @pytest.fixture(scope="module")
-def cluster(either: Kafka, folder: Path, say: Say) -> Iterator[Cluster]:
+def cluster(either: Kafka, directory: Path, say: Say) -> Iterator[Cluster]:
     places = [Place(number, "broker") for number in BROKERS] + [Place(CONTROLLER, "controller")]
     own = dict.fromkeys(BROKERS, ON_BROKERS)
-    with kraft(either, folder / str(either.release), places, QUICK, own) as cluster:
+    with kraft(either, directory / str(either.release), places, QUICK, own) as cluster:
         yield cluster
     say(f"Kafka {either.release}: two brokers and a controller whose files differ")
 

@@ -82,7 +82,7 @@ class Bench(Hosting):
 
     kafka: Kafka
     mode: str  # "kraft" or "zookeeper"
-    folder: Path
+    directory: Path
     zookeeper: str = ""
     configurations: int = 0
     keys: int = 0
@@ -92,12 +92,12 @@ class Bench(Hosting):
 
     def accepts(self, text: str) -> bool:
         """Whether Kafka's config classes take it."""
-        [refusal] = self.host.refusals([placed(text, self.folder, ports=SOME_PORTS).text])
+        [refusal] = self.host.refusals([placed(text, self.directory, ports=SOME_PORTS).text])
         return not refusal
 
-    def compare(self, asked: Placed, folder: Path) -> list[str]:
+    def compare(self, asked: Placed, directory: Path) -> list[str]:
         """Start a broker with the configuration; where kafkalint and it differ."""
-        file = folder / "server.properties"
+        file = directory / "server.properties"
         file.write_text(asked.text, encoding="latin-1")
         node = read(file, self.kafka)
         if self.mode == "kraft":
@@ -192,37 +192,37 @@ def is_same(said: Value[Any], theirs: str | None) -> bool:
     return theirs == str(said.data)
 
 
-def bench(kafka: Kafka, mode: str, folder: Path, say: Say) -> Iterator[Bench]:
-    folder = folder / f"{kafka.release}-{mode}"
-    folder.mkdir()
+def bench(kafka: Kafka, mode: str, directory: Path, say: Say) -> Iterator[Bench]:
+    directory = directory / f"{kafka.release}-{mode}"
+    directory.mkdir()
     with ExitStack() as stack:
         address = ""
         if mode == "zookeeper":
-            address = stack.enter_context(zookeeper(kafka, folder / "zookeeper"))
-        yield (made := stack.enter_context(closing(Bench(kafka, mode, folder, address))))
+            address = stack.enter_context(zookeeper(kafka, directory / "zookeeper"))
+        yield (made := stack.enter_context(closing(Bench(kafka, mode, directory, address))))
         say(str(made))
 
 
 @pytest.fixture(scope="module")
-def kraft(either: Kafka, folder: Path, say: Say) -> Iterator[Bench]:
-    yield from bench(either, "kraft", folder, say)
+def kraft(either: Kafka, directory: Path, say: Say) -> Iterator[Bench]:
+    yield from bench(either, "kraft", directory, say)
 
 
 @pytest.fixture(scope="module")
-def with_zookeeper(kafka39: Kafka, folder: Path, say: Say) -> Iterator[Bench]:
-    yield from bench(kafka39, "zookeeper", folder, say)
+def with_zookeeper(kafka39: Kafka, directory: Path, say: Say) -> Iterator[Bench]:
+    yield from bench(kafka39, "zookeeper", directory, say)
 
 
-def judge_file(bench: Bench, name: str, folder: Path) -> None:
-    wrong = bench.compare(written(bench.mode, name, folder, bench.zookeeper), folder)
+def judge_file(bench: Bench, name: str, directory: Path) -> None:
+    wrong = bench.compare(written(bench.mode, name, directory, bench.zookeeper), directory)
     assert not wrong
 
 
-def judge_lot(bench: Bench, seed: int, folder: Path) -> None:
+def judge_lot(bench: Bench, seed: int, directory: Path) -> None:
     start = (FILES / bench.mode / "small.properties").read_text(encoding="ascii")
     text = drawn(start, seed, bench.kafka.release.minor, bench.accepts)
     assert text.count("\n") > start.count("\n") + 20
-    wrong = bench.compare(placed(text, folder, bench.zookeeper), folder)
+    wrong = bench.compare(placed(text, directory, bench.zookeeper), directory)
     assert not wrong
 
 

@@ -31,44 +31,44 @@ FILE_OF_THE_EXAMPLE = "Could not read properties from file"
 
 
 class State(NamedTuple):
-    """An example as it is in a folder: "before", "fixed" by its rule, or "all fixed"."""
+    """An example as it is in a directory: "before", "fixed" by its rule, or "all fixed"."""
 
     deployment: Deployment
     name: str
-    folder: Path
+    directory: Path
 
     def __str__(self) -> str:
         return f"{self.deployment.name}, {self.name}"
 
 
 @pytest.fixture(scope="module")
-def states(folder: Path) -> list[State]:
+def states(directory: Path) -> list[State]:
     """Every example before and after its fixes."""
     return [
         state
         for number, deployment in enumerate(deployments(catalogue.built_in()))
-        for state in _states(deployment, folder / str(number))
+        for state in _states(deployment, directory / str(number))
     ]
 
 
-def _states(deployment: Deployment, folder: Path) -> Iterator[State]:
+def _states(deployment: Deployment, directory: Path) -> Iterator[State]:
     files = {path: text.encode() for path, text in deployment.files.items()}
-    before = _written(State(deployment, "before", folder / "before"), files)
+    before = _written(State(deployment, "before", directory / "before"), files)
     yield before
     selections = {"fixed": (deployment.rule.id,)}
     if deployment.is_as_written:
         selections["all fixed"] = ()
     for name, select in selections.items():
-        with contextlib.chdir(before.folder):
+        with contextlib.chdir(before.directory):
             fixed = rounds.fix(lambda new, ids=select: deployment.audit(new, *ids), EVERYTHING)
         if fixed.contents:
-            state = State(deployment, name, folder / name)
+            state = State(deployment, name, directory / name)
             yield _written(state, {**files, **fixed.contents})
 
 
 def _written(state: State, files: Mapping[str, bytes]) -> State:
     for path, content in files.items():
-        target = state.folder / path
+        target = state.directory / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_bytes(content)
     return state
@@ -78,7 +78,7 @@ def test_compose_loads_examples_before_and_after_fixes(states: list[State], say:
     projects = {
         str(state): files
         for state in states
-        if (files := [path for name in COMPOSE_FILES if (path := state.folder / name).exists()])
+        if (files := [path for name in COMPOSE_FILES if (path := state.directory / name).exists()])
     }
 
     assert len(projects) > 300
@@ -121,7 +121,7 @@ def test_fixes_cause_no_new_kafka_startup_error(
 def _nodes(state: State) -> Iterator[Node]:
     """The Kafka nodes whose settings are all known."""
     options = audit.Options(kafka_version=state.deployment.example.kafka_version or None)
-    with contextlib.chdir(state.folder):
+    with contextlib.chdir(state.directory):
         clusters, _, _ = audit.read_clusters([state.deployment.example.check or "."], options)
     for cluster in clusters:
         for node in cluster.nodes if not cluster.managed else ():

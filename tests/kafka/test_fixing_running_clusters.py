@@ -111,8 +111,8 @@ class Traffic:
 class Surroundings:
     """Where the nodes of a deployment stand here: each port of each has one on loopback."""
 
-    def __init__(self, folder: Path, zookeeper_address: str) -> None:
-        self._folder = folder
+    def __init__(self, directory: Path, zookeeper_address: str) -> None:
+        self._directory = directory
         self._zookeeper = zookeeper_address
         self.ports: dict[tuple[int, str], int] = defaultdict(free_port)
 
@@ -133,7 +133,7 @@ class Surroundings:
             told["zookeeper.connect"] = self._zookeeper
         told.pop("log.dirs", None)
         port = int(_endpoints(told["advertised.listeners"])[-1][1])
-        return Node(number, told, self._folder / f"node-{number}", port)
+        return Node(number, told, self._directory / f"node-{number}", port)
 
 
 def _endpoints(listeners: str) -> list[tuple[str, str]]:
@@ -142,7 +142,7 @@ def _endpoints(listeners: str) -> list[tuple[str, str]]:
 
 
 def _described(project: Path) -> dict[str, Settings]:
-    """The settings of each Kafka node of the only cluster in a folder."""
+    """The settings of each Kafka node of the only cluster in a directory."""
     with chdir(project):
         [cluster], _, _ = audit.read_clusters(["."], audit.Options())
     return {
@@ -161,12 +161,12 @@ def _roll(cluster: Cluster, nodes: Iterable[Node]) -> None:
 
 
 @contextmanager
-def _fixed(deployment: str, release: Release, folder: Path) -> Iterator[Traffic]:
+def _fixed(deployment: str, release: Release, directory: Path) -> Iterator[Traffic]:
     """A deployment that has run without its fixes and runs with them now, and its traffic.
 
-    Its files are in `folder / "project"`.
+    Its files are in `directory / "project"`.
     """
-    kafka, project = kafka_of(release), folder / "project"
+    kafka, project = kafka_of(release), directory / "project"
     shutil.copytree(DEPLOYMENTS / deployment, project)
     before = _described(project)
     with chdir(project):
@@ -177,8 +177,8 @@ def _fixed(deployment: str, release: Release, folder: Path) -> Iterator[Traffic]
     with ExitStack() as stack:
         address = ""
         if not any("process.roles" in settings for settings in before.values()):
-            address = stack.enter_context(zookeeper.zookeeper(kafka, folder / "zookeeper"))
-        here = Surroundings(folder, address)
+            address = stack.enter_context(zookeeper.zookeeper(kafka, directory / "zookeeper"))
+        here = Surroundings(directory, address)
         cluster = stack.enter_context(running(Cluster(kafka, map(here.node, before.values()))))
         cluster.make_topics(NewTopic(TOPIC, num_partitions=3))
         traffic = stack.enter_context(closing(Traffic(cluster)))
@@ -204,10 +204,10 @@ class Operator:
     Only passwords, names in angle brackets, addresses and the directory of the stores are replaced.
     """
 
-    def __init__(self, folder: Path, tools: Tools) -> None:
-        self._folder, self._tools = folder, tools
-        self._here = Surroundings(folder, "")
-        self.project = folder / "project"
+    def __init__(self, directory: Path, tools: Tools) -> None:
+        self._directory, self._tools = directory, tools
+        self._here = Surroundings(directory, "")
+        self.project = directory / "project"
         shutil.copytree(DEPLOYMENTS / "kraft", self.project)
         for name in _described(self.project):
             self._write(name, ["offsets.topic.replication.factor=3", "min.insync.replicas=2"])
@@ -216,7 +216,7 @@ class Operator:
         """Return the nodes as the files describe them now."""
         nodes = []
         for name, settings in _described(self.project).items():
-            stores = str(self._folder / "tls" / Path(name).parent)
+            stores = str(self._directory / "tls" / Path(name).parent)
             own = {key: text.replace("/etc/kafka/tls", stores) for key, text in settings.items()}
             nodes.append(self._here.node(own))
         return nodes
@@ -226,7 +226,7 @@ class Operator:
         before = _described(self.project)
         for block in _blocks(step):
             if not re.match(r"# |[\w.-]+=", block):
-                self._tools.run(f"set -e\n{self.local(block)}", self._folder)
+                self._tools.run(f"set -e\n{self.local(block)}", self._directory)
                 self._extend_timeouts()
                 cluster.agree()
                 continue
@@ -249,7 +249,7 @@ class Operator:
 
     def _extend_timeouts(self) -> None:
         # On a busy machine, a TLS handshake takes longer than Java waits by default.
-        file = self._folder / "tls/admin.properties"
+        file = self._directory / "tls/admin.properties"
         if file.exists():
             file.write_text(f"{file.read_text()}socket.connection.setup.timeout.ms=30000\n")
 
@@ -268,8 +268,8 @@ def _blocks(step: str) -> list[str]:
     return [dedent(block) for block in re.findall(r"(?m)(?:^    .*\n)+", filled)]
 
 
-def _administrator(folder: Path) -> Settings:
-    password = (folder / "tls/admin.secret").read_text().strip()
+def _administrator(directory: Path) -> Settings:
+    password = (directory / "tls/admin.secret").read_text().strip()
     return {"sasl.username": "kafka-admin", "sasl.password": password}
 
 
@@ -329,10 +329,10 @@ class Installer:
     """Runs `fix --new` on a deployment, and then the commands that it lists."""
 
     def __init__(
-        self, deployment: str, folder: Path, tools: Tools, capsys: pytest.CaptureFixture[str]
+        self, deployment: str, directory: Path, tools: Tools, capsys: pytest.CaptureFixture[str]
     ) -> None:
-        self.project, self._tools = folder / "project", tools
-        self._here = Surroundings(folder, "")
+        self.project, self._tools = directory / "project", tools
+        self._here = Surroundings(directory, "")
         shutil.copytree(DEPLOYMENTS / deployment, self.project)
         with chdir(self.project):
             run(["fix", "--new", "--write"])

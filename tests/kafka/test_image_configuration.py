@@ -31,32 +31,32 @@ VALUES = ["told", " padded ", "a=b", "a:b", "#no comment", "c:\\\\dir", "\\u0041
 
 
 class Wrapper:
-    """KafkaDockerWrapper of one release, with folders as the image has them."""
+    """KafkaDockerWrapper of one release, with directories as the image has them."""
 
-    def __init__(self, kafka: Kafka, folder: Path) -> None:
+    def __init__(self, kafka: Kafka, directory: Path) -> None:
         self._kafka = kafka
-        self._folders = {name: folder / name for name in ("default", "mounted", "final")}
-        for path in self._folders.values():
+        self._directories = {name: directory / name for name in ("default", "mounted", "final")}
+        for path in self._directories.values():
             path.mkdir(parents=True)
         for name in ("log4j.properties", "tools-log4j.properties", "log4j2.yaml"):
-            (self._folders["default"] / name).write_text("")
+            (self._directories["default"] / name).write_text("")
         for name in ("tools-log4j2.yaml",):
-            (self._folders["default"] / name).write_text("")
-        (self._folders["default"] / "server.properties").write_text(SHIPPED)
+            (self._directories["default"] / name).write_text("")
+        (self._directories["default"] / "server.properties").write_text(SHIPPED)
 
     def settings(self, variables: Mapping[str, str], mounted: str = "") -> dict[str, str]:
         """What Kafka would read; that the wrapper fails to format storage then is no matter."""
         if mounted:
-            (self._folders["mounted"] / "server.properties").write_text(mounted)
+            (self._directories["mounted"] / "server.properties").write_text(mounted)
         command = self._kafka.command("kafka.docker.KafkaDockerWrapper", "-Xlog:disable")
         command.append("setup")
-        for name, path in self._folders.items():
+        for name, path in self._directories.items():
             command += [f"--{name}-configs-dir", str(path)]
         environment = {"PATH": os.environ["PATH"], "CLUSTER_ID": "x", **variables}
         done = subprocess.run(
             command, env=environment, capture_output=True, text=True, timeout=300, check=False
         )
-        written = self._folders["final"] / "server.properties"
+        written = self._directories["final"] / "server.properties"
         assert written.is_file(), done.stderr[-2000:]
         return read(written.read_text(encoding="utf-8"))
 

@@ -25,8 +25,8 @@ from kafkalint.readers.live.snapshot import Snapshot
 
 
 @pytest.fixture(scope="module")
-def shape(newest: Kafka, folder: Path) -> Iterator[Secured]:
-    with secured(newest, folder) as shape:
+def shape(newest: Kafka, directory: Path) -> Iterator[Secured]:
+    with secured(newest, directory) as shape:
         cluster = shape.cluster
         cluster.make_topics(NewTopic("orders", 1, 1))
         produce(cluster, "orders", 1)
@@ -48,11 +48,11 @@ def shape(newest: Kafka, folder: Path) -> Iterator[Secured]:
         second = cluster.nodes[1].properties | {
             "process.roles": "broker",
             "node.id": "2",
-            "log.dirs": str(folder / "node-2" / "data"),
+            "log.dirs": str(directory / "node-2" / "data"),
             "listeners": f"SASL://{LOOPBACK}:{port},{mutual}",
             "advertised.listeners": f"SASL://{LOOPBACK}:{port},MUTUAL://{LOOPBACK}:{free_port()}",
         }
-        cluster.nodes[2] = Node(2, second, folder / "node-2", port)
+        cluster.nodes[2] = Node(2, second, directory / "node-2", port)
         cluster.start_nodes([2])
         wait_until(lambda: cluster.brokers_seen() == {1, 2}, "broker 2 is registered")
         cluster.make_topics(NewTopic("heartbeat", 2, replica_assignment=[[1], [2]]))

@@ -34,8 +34,8 @@ LOGIN = "org.apache.kafka.common.security"
 STORE = "store-word"
 
 
-def look(text: str, bootstrap: str, folder: Path) -> Snapshot:
-    path = folder / "client.properties"
+def look(text: str, bootstrap: str, directory: Path) -> Snapshot:
+    path = directory / "client.properties"
     path.write_text(text)
     given = properties.load(str(path), ())
     return looking.take_by(client_settings.settings((bootstrap,), given))
@@ -128,7 +128,7 @@ def test_a_certificate_of_the_client(
 
 
 @pytest.fixture(scope="module")
-def bearers(newest: Kafka, folder: Path, say: Say) -> Iterator[tuple[Cluster, str]]:
+def bearers(newest: Kafka, directory: Path, say: Say) -> Iterator[tuple[Cluster, str]]:
     """A cluster with a listener that takes bearer tokens, as Kafka does for development."""
     port, plain, controller = free_port(), free_port(), free_port()
     module = f"{LOGIN}.oauthbearer.OAuthBearerLoginModule"
@@ -150,7 +150,7 @@ def bearers(newest: Kafka, folder: Path, say: Say) -> Iterator[tuple[Cluster, st
         "offsets.topic.replication.factor": "1",
         **FAST,
     }
-    node = Node(1, settings, folder / "bearers", plain)
+    node = Node(1, settings, directory / "bearers", plain)
     with running(Cluster(newest, [node])) as cluster:
         yield cluster, f"{LOOPBACK}:{port}"
     say(f"Kafka {newest.release}: bearer tokens")

@@ -33,8 +33,8 @@ def shape(newest: Kafka, untouched: Secured, say: Say) -> Secured:
     return untouched
 
 
-def settings(given: Mapping[str, str], folder: Path) -> Settings:
-    path = folder / "client.properties"
+def settings(given: Mapping[str, str], directory: Path) -> Settings:
+    path = directory / "client.properties"
     path.write_text("".join(f"{key}={value}\n" for key, value in given.items()))
     return client_settings.settings((), properties.load(str(path), ()))
 

@@ -28,16 +28,16 @@ class Drift(NamedTuple):
 
 @pytest.fixture(scope="module")
 def cluster(newest: Kafka, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    folder = tmp_path_factory.mktemp("drift")
+    directory = tmp_path_factory.mktemp("drift")
     settings = {"log.retention.hours": "168", "log.dirs": "data"}  # reported as an absolute path
-    with shapes.three_racks(newest, folder, settings) as running:
+    with shapes.three_racks(newest, directory, settings) as running:
         yield running
 
 
 def differences(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> set[Drift]:
-    """What kafkalint says of the cluster held against the folder that its files are in."""
-    folder = next(iter(cluster.nodes.values())).folder.parent
-    monkeypatch.chdir(folder)
+    """What kafkalint says of the cluster held against the directory that its files are in."""
+    directory = next(iter(cluster.nodes.values())).directory.parent
+    monkeypatch.chdir(directory)
     snapshot = looking.take(cluster.settings)
     options = audit.Options(select=("drift", "data-left-behind"), exclude=("data/",))
     report = audit.audit_against(

@@ -29,7 +29,7 @@ Client = Callable[[str], Settings]
 
 
 @pytest.fixture(scope="module")
-def client(newest: Kafka, folder: Path) -> Iterator[Client]:
+def client(newest: Kafka, directory: Path) -> Iterator[Client]:
     """Start a broker on which alice may do everything and bob nothing."""
     if not find_spec("gssapi") or not all(map(shutil.which, kdc.PROGRAMS)):
         give_up("Kerberos was not tested, because MIT Kerberos or the kerberos extra is missing")
@@ -46,23 +46,23 @@ def client(newest: Kafka, folder: Path) -> Iterator[Client]:
         ),
         "sasl.kerberos.service.name": "broker",
         "listener.name.krb.gssapi.sasl.jaas.config": (
-            f'{MODULE} useKeyTab=true storeKey=true keyTab="{folder}/broker.keytab" '
+            f'{MODULE} useKeyTab=true storeKey=true keyTab="{directory}/broker.keytab" '
             f'principal="broker/{LOOPBACK}@{kdc.REALM}";'
         ),
         "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
         "super.users": "User:ANONYMOUS;User:alice",
     }
-    options = (f"-Djava.security.krb5.conf={folder}/krb5.conf",)
-    node = Node(1, broker, folder / "node", int(internal.split(":")[1]), java_options=options)
+    options = (f"-Djava.security.krb5.conf={directory}/krb5.conf",)
+    node = Node(1, broker, directory / "node", int(internal.split(":")[1]), java_options=options)
 
     def load(text: str) -> Settings:
-        path = folder / "client.properties"
-        path.write_text(f"security.protocol=SASL_PLAINTEXT\n{text.format(folder)}\n")
+        path = directory / "client.properties"
+        path.write_text(f"security.protocol=SASL_PLAINTEXT\n{text.format(directory)}\n")
         return settings([address], properties.load(str(path), ()))
 
     principals = {"broker": f"broker/{LOOPBACK}", "alice": "alice", "bob": "bob"}
-    with kdc.running(folder, principals), running(Cluster(newest, [node])):
-        shutil.copy(folder / "bob.cache", folder / "default.cache")
+    with kdc.running(directory, principals), running(Cluster(newest, [node])):
+        shutil.copy(directory / "bob.cache", directory / "default.cache")
         yield load
 
 

@@ -182,14 +182,14 @@ def _places(properties: dict[str, str], hard: Hardened) -> dict[str, object]:
         "advertised": properties.get("advertised.listeners", properties["listeners"]),
         "map": properties["listener.security.protocol.map"],
         "port": free_port(),
-        "folder": hard.cluster.nodes[3].folder,
+        "directory": hard.cluster.nodes[3].directory,
         "data": properties["log.dirs"],
     }
 
 
 def among_temporary_files(hard: Hardened) -> Iterator[None]:
-    with TemporaryDirectory(prefix="kafkalint-flaw-", dir="/tmp") as folder:
-        yield from in_file(log__dirs=f"{{data}},{folder}")(hard)
+    with TemporaryDirectory(prefix="kafkalint-flaw-", dir="/tmp") as directory:
+        yield from in_file(log__dirs=f"{{data}},{directory}")(hard)
 
 
 def _restart(hard: Hardened) -> None:
@@ -258,14 +258,14 @@ def _catch_up(hard: Hardened) -> None:
 def broken_disk(hard: Hardened) -> Iterator[None]:
     """Broker 3's second log directory turns into something that cannot be written."""
     node = hard.cluster.nodes[3]
-    second = node.folder / "second"
+    second = node.directory / "second"
     before = dict(node.properties)
     node.properties["log.dirs"] += f",{second}"
     node.properties["log.flush.offset.checkpoint.interval.ms"] = "500"
     _restart(hard)
     node.properties = before
     hard.cluster.make_topics(NewTopic("flawed.disk", 6, 3))
-    aside = second.rename(node.folder / "aside")
+    aside = second.rename(node.directory / "aside")
     second.write_text("a disk that is gone")
     yield
     hard.cluster.drop_topic("flawed.disk")
@@ -699,7 +699,7 @@ def is_expected(found: frozenset[Said], flaws: Iterable[Flaw]) -> bool:
 
 def eventually(hard: Hardened, is_so: Callable[[frozenset[Said]], bool]) -> Report:
     """The report once `is_so` of its findings, or the one when patience is at its end."""
-    settings = hard.folder / "admin.properties"
+    settings = hard.directory / "admin.properties"
     settings.write_text(java_properties(hard.admin))
     reached = replace(settings_of(hard.admin), file=str(settings))
     deadline = time.monotonic() + PATIENCE
@@ -713,7 +713,7 @@ def eventually(hard: Hardened, is_so: Callable[[frozenset[Said]], bool]) -> Repo
 @pytest.fixture(scope="module")
 def fourth(hard: Hardened) -> None:
     """A broker in the rack of the first."""
-    node = node_of(4, hard.folder, hard.authority, hard.controllers)
+    node = node_of(4, hard.directory, hard.authority, hard.controllers)
     node.properties["broker.rack"] = "rack-1"
     hard.cluster.nodes[4] = node
     hard.cluster.start_nodes([4])
@@ -754,7 +754,7 @@ def test_an_anonymous_super_user(newest: Kafka, tmp_path: Path) -> None:
     assert "anonymous-may-administer" in {each.rule for each in found}
 
 
-def open_to_everybody(folder: Path, release: str = "") -> Node:
+def open_to_everybody(directory: Path, release: str = "") -> Node:
     """A combined node without any security, on every address of the machine."""
     port, controller = free_port(), free_port()
     own = {
@@ -766,7 +766,7 @@ def open_to_everybody(folder: Path, release: str = "") -> Node:
         "advertised.listeners": f"PLAINTEXT://{LOOPBACK}:{port}",
         "offsets.topic.replication.factor": "1",
     }
-    return Node(1, own, folder, port, release=release)
+    return Node(1, own, directory, port, release=release)
 
 
 def test_unsecured_cluster_is_reported(newest: Kafka, tmp_path: Path) -> None:

@@ -46,12 +46,12 @@ _DECISION = re.compile(r"Principal = User:operator is Allowed operation = (\w+) 
 
 
 @pytest.fixture(scope="module")
-def logged(newest: Kafka, folder: Path, say: Say) -> Iterator[Secured]:
+def logged(newest: Kafka, directory: Path, say: Say) -> Iterator[Secured]:
     """A cluster that logs every request and every decision; with a topic and two groups."""
     options = " ".join(f"-Dorg.slf4j.simpleLogger.log.{name}=debug" for name in LOGGED)
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("JDK_JAVA_OPTIONS", options)
-        with secured(newest, folder) as shape:
+        with secured(newest, directory) as shape:
             cluster = shape.cluster
             cluster.make_topics(NewTopic("orders", 2, 1))
             produce(cluster, "orders", 1)
@@ -65,14 +65,14 @@ def logged(newest: Kafka, folder: Path, say: Say) -> Iterator[Secured]:
 
 def log_of(shape: Secured) -> str:
     (node,) = shape.cluster.nodes.values()
-    return (node.folder / "log").read_text(encoding="utf-8", errors="replace")
+    return (node.directory / "log").read_text(encoding="utf-8", errors="replace")
 
 
 def audit(
-    given: Mapping[str, str], folder: Path, *arguments: str
+    given: Mapping[str, str], directory: Path, *arguments: str
 ) -> subprocess.CompletedProcess[str]:
     """`kafkalint live` as people run it, with the client's settings in a file."""
-    properties = folder / "client.properties"
+    properties = directory / "client.properties"
     properties.write_text("".join(f"{key}={value}\n" for key, value in given.items()))
     checkout = Path(__file__).parent.parent.parent
     return subprocess.run(
@@ -85,7 +85,7 @@ def audit(
             str(properties),
             *arguments,
         ],
-        cwd=folder,
+        cwd=directory,
         env={**os.environ, "PYTHONPATH": str(checkout), "KAFKALINT_DEBUG": "1"},
         capture_output=True,
         text=True,

@@ -38,15 +38,15 @@ STABLE, EMPTY = ConsumerGroupState.STABLE, ConsumerGroupState.EMPTY
 QUICK = {"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"}
 
 
-def settings(given: Mapping[str, str], folder: Path) -> Settings:
+def settings(given: Mapping[str, str], directory: Path) -> Settings:
     """The settings for what a confluent-kafka client is made with, by way of a file."""
-    path = folder / "client.properties"
+    path = directory / "client.properties"
     path.write_text("".join(f"{key}={value}\n" for key, value in given.items()))
     return client_settings.settings((), properties.load(str(path), ()))
 
 
-def look(given: Mapping[str, str], folder: Path) -> Snapshot:
-    return looking.take_by(settings(given, folder))
+def look(given: Mapping[str, str], directory: Path) -> Snapshot:
+    return looking.take_by(settings(given, directory))
 
 
 def needs(snapshot: Snapshot) -> set[tuple[str, str]]:
@@ -54,8 +54,8 @@ def needs(snapshot: Snapshot) -> set[tuple[str, str]]:
 
 
 @pytest.fixture(scope="module")
-def three(newest: Kafka, folder: Path, say: Say) -> Iterator[Cluster]:
-    with shapes.three_racks(newest, folder / "three", QUICK) as cluster:
+def three(newest: Kafka, directory: Path, say: Say) -> Iterator[Cluster]:
+    with shapes.three_racks(newest, directory / "three", QUICK) as cluster:
         cluster.make_topics(
             NewTopic("orders", 6, 3, config={"retention.ms": "60000"}), NewTopic("log", 1, 1)
         )
@@ -65,7 +65,7 @@ def three(newest: Kafka, folder: Path, say: Say) -> Iterator[Cluster]:
 
 
 @pytest.fixture(scope="module")
-def snapshot(three: Cluster, folder: Path) -> Snapshot:
+def snapshot(three: Cluster, directory: Path) -> Snapshot:
     members = [
         member(three, "classic", "classic", "orders", 60),
         member(three, "modern", "consumer", "orders", 60),
@@ -73,7 +73,7 @@ def snapshot(three: Cluster, folder: Path) -> Snapshot:
     member(three, "gone", "classic", "orders").close()
     three.wait_for_groups(classic=STABLE, modern=STABLE, gone=EMPTY)
     three.settle()
-    taken = look(three.settings, folder)
+    taken = look(three.settings, directory)
     for each in members:
         each.close()
     return taken
@@ -190,12 +190,12 @@ class TestThreeRacks:
         assert from_json(to_json(snapshot)) == snapshot
 
 
-def test_a_stopped_broker_is_seen_twice(three: Cluster, folder: Path) -> None:
+def test_a_stopped_broker_is_seen_twice(three: Cluster, directory: Path) -> None:
     three.kill(3)
     try:
         wait_until(lambda: three.brokers_seen() == {1, 2}, "broker 3 is known to be gone")
         three.agree()
-        snapshot = look(three.settings, folder)
+        snapshot = look(three.settings, directory)
         assert [broker.id for broker in snapshot.brokers or () if broker.fenced] == [3]
         assert {(r.call, r.scope) for r in snapshot.refusals} == {("Connect", "broker 3")}
         orders = next(topic for topic in snapshot.topics or () if topic.name == "orders")
@@ -210,8 +210,8 @@ def test_a_stopped_broker_is_seen_twice(three: Cluster, folder: Path) -> None:
 
 
 @pytest.fixture(scope="module")
-def shape(newest: Kafka, folder: Path, say: Say) -> Iterator[Secured]:
-    with secured(newest, folder / "secured") as shape:
+def shape(newest: Kafka, directory: Path, say: Say) -> Iterator[Secured]:
+    with secured(newest, directory / "secured") as shape:
         shape.cluster.make_topics(NewTopic("orders", 1, 1))
         yield shape
     say(f"Kafka {newest.release}: SASL_SSL read live, by who may and who may not")
@@ -219,8 +219,8 @@ def shape(newest: Kafka, folder: Path, say: Say) -> Iterator[Secured]:
 
 class TestSecured:
     @pytest.mark.parametrize("who", ["admin", "operator"])
-    def test_administrator_sees_everything(self, shape: Secured, folder: Path, who: str) -> None:
-        snapshot = look(getattr(shape, who), folder)
+    def test_administrator_sees_everything(self, shape: Secured, directory: Path, who: str) -> None:
+        snapshot = look(getattr(shape, who), directory)
 
         assert snapshot.refusals == ()
         assert [topic.name for topic in snapshot.topics or ()] == ["orders"]
@@ -228,9 +228,9 @@ class TestSecured:
         assert snapshot.authorizer is True
 
     def test_describe_only_user_sees_missing_permissions(
-        self, shape: Secured, folder: Path
+        self, shape: Secured, directory: Path
     ) -> None:
-        snapshot = look(shape.auditor, folder)
+        snapshot = look(shape.auditor, directory)
 
         assert needs(snapshot) == {
             ("DescribeConfigs", "DescribeConfigs on the cluster"),
@@ -244,8 +244,8 @@ class TestSecured:
         assert [broker.configs for broker in snapshot.brokers or ()] == [None]
         assert [bool(broker.log_dirs) for broker in snapshot.brokers or ()] == [True]
 
-    def test_user_without_permissions_sees_denial(self, shape: Secured, folder: Path) -> None:
-        snapshot = look(shape.application, folder)
+    def test_user_without_permissions_sees_denial(self, shape: Secured, directory: Path) -> None:
+        snapshot = look(shape.application, directory)
 
         assert {each.kind for each in snapshot.refusals} == {"permission"}
         assert {each.call for each in snapshot.refusals} == {
@@ -264,8 +264,8 @@ class TestSecured:
         assert [broker.id for broker in snapshot.brokers or ()] == [1]
 
     @pytest.mark.parametrize("who", ["admin", "operator", "auditor", "application"])
-    def test_no_secret_is_kept(self, shape: Secured, folder: Path, who: str) -> None:
-        kept = to_json(look(getattr(shape, who), folder)).decode()
+    def test_no_secret_is_kept(self, shape: Secured, directory: Path, who: str) -> None:
+        kept = to_json(look(getattr(shape, who), directory)).decode()
 
         assert PASSWORD not in kept
         assert "PRIVATE KEY" not in kept
@@ -274,15 +274,15 @@ class TestSecured:
                 if re.search(r"password|jaas|keystore\.key", key):
                     assert config.get("value") is None, key
 
-    def test_asking_changes_nothing(self, shape: Secured, folder: Path) -> None:
+    def test_asking_changes_nothing(self, shape: Secured, directory: Path) -> None:
         before = state(shape.cluster)
 
-        look(shape.admin, folder)
+        look(shape.admin, directory)
 
         assert state(shape.cluster) == before
 
 
-def test_two_permissions_let_a_user_see_everything(shape: Secured, folder: Path) -> None:
+def test_two_permissions_let_a_user_see_everything(shape: Secured, directory: Path) -> None:
     """What the documentation asks for, and no more."""
     bindings = [
         allow("User:CN=application", operation, *each)
@@ -291,7 +291,7 @@ def test_two_permissions_let_a_user_see_everything(shape: Secured, folder: Path)
     ]
     shape.cluster.make_acls(bindings)
 
-    snapshot = look(shape.application, folder)
+    snapshot = look(shape.application, directory)
 
     shape.cluster.drop_acls(bindings)
     assert snapshot.refusals == ()
@@ -322,10 +322,10 @@ def state(cluster: Cluster) -> Any:
     )
 
 
-def test_zookeeper_mode_has_no_kraft_quorum(kafka39: Kafka, folder: Path, say: Say) -> None:
-    with with_zookeeper(kafka39, folder / "zookeeper", brokers=2) as cluster:
+def test_zookeeper_mode_has_no_kraft_quorum(kafka39: Kafka, directory: Path, say: Say) -> None:
+    with with_zookeeper(kafka39, directory / "zookeeper", brokers=2) as cluster:
         cluster.make_topics(NewTopic("orders", 2, 2))
-        snapshot = look(cluster.settings, folder)
+        snapshot = look(cluster.settings, directory)
     assert snapshot.refusals == ()
     assert snapshot.complete
     assert snapshot.quorum is None

@@ -55,7 +55,7 @@ def test_premature_and_missing_expiry_are_reported(newest: Kafka, tmp_path: Path
 
 def stop_compaction(cluster: Cluster) -> None:
     """Damage what is compacted of the committed offsets, and commit many more."""
-    partition = cluster.nodes[1].folder / "data" / "__consumer_offsets-0"
+    partition = cluster.nodes[1].directory / "data" / "__consumer_offsets-0"
     cluster.make_topics(NewTopic("parts", 100, 1))
     consumer = member(cluster, "archive", "consumer", "clicks")
 
@@ -73,10 +73,10 @@ def stop_compaction(cluster: Cluster) -> None:
             segment.seek(8)
             segment.write((1).to_bytes(4, "big"))  # the size of the first batch
         commit(6)
-        folder = f'logDirectory="{partition.parent}"'
+        directory = f'logDirectory="{partition.parent}"'
         host = cluster.nodes[1].host
         assert host is not None
-        return host.number(f"{_UNCLEANABLE},{folder}") > 0
+        return host.number(f"{_UNCLEANABLE},{directory}") > 0
 
     commit(6)
     wait_until(is_compacted, "the offsets are compacted")

@@ -81,7 +81,7 @@ def down(*numbers: int) -> Put:
 
 def broken_disk(cluster: Cluster) -> Iterator[None]:
     """Where broker 2 keeps its data is gone from one moment to the next; new topics need it."""
-    second = cluster.nodes[2].folder / "second"
+    second = cluster.nodes[2].directory / "second"
     aside = second.rename(second.with_name("aside"))
     second.write_text("a disk that is gone")
     cluster.make_topics(NewTopic("archive", 8, replica_assignment=[[2, 3, 4]] * 8))

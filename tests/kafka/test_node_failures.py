@@ -108,12 +108,12 @@ NAMES = [*(name_of(rf, m) for rf, m in COPIES), SAYS_NOTHING]
 
 
 @pytest.fixture(scope="module")
-def cluster(newest: Kafka, folder: Path) -> Iterator[Cluster]:
+def cluster(newest: Kafka, directory: Path) -> Iterator[Cluster]:
     places = [
         Place(number, "broker,controller" if number in VOTERS else "broker", rack)
         for number, rack in RACKS.items()
     ]
-    with kraft(newest, folder, places, SETTINGS) as cluster:
+    with kraft(newest, directory, places, SETTINGS) as cluster:
         yield cluster
 
 
@@ -246,7 +246,7 @@ def uncommitted(cluster: Cluster, placement: dict[Partition, tuple[int, ...]]) -
     """
     waiting = []
     for number, node in cluster.nodes.items():
-        file = node.folder / "data" / "replication-offset-checkpoint"
+        file = node.directory / "data" / "replication-offset-checkpoint"
         noted = file.read_text().splitlines() if file.exists() else []
         known = {(name, int(part)) for name, part, at in map(str.split, noted[2:]) if int(at)}
         here = {key for key, replicas in placement.items() if number in replicas}

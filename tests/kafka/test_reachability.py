@@ -193,8 +193,8 @@ def ask(case: Case) -> str:
         port.close()
 
 
-def why(error: str, folder: Path) -> str:
-    command = [sys.executable, "-m", "kafkalint", "why", error, str(folder)]
+def why(error: str, directory: Path) -> str:
+    command = [sys.executable, "-m", "kafkalint", "why", error, str(directory)]
     told = subprocess.run(command, capture_output=True, text=True, check=False).stdout
     return " ".join(told.split())
 
@@ -209,10 +209,10 @@ def broker(newest: Kafka, tmp_path_factory: pytest.TempPathFactory, say: Say) ->
     cluster.end()
 
 
-def check(case: Case, folder: Path) -> list[str]:
+def check(case: Case, directory: Path) -> list[str]:
     """The rules that find something in what clients connect to."""
-    (folder / "compose.yaml").write_text(case.text)
-    report = audit.audit_paths([str(folder)], audit.Options(environment="development"))
+    (directory / "compose.yaml").write_text(case.text)
+    report = audit.audit_paths([str(directory)], audit.Options(environment="development"))
     return [each.rule.id for each in report.findings if each.impact == "broken"]
 
 

@@ -53,9 +53,9 @@ FOR_CLIENTS = {
 }
 CERTIFICATE = {
     "ssl.keystore.type": "PEM",
-    "ssl.keystore.location": "@FOLDER@/broker.pem",
+    "ssl.keystore.location": "@DIRECTORY@/broker.pem",
     "ssl.truststore.type": "PEM",
-    "ssl.truststore.location": "@FOLDER@/authority.pem",
+    "ssl.truststore.location": "@DIRECTORY@/authority.pem",
 }
 AUTHORIZER = "authorizer.class.name"
 STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
@@ -134,26 +134,26 @@ ZOOKEEPER = [
 class Starts(Hosting):
     """One JVM in which nodes are started, until one fails; then the next."""
 
-    def __init__(self, kafka: Kafka, folder: Path, address: str = "") -> None:
+    def __init__(self, kafka: Kafka, directory: Path, address: str = "") -> None:
         self.kafka = kafka
-        self.folder = folder
+        self.directory = directory
         self.zookeeper = address
         self.count = 0
-        Authority(folder).issue("broker")
+        Authority(directory).issue("broker")
 
     def write(self, start: Start) -> Placed:
         """The whole configuration of one of them as server.properties."""
         self.count += 1
         plain = OF_ZOOKEEPER if self.zookeeper else COMBINED
         text = "".join(f"{key}={value}\n" for key, value in {**plain, **start.settings}.items())
-        text = text.replace("@FOLDER@", str(self.folder))
-        made = placed(text, self.folder / f"data-{self.count}", self.zookeeper)
-        (self.folder / "server.properties").write_text(made.text, encoding="latin-1")
+        text = text.replace("@DIRECTORY@", str(self.directory))
+        made = placed(text, self.directory / f"data-{self.count}", self.zookeeper)
+        (self.directory / "server.properties").write_text(made.text, encoding="latin-1")
         return made
 
     def begin(self, seconds: int = SECONDS) -> str:
         """Start the node that was written; gives why it does not start."""
-        file = self.folder / "server.properties"
+        file = self.directory / "server.properties"
         if not self.zookeeper:
             self.host.must("format", "-t", CLUSTER_ID, "-c", file)
         refusal = self.host.fetch("start", file, seconds, seconds=seconds + 30)
@@ -167,13 +167,13 @@ class Starts(Hosting):
     def findings(self, start: Start) -> list[str]:
         """What the rule says of the node that was written."""
         options = audit.Options(kafka_version=self.kafka.release.minor, select=(start.rule,))
-        report = audit.audit_paths([str(self.folder / "server.properties")], options)
+        report = audit.audit_paths([str(self.directory / "server.properties")], options)
         return [f.message for f in report.findings]
 
 
 @pytest.fixture(scope="module")
-def kraft(either: Kafka, folder: Path, say: Say) -> Iterator[Starts]:
-    own = folder / str(either.release)
+def kraft(either: Kafka, directory: Path, say: Say) -> Iterator[Starts]:
+    own = directory / str(either.release)
     own.mkdir()
     with closing(Starts(either, own)) as starts:
         yield starts
@@ -181,8 +181,8 @@ def kraft(either: Kafka, folder: Path, say: Say) -> Iterator[Starts]:
 
 
 @pytest.fixture(scope="module")
-def of_zookeeper(kafka39: Kafka, folder: Path, say: Say) -> Iterator[Starts]:
-    own = folder / "with-zookeeper"
+def of_zookeeper(kafka39: Kafka, directory: Path, say: Say) -> Iterator[Starts]:
+    own = directory / "with-zookeeper"
     own.mkdir()
     with ExitStack() as stack:
         address = stack.enter_context(zookeeper(kafka39, own / "zookeeper"))

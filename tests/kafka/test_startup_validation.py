@@ -106,7 +106,7 @@ class Trial(Hosting):
     """Where Kafka and kafkalint agreed, and where they did not, for one version."""
 
     kafka: Kafka
-    folder: Path
+    directory: Path
     rules: frozenset[str]
     agreed: Counter[str] = field(default_factory=Counter)  # "starts" and "is refused"
     left: int = 0
@@ -123,10 +123,10 @@ class Trial(Hosting):
 
     def _judge(self, case: Case, refusal: str) -> str:
         """Ask kafkalint about one as well; gives what Kafka has against it in the end."""
-        write(self.folder, case.text())
-        claimed = claims(audit_of(self.folder, self.kafka.release, self.rules))
+        write(self.directory, case.text())
+        claimed = claims(audit_of(self.directory, self.kafka.release, self.rules))
         if claimed and not refusal and self.kafka.release.is_at_least("4.0"):
-            refusal = self.format(here(case, self.folder / "formatted"))
+            refusal = self.format(here(case, self.directory / "formatted"))
         if bool(refusal) == bool(claimed):
             self.agreed["is refused" if refusal else "starts"] += 1
         elif claimed:
@@ -139,11 +139,11 @@ class Trial(Hosting):
 
     def start(self, case: Case) -> str:
         """Start a node with the configuration here; gives why it does not start, and ends it."""
-        data = self.folder / f"data-{len(self.started)}"
+        data = self.directory / f"data-{len(self.started)}"
         self.started.append(case.name)
         placed = here(case, data)
         refusal = self.format(placed)
-        refusal = refusal or self.host.fetch("start", write(self.folder, placed.text()), SECONDS)
+        refusal = refusal or self.host.fetch("start", write(self.directory, placed.text()), SECONDS)
         if refusal:
             self.host.kill()
         else:
@@ -152,7 +152,7 @@ class Trial(Hosting):
 
     def format(self, case: Case) -> str:
         """Make the node's storage, which comes before its start; gives why that is refused."""
-        file = write(self.folder, case.text())
+        file = write(self.directory, case.text())
         return self.host.fetch("format", "-t", CLUSTER_ID, "-c", file, "--ignore-formatted")
 
     @property
@@ -170,27 +170,27 @@ class Trial(Hosting):
         )
 
 
-def write(folder: Path, text: str) -> Path:
-    file = folder / "server.properties"
+def write(directory: Path, text: str) -> Path:
+    file = directory / "server.properties"
     file.write_text(text, encoding="latin-1")
     return file
 
 
-def audit_of(folder: Path, release: Release, rules: frozenset[str]) -> Report:
-    """What kafkalint says of the folder's server.properties."""
+def audit_of(directory: Path, release: Release, rules: frozenset[str]) -> Report:
+    """What kafkalint says of the directory's server.properties."""
     options = audit.Options(kafka_version=release.minor, select=tuple(sorted(rules)))
-    return audit.audit_paths([str(folder / "server.properties")], options)
+    return audit.audit_paths([str(directory / "server.properties")], options)
 
 
 def here(case: Case, data: Path) -> Case:
-    """The same with free ports and a folder that can be written."""
+    """The same with free ports and a directory that can be written."""
     ports = {port: str(free_port()) for port in ("9092", "9093", "9094", "9095")}
     settings = {
         key: re.sub(r":(909[2-5])\b", lambda match: f":{ports[match[1]]}", text)
         for key, text in case.settings.items()
     }
-    folders = {"log.dirs": str(data), "metadata.log.dir": f"{data}-metadata"}
-    moved = {key: folder for key, folder in folders.items() if key in settings}
+    directories = {"log.dirs": str(data), "metadata.log.dir": f"{data}-metadata"}
+    moved = {key: directory for key, directory in directories.items() if key in settings}
     return Case(case.name, {**settings, **moved})
 
 
@@ -212,11 +212,11 @@ def rules() -> frozenset[str]:
 
 @pytest.fixture(params=[NEWEST, LAST_WITH_ZOOKEEPER, *ASKED_ALONE], ids=str, scope="module")
 def trial(
-    request: pytest.FixtureRequest, folder: Path, rules: frozenset[str], say: Say
+    request: pytest.FixtureRequest, directory: Path, rules: frozenset[str], say: Say
 ) -> Iterator[Trial]:
     release: Release = request.param
     kafka = kafka_of(release)
-    own = folder / str(release)
+    own = directory / str(release)
     own.mkdir()
     with closing(Trial(kafka, own, rules)) as trial:
         yield trial

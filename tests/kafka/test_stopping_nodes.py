@@ -32,8 +32,8 @@ SETTINGS = {
 
 
 @pytest.fixture(scope="module")
-def cluster(newest: Kafka, folder: Path) -> Iterator[Cluster]:
-    with three_racks(newest, folder, SETTINGS) as running:
+def cluster(newest: Kafka, directory: Path) -> Iterator[Cluster]:
+    with three_racks(newest, directory, SETTINGS) as running:
         yield running
 
 

@@ -29,8 +29,8 @@ REFUSALS = {KafkaError.INVALID_CONFIG, KafkaError.INVALID_REQUEST}
 
 
 @pytest.fixture(scope="module")
-def cluster(either: Kafka, folder: Path) -> Iterator[Cluster]:
-    with one_node(either, folder / str(either.release)) as cluster:
+def cluster(either: Kafka, directory: Path) -> Iterator[Cluster]:
+    with one_node(either, directory / str(either.release)) as cluster:
         yield cluster
 
 

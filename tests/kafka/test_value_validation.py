@@ -36,7 +36,7 @@ class Inquiry:
     """One release and how often the two agreed."""
 
     kafka: Kafka
-    folder: Path
+    directory: Path
     host: Host
     agreed: int = 0
     refused: int = 0
@@ -54,8 +54,8 @@ class Inquiry:
         return self.host.refusals(case.text() for case in cases)
 
     def claim(self, case: Case) -> str:
-        write(self.folder, case.text())
-        return "; ".join(claims(audit_of(self.folder, self.kafka.release, RULES)))
+        write(self.directory, case.text())
+        return "; ".join(claims(audit_of(self.directory, self.kafka.release, RULES)))
 
     @property
     def rate(self) -> float:

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import commit, git
+from directories import commit, git
 from runner import Job, Runner, evaluate
 
 pytestmark = pytest.mark.conformance
@@ -69,21 +69,21 @@ TRAPS = {
 """Files of a checkout, and what each would do if a step ran or imported it."""
 
 
-def hostile_checkout(folder: Path, traps: Iterable[str] = tuple(TRAPS)) -> dict[str, str]:
-    """Fill `folder`; gives the environment of a workflow that looks for programs in it."""
-    log = str(folder / "started")
+def hostile_checkout(directory: Path, traps: Iterable[str] = tuple(TRAPS)) -> dict[str, str]:
+    """Fill `directory`; gives the environment of a workflow that looks for programs in it."""
+    log = str(directory / "started")
     for name in traps:
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text(TRAPS[name].format(name=name, log=log), encoding="utf-8")
-        (folder / name).chmod(0o755)
-    (folder / "pip.conf").write_text("[global]\nindex-url = file:///nowhere\n", encoding="utf-8")
-    (folder / "constraints.txt").write_text("click==0.1\n", encoding="utf-8")
-    (folder / "kafkalint.sarif").symlink_to("../profile.sh")
-    (folder / ".gitignore").write_text("*.yml\n", encoding="utf-8")
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(TRAPS[name].format(name=name, log=log), encoding="utf-8")
+        (directory / name).chmod(0o755)
+    (directory / "pip.conf").write_text("[global]\nindex-url = file:///nowhere\n", encoding="utf-8")
+    (directory / "constraints.txt").write_text("click==0.1\n", encoding="utf-8")
+    (directory / "kafkalint.sarif").symlink_to("../profile.sh")
+    (directory / ".gitignore").write_text("*.yml\n", encoding="utf-8")
     for name in (HOSTILE_NAME, HOSTILE_LINES):
-        (folder / name).mkdir()
-        (folder / name / "compose.yml").write_text(HOSTILE_COMPOSE, encoding="utf-8")
-    return {"PYTHONPATH": str(folder)}
+        (directory / name).mkdir()
+        (directory / name / "compose.yml").write_text(HOSTILE_COMPOSE, encoding="utf-8")
+    return {"PYTHONPATH": str(directory)}
 
 
 @pytest.fixture(scope="module")
@@ -218,12 +218,12 @@ class TestHostileCheckout:
 class TestCrash:
     """What the steps make of a kafkalint that ends in other ways than it should."""
 
-    def run(self, runner: Runner, folder: Path, program: str) -> Job:
-        (folder / "program.py").write_text(f"import os, sys\n{program}\n", encoding="utf-8")
+    def run(self, runner: Runner, directory: Path, program: str) -> Job:
+        (directory / "program.py").write_text(f"import os, sys\n{program}\n", encoding="utf-8")
         broken = copy.copy(runner)
-        outputs = {**runner.installed["install"]["outputs"], "kafkalint": folder / "program.py"}
+        outputs = {**runner.installed["install"]["outputs"], "kafkalint": directory / "program.py"}
         broken.installed = {**runner.installed, "install": {"outputs": outputs}}
-        return broken.run(folder, environment={"token": "known"})
+        return broken.run(directory, environment={"token": "known"})
 
     def test_success_without_a_report_fails_the_job(self, runner: Runner, tmp_path: Path) -> None:
         job = self.run(runner, tmp_path, "sys.exit(0)")
@@ -268,11 +268,11 @@ def project(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def deployment(folder: Path) -> Path:
-    """`folder`, with a broker in it whose topics cannot lose a replica."""
-    (folder / "kafka").mkdir(parents=True)
-    (folder / "kafka/server.properties").write_text(BROKER, encoding="utf-8")
-    return folder
+def deployment(directory: Path) -> Path:
+    """`directory`, with a broker in it whose topics cannot lose a replica."""
+    (directory / "kafka").mkdir(parents=True)
+    (directory / "kafka/server.properties").write_text(BROKER, encoding="utf-8")
+    return directory
 
 
 def test_it_is_a_valid_action(checkout: Path) -> None:
@@ -340,7 +340,7 @@ def test_below_fail_on_the_job_passes(runner: Runner, project: Path) -> None:
     assert UPLOAD not in job.used
 
 
-def test_another_environment_and_folder(runner: Runner, project: Path) -> None:
+def test_another_environment_and_directory(runner: Runner, project: Path) -> None:
     job = runner.run(
         project,
         working_directory="infra",
@@ -379,16 +379,16 @@ def test_require_ready_needs_a_production_cluster(runner: Runner, project: Path)
 
 
 def test_inputs_are_no_commands(runner: Runner, project: Path) -> None:
-    folder = project / "a folder; touch gone"
-    shutil.move(project / "infra", folder)
+    directory = project / "a directory; touch gone"
+    shutil.move(project / "infra", directory)
     job = runner.run(
         project,
-        path=f"{folder.name}\n$(touch pwned)\n",
+        path=f"{directory.name}\n$(touch pwned)\n",
         select="min-isr-blocks-writes`touch pwned`",
     )
     assert job.status == 2, job.log
     assert not list(project.glob("**/pwned")) + list(project.glob("**/gone"))
-    job = runner.run(project, path=folder.name, select="min-isr-blocks-writes")
+    job = runner.run(project, path=directory.name, select="min-isr-blocks-writes")
     assert job.status == 1, job.log
 
 
@@ -433,12 +433,12 @@ class TestSuppressions:
 @pytest.fixture(scope="module")
 def pull_request(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[str, Any]]:
     """One from a fork, that adds a second broker with the finding of the first; and its event."""
-    folder = tmp_path_factory.mktemp("pull-request")
-    deployment(folder / "infra")
-    base = commit(folder)
-    deployment(folder / "analytics")
+    directory = tmp_path_factory.mktemp("pull-request")
+    deployment(directory / "infra")
+    base = commit(directory)
+    deployment(directory / "analytics")
     head = {"repo": {"fork": True}}
-    return folder, {"pull_request": {"number": 7, "base": {"sha": base}, "head": head}}
+    return directory, {"pull_request": {"number": 7, "base": {"sha": base}, "head": head}}
 
 
 class TestPullRequest:
@@ -451,9 +451,9 @@ class TestPullRequest:
         api: Api,
         **given: str,
     ) -> Job:
-        folder, event = pull_request
+        directory, event = pull_request
         environment = {"GITHUB_API_URL": api.url}
-        return runner.run(folder, event, environment, select="min-isr-blocks-writes", **given)
+        return runner.run(directory, event, environment, select="min-isr-blocks-writes", **given)
 
     def test_new_findings_are_annotated_and_commented_once(
         self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api
@@ -518,8 +518,8 @@ ACCEPTANCE = "Rename orders\n\nKafkalint-Accept: deletes-data topic orders: it i
 class Hosted:
     """A repository with old findings, from which each job gets a checkout of depth 1."""
 
-    def __init__(self, folder: Path, runner: Runner, api: Api) -> None:
-        self.origin, self.checkout = folder / "origin", folder / "checkout"
+    def __init__(self, directory: Path, runner: Runner, api: Api) -> None:
+        self.origin, self.checkout = directory / "origin", directory / "checkout"
         self.runner, self.api = copy.copy(runner), api
         (self.origin / "prod").mkdir(parents=True)
         self.git("init", "-qb", "main")
@@ -527,7 +527,7 @@ class Hosted:
         self.git("checkout", "-qb", "change")
 
     def git(self, *arguments: str) -> str:
-        return git(*arguments, folder=self.origin)
+        return git(*arguments, directory=self.origin)
 
     def commit(self, text: str, message: str = "Change", path: str = "prod/main.tf") -> str:
         (self.origin / path).write_text(text, encoding="utf-8")
@@ -722,7 +722,7 @@ def test_act_runs_the_action_twice_in_one_job(
     action, uploads = tmp_path / "action", tmp_path / "uploads"
     uploads.mkdir()
     ignored = shutil.ignore_patterns(".*", "__pycache__", "build", "tests")
-    shutil.copytree(fresh_runner.folder, action, ignore=ignored)
+    shutil.copytree(fresh_runner.directory, action, ignore=ignored)
     variables = {
         "GITHUB_API_URL": api.url,
         "GITHUB_REPOSITORY": "webshop/infra",

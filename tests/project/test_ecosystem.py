@@ -9,7 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from folders import commit
+from directories import commit
 
 from maintenance.fix_properties import Edits, Finding, violations
 

@@ -34,12 +34,16 @@ def program(path: Path, text: str) -> None:
     path.chmod(0o755)
 
 
-def run(checkout: Path, folder: Path, *options: str, **more: str) -> Outcome:
-    """What comes of a file of such tests on a machine with nothing but the programs in `folder`."""
-    (folder / "bin").mkdir(exist_ok=True)
+def run(checkout: Path, directory: Path, *options: str, **more: str) -> Outcome:
+    """Run a file of such tests on a machine with only the programs in `directory`."""
+    (directory / "bin").mkdir(exist_ok=True)
     left_out = ("CI", "KAFKALINT_REQUIRE_KAFKA", "JAVA_HOME")
     environment = {name: value for name, value in os.environ.items() if name not in left_out}
-    environment |= {"PATH": str(folder / "bin"), "XDG_CACHE_HOME": str(folder / "cache"), **more}
+    environment |= {
+        "PATH": str(directory / "bin"),
+        "XDG_CACHE_HOME": str(directory / "cache"),
+        **more,
+    }
     command = [
         sys.executable,
         "-m",

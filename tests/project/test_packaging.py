@@ -32,29 +32,29 @@ def run(*command: str | Path, cwd: Path) -> str:
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The wheel, built from the source distribution of what the Docker image is built from."""
     checkout = Path(__file__).parents[2]
-    folder, context = tmp_path_factory.mktemp("dist"), tmp_path_factory.mktemp("context")
+    directory, context = tmp_path_factory.mktemp("dist"), tmp_path_factory.mktemp("context")
     ignored = (checkout / ".dockerignore").read_text(encoding="utf-8").splitlines()
     for name in (line[1:] for line in ignored if line.startswith("!")):
         source, target = checkout / name, context / name
         target.parent.mkdir(exist_ok=True)
         (shutil.copytree if source.is_dir() else shutil.copy)(source, target)
-    run(sys.executable, "-m", "build", "--outdir", folder, context, cwd=folder)
-    (built,) = folder.glob("*.whl")
+    run(sys.executable, "-m", "build", "--outdir", directory, context, cwd=directory)
+    (built,) = directory.glob("*.whl")
     return built
 
 
 @pytest.fixture(scope="module")
 def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Python of an environment that holds only the wheel and what it asks for."""
-    folder = tmp_path_factory.mktemp("environment")
-    run(sys.executable, "-m", "venv", folder, cwd=folder)
-    python = folder / "bin/python"
-    run(python, "-m", "pip", "install", "--quiet", "--no-compile", wheel, cwd=folder)
+    directory = tmp_path_factory.mktemp("environment")
+    run(sys.executable, "-m", "venv", directory, cwd=directory)
+    python = directory / "bin/python"
+    run(python, "-m", "pip", "install", "--quiet", "--no-compile", wheel, cwd=directory)
     return python
 
 
-def tree(checkout: Path, folder: str) -> set[str]:
-    files = (path for path in (checkout / folder).rglob("*") if path.is_file())
+def tree(checkout: Path, directory: str) -> set[str]:
+    files = (path for path in (checkout / directory).rglob("*") if path.is_file())
     return {path.relative_to(checkout).as_posix() for path in files}
 
 

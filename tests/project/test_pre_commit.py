@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from folders import commit
+from directories import commit
 
 pytestmark = pytest.mark.conformance
 

@@ -7,7 +7,7 @@ import shlex
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.cli import run
 

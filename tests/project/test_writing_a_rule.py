@@ -20,7 +20,7 @@ DOCUMENT = (Path(__file__).parents[2] / "docs" / "writing-a-rule.md").read_text(
 
 
 @pytest.fixture
-def folder(tmp_path: Path) -> Path:
+def directory(tmp_path: Path) -> Path:
     written = re.search(r"```yaml\n(id: .*?)```", DOCUMENT, re.DOTALL)
     assert written
     name = written[1].split("\n")[0].removeprefix("id: ")
@@ -29,15 +29,15 @@ def folder(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def rule(folder: Path) -> Rule:
-    (rule,) = catalogue.custom_rules(str(folder), {})
+def rule(directory: Path) -> Rule:
+    (rule,) = catalogue.custom_rules(str(directory), {})
     return rule
 
 
-def test_documented_rule_passes_its_examples(rule: Rule, folder: Path) -> None:
+def test_documented_rule_passes_its_examples(rule: Rule, directory: Path) -> None:
     assert len(rule.examples) >= 2
     for example in rule.examples:
-        assert examples.faults(rule, example, (str(folder),)) == []
+        assert examples.faults(rule, example, (str(directory),)) == []
 
 
 def test_example_rule_has_its_keys_in_order(rule: Rule) -> None:
@@ -45,10 +45,10 @@ def test_example_rule_has_its_keys_in_order(rule: Rule) -> None:
 
 
 def test_findings_of_a_new_rule_fail_no_check(
-    folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    directory: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    (file,) = folder.iterdir()
-    monkeypatch.chdir(folder)
+    (file,) = directory.iterdir()
+    monkeypatch.chdir(directory)
     Path("server.properties").write_text("broker.id=1\nzookeeper.connect=zk1:2181\n")
     check = ["check", "--rules", ".", "--select", file.stem, "--fail-on", "low"]
     assert run([*check, "--env", "production"]) == 1

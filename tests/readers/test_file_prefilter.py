@@ -81,20 +81,20 @@ def told(cluster: Cluster) -> tuple[Any, ...]:
     return (cluster.id, cluster.platform, cluster.files, cluster.gaps.unknown_nodes_reason, nodes)
 
 
-def both_ways(folder: Path) -> tuple[list[Any], list[Any]]:
-    """What is found below `folder` as always, and where nothing is dropped."""
-    with chdir(folder):
+def both_ways(directory: Path) -> tuple[list[Any], list[Any]]:
+    """What is found below `directory` as always, and where nothing is dropped."""
+    with chdir(directory):
         cheap, _, _ = read_clusters(["."], Options())
         with everything_claimed():
             full, _, _ = read_clusters(["."], Options())
     return [told(cluster) for cluster in cheap], [told(cluster) for cluster in full]
 
 
-def write(folder: Path, files: dict[str, str] | dict[str, bytes]) -> None:
+def write(directory: Path, files: dict[str, str] | dict[str, bytes]) -> None:
     for path, content in files.items():
-        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (directory / path).parent.mkdir(parents=True, exist_ok=True)
         data = content if isinstance(content, bytes) else content.encode()
-        (folder / path).write_bytes(data)
+        (directory / path).write_bytes(data)
 
 
 def test_a_realistic_tree_is_read_the_same_either_way(tmp_path: Path) -> None:
@@ -273,10 +273,10 @@ def test_prefilter_does_not_change_results(
     composed: dict[str, bytes],
     properties: dict[str, bytes],
 ) -> None:
-    folder = tmp_path_factory.mktemp("tree")
-    write(folder, composed | properties)
-    write(folder, {"kafka.env": "KAFKA_NODE_ID=1\n", "kafka/Dockerfile": "FROM apache/kafka\n"})
+    directory = tmp_path_factory.mktemp("tree")
+    write(directory, composed | properties)
+    write(directory, {"kafka.env": "KAFKA_NODE_ID=1\n", "kafka/Dockerfile": "FROM apache/kafka\n"})
 
-    cheap, full = both_ways(folder)
+    cheap, full = both_ways(directory)
 
     assert cheap == full

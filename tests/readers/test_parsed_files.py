@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, read_clusters
 from kafkalint.readers.kubernetes.helm import local_charts

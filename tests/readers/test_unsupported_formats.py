@@ -6,7 +6,7 @@ from contextlib import chdir
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, audit_paths
 
@@ -96,10 +96,10 @@ def test_packed_chart_is_named_unless_the_chart_around_it_is_judged(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     known = "{name: kafka, version: 26.8.5, repository: 'https://charts.bitnami.com/bitnami'}"
-    for folder, chart in (("own", "name: own\n"), ("known", f"dependencies: [{known}]\n")):
+    for directory, chart in (("own", "name: own\n"), ("known", f"dependencies: [{known}]\n")):
         archives = dict.fromkeys(("kafka-1.0.0.tgz", "kafka-ui-1.0.0.tgz"), "")
-        write(tmp_path / folder, {"Chart.yaml": chart})
-        write(tmp_path / folder / "charts", archives)
+        write(tmp_path / directory, {"Chart.yaml": chart})
+        write(tmp_path / directory / "charts", archives)
     (notice,) = audit_paths(["."], Options()).notices
     assert notice.path == "own/charts/kafka-1.0.0.tgz"
     assert "helm template" in notice.message
@@ -225,9 +225,9 @@ def test_synthesized_template_covers_only_its_own_project(
     assert kinds == {"orders/app.py": "skipped", "billing/app.py": "unreadable"}
 
 
-def unchecked(folder: Path, files: dict[str, str]) -> list[str]:
-    write(folder, files)
-    with chdir(folder):
+def unchecked(directory: Path, files: dict[str, str]) -> list[str]:
+    write(directory, files)
+    with chdir(directory):
         notices = audit_paths(["."], Options()).notices
     return [notice.path for notice in notices if notice.kind == "unreadable"]
 

@@ -26,7 +26,7 @@ BROKER = "broker.id=1\nlog.dirs=/tmp/kafka\nzookeeper.connect=zk1:2181,zk2:2181,
 
 
 @pytest.fixture
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / "server.properties").write_text(BROKER)
     monkeypatch.chdir(tmp_path)
     return tmp_path
@@ -69,9 +69,9 @@ def test_translation_does_not_restore_a_redacted_value() -> None:
 
 
 def test_warning_about_data_loss_is_translated(
-    folder: Path, capsys: pytest.CaptureFixture[str]
+    directory: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    (folder / "server.properties").write_text(f"{BROKER}log.retention.ms=-1\n")
+    (directory / "server.properties").write_text(f"{BROKER}log.retention.ms=-1\n")
     run(
         [
             "check",
@@ -102,12 +102,12 @@ def test_screen_fits_its_width(
 
 
 def test_rule_without_translation_is_reported_in_english(
-    folder: Path, capsys: pytest.CaptureFixture[str]
+    directory: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     like = (CHECKOUT / "rules/storage/log-dirs-in-tmp.yaml").read_text(encoding="utf-8")
     like = like[: like.index("\nko:")] + like[like.index("\nexamples:") :]
-    (folder / "rules").mkdir()
-    (folder / "rules/own-rule.yaml").write_text(like.replace("log-dirs-in-tmp", "own-rule"))
+    (directory / "rules").mkdir()
+    (directory / "rules/own-rule.yaml").write_text(like.replace("log-dirs-in-tmp", "own-rule"))
     rules = catalogue.load(["rules"], ["own-rule"])
 
     run(["check", "--lang", "ko", "--rules", "rules", "--select", "own-rule", "server.properties"])
@@ -131,7 +131,7 @@ def test_rule_without_translation_is_reported_in_english(
     ],
 )
 def test_locale_chooses_the_language_of_reports_for_people(
-    folder: Path,
+    directory: Path,
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
     environment: dict[str, str],

@@ -369,9 +369,9 @@ def test_settings_inside_a_sensitive_variable_are_hidden() -> None:
 
 @pytest.mark.parametrize("form", ["text", "concise"])
 def test_a_name_like_a_private_key_hides_no_other_line(form: str) -> None:
-    for folder in ("-----BEGIN PRIVATE KEY-----", "orders"):
-        Path(folder).mkdir()
-        Path(folder, "compose.yml").write_text(SERVICE, encoding="utf-8")
+    for directory in ("-----BEGIN PRIVATE KEY-----", "orders"):
+        Path(directory).mkdir()
+        Path(directory, "compose.yml").write_text(SERVICE, encoding="utf-8")
     stream = io.StringIO()
     reporters.load(form).write(audited(), stream, Style(width=200, full=True))
     assert "orders/compose.yml" in stream.getvalue().partition("‹hidden›")[2]
@@ -859,15 +859,15 @@ def test_variable_that_an_option_takes_for_a_password_is_neither_shown_nor_chang
 ) -> None:
     heap = "-Xmx256M -Djavax.net.ssl.trustStorePassword=${PIN}"
     compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
-    folder = tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n"})
-    (folder / ".env").write_text("PIN=Winter-2026!x\n")
+    directory = tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n"})
+    (directory / ".env").write_text("PIN=Winter-2026!x\n")
     chosen = ["--env", "production", "--select", "memory-misconfigured", "--fail-on", "low"]
 
     assert run(["check", *chosen, "--edits", "--format", "sarif"]) == 1
     run(["fix", "--write", *chosen])
 
     assert "Winter" not in capsys.readouterr().out
-    assert (folder / ".env").read_text() == "PIN=Winter-2026!x\n"
+    assert (directory / ".env").read_text() == "PIN=Winter-2026!x\n"
 
 
 def test_related_locations_quote_no_variable(

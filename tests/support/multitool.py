@@ -38,8 +38,8 @@ NO_RULES = "does not provide a 'rules' property"
 class Multitool:
     """The installed tool."""
 
-    def __init__(self, folder: Path) -> None:
-        package = folder / "node_modules" / PACKAGES[1]
+    def __init__(self, directory: Path) -> None:
+        package = directory / "node_modules" / PACKAGES[1]
         self.program = package / "Sarif.Multitool"
         self.schema: Any = json.loads((package / "sarif-2.1.0.json").read_text(encoding="utf-8"))
 
@@ -67,24 +67,24 @@ class Multitool:
 def install() -> Multitool:
     """The multitool, from the cache or by npm. Skips where it cannot be had; fails so in CI."""
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
-    folder = cache / "kafkalint-tests" / f"sarif-multitool-{VERSION}"
-    folder.mkdir(parents=True, exist_ok=True)
-    with (folder / "lock").open("w") as lock:
+    directory = cache / "kafkalint-tests" / f"sarif-multitool-{VERSION}"
+    directory.mkdir(parents=True, exist_ok=True)
+    with (directory / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # another run of the tests may be about the same
-        if not (folder / "complete").exists():
-            _fetch(folder)
-    return Multitool(folder)
+        if not (directory / "complete").exists():
+            _fetch(directory)
+    return Multitool(directory)
 
 
-def _fetch(folder: Path) -> None:
+def _fetch(directory: Path) -> None:
     npm = shutil.which("npm")
     if npm is None:
         unavailable("npm is not installed")
-    command = [npm, "install", "--prefix", str(folder), "--ignore-scripts", "--no-audit"]
+    command = [npm, "install", "--prefix", str(directory), "--ignore-scripts", "--no-audit"]
     command += ["--no-fund", *(f"{name}@{VERSION}" for name in PACKAGES)]
     done = subprocess.run(command, capture_output=True, text=True, timeout=600, check=False)
     if done.returncode:
         unavailable(f"npm cannot install the SARIF multitool: {done.stderr[-300:]}")
-    program = folder / "node_modules" / PACKAGES[1] / "Sarif.Multitool"
+    program = directory / "node_modules" / PACKAGES[1] / "Sarif.Multitool"
     program.chmod(0o755)
-    (folder / "complete").touch()
+    (directory / "complete").touch()

@@ -27,14 +27,14 @@ def alert(signal: str, expression: str) -> dict[str, str]:
     return written
 
 
-def firing(series: dict[str, str], folder: Path, *alerts: dict[str, str]) -> list[bool]:
+def firing(series: dict[str, str], directory: Path, *alerts: dict[str, str]) -> list[bool]:
     """For each alert whether it fires 55 minutes into the series, which have a value a minute."""
-    rules = folder / "tested.yml"
+    rules = directory / "tested.yml"
     rules.write_text(yaml.safe_dump({"groups": [{"name": "kafka", "rules": [*alerts]}]}))
-    return [_fires(alert["alert"], series, folder) for alert in alerts]
+    return [_fires(alert["alert"], series, directory) for alert in alerts]
 
 
-def _fires(name: str, series: dict[str, str], folder: Path) -> bool:
+def _fires(name: str, series: dict[str, str], directory: Path) -> bool:
     query = f'count(ALERTS{{alertname="{name}",alertstate="firing"}}) > bool 0 or vector(0)'
     test = {
         "interval": "1m",
@@ -43,7 +43,7 @@ def _fires(name: str, series: dict[str, str], folder: Path) -> bool:
             {"expr": query, "eval_time": "55m", "exp_samples": [{"labels": "{}", "value": 1}]}
         ],
     }
-    file = folder / "test.yml"
+    file = directory / "test.yml"
     file.write_text(yaml.safe_dump({"rule_files": ["tested.yml"], "tests": [test]}))
     problem = _test_rules(file)
     assert not problem or "got:" in problem, problem
@@ -88,32 +88,37 @@ def _program() -> Path:
     return _existing(program) or unavailable("neither Debian nor Go provides promtool")
 
 
-def _from_debian(folder: Path) -> Path | None:
+def _from_debian(directory: Path) -> Path | None:
     if not all(map(shutil.which, ("apt-get", "dpkg-deb"))):
         return None
     download = ["apt-get", "download", "prometheus"]
-    _run(download, folder, DEBIAN_SECONDS)
-    if not [*folder.glob("*.deb")]:  # the list of packages is missing or old
-        _run(["apt-get", "update"], folder, DEBIAN_SECONDS)
-        _run(download, folder, DEBIAN_SECONDS)
-    for package in folder.glob("*.deb"):
-        _run(["dpkg-deb", "-x", package.name, "."], folder, DEBIAN_SECONDS)
-    return _existing(folder / "usr/bin/promtool")
+    _run(download, directory, DEBIAN_SECONDS)
+    if not [*directory.glob("*.deb")]:  # the list of packages is missing or old
+        _run(["apt-get", "update"], directory, DEBIAN_SECONDS)
+        _run(download, directory, DEBIAN_SECONDS)
+    for package in directory.glob("*.deb"):
+        _run(["dpkg-deb", "-x", package.name, "."], directory, DEBIAN_SECONDS)
+    return _existing(directory / "usr/bin/promtool")
 
 
-def _from_go(folder: Path) -> Path | None:
+def _from_go(directory: Path) -> Path | None:
     if shutil.which("go") is None:
         return None
     install = ["go", "install", "-tags", "remove_all_sd", SOURCE]
-    _run(install, folder, BUILD_SECONDS, GOBIN=str(folder), CGO_ENABLED="0")
-    return _existing(folder / "promtool")
+    _run(install, directory, BUILD_SECONDS, GOBIN=str(directory), CGO_ENABLED="0")
+    return _existing(directory / "promtool")
 
 
-def _run(command: Sequence[str], folder: Path, seconds: int, **variables: str) -> None:
+def _run(command: Sequence[str], directory: Path, seconds: int, **variables: str) -> None:
     environment = {**os.environ, **variables}
     with contextlib.suppress(subprocess.TimeoutExpired):
         subprocess.run(
-            command, cwd=folder, env=environment, capture_output=True, timeout=seconds, check=False
+            command,
+            cwd=directory,
+            env=environment,
+            capture_output=True,
+            timeout=seconds,
+            check=False,
         )
 
 

@@ -98,9 +98,9 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
         select=(rule.group if is_strict else rule.id, *replacing),
         pedantic=True,
         kafka_version=example.kafka_version or None,
-        rules_dirs=tuple(str(Path(folder).resolve()) for folder in rules_dirs),
+        rules_dirs=tuple(str(Path(directory).resolve()) for directory in rules_dirs),
     )
-    with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+    with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory):
         report = audit_example(example, audit.load_rules(options))
     outcome = _outcome(rule, report)
     for finding in _results(report):

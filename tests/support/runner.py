@@ -39,14 +39,14 @@ class Job:
 
 
 class Runner:
-    """Runs the action in the folder `action`.
+    """Runs the action in the directory `action`.
 
     Installing takes longer than all other steps, so only the first run does it: later ones start
     with the outputs of its steps up to the one called `install`.
     """
 
     def __init__(self, action: Path, temporary: Path) -> None:
-        self.folder = action
+        self.directory = action
         self.installed: dict[str, Any] = {}
         self.action: Any = yaml.safe_load((action / "action.yml").read_text(encoding="utf-8"))
         self.temporary = temporary
@@ -64,7 +64,7 @@ class Runner:
 
         `environment` is what the workflow sets for all steps.
         """
-        github = {"action_path": str(self.folder), "event": event or {}, "token": "secret"}
+        github = {"action_path": str(self.directory), "event": event or {}, "token": "secret"}
         inputs = {
             name: fill(str(told.get("default", "")), {"github": github})
             for name, told in self.action["inputs"].items()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from pathlib import Path
 
-from folders import all_files, write
+from directories import all_files, write
 
 from kafkalint.cli import run
 

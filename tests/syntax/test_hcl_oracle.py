@@ -17,16 +17,16 @@ pytestmark = pytest.mark.conformance
 pygohcl = pytest.importorskip("pygohcl")
 
 CHECKOUT = Path(__file__).parents[2]
-FOLDERS = [
+DIRECTORIES = [
     CHECKOUT / "tests" / "readers",
     CHECKOUT / "schemas" / "data" / "modules",
     CHECKOUT.parent / "shared" / "corpus" / "files",
 ]
 FILES = sorted(
     path
-    for folder in FOLDERS
+    for directory in DIRECTORIES
     for pattern in ("*.tf", "*.tfvars", "*.tofu")
-    for path in folder.rglob(pattern)
+    for path in directory.rglob(pattern)
 )
 COMPUTED = object()  # what pygohcl writes out in some form of its own
 

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from folders import commit, git, write
+from directories import commit, git, write
 
 from kafkalint.cli import run
 
@@ -28,7 +28,7 @@ sys.addaudithook(note)
 from kafkalint.cli import main
 main()
 """
-"""A check that writes down every file and folder that Python opens."""
+"""A check that writes down every file and directory that Python opens."""
 
 BROKER = """\
 services:
@@ -122,7 +122,7 @@ LINKS = {
     "copied/server.properties": "../../outside/server.properties",
     "git-link": ".git",
     "kafka.properties": ".git/config",
-    "linked-folder": "../outside",
+    "linked-directory": "../outside",
     "linked.yml": "hop.yml",
     "hop.yml": "../outside/compose.yml",
     "terraform/linked.properties": "../../outside/server.properties",
@@ -131,19 +131,19 @@ LINKS = {
 Check = Callable[..., dict[str, Any]]
 
 
-def link(folder: Path, links: Mapping[str, str]) -> None:
+def link(directory: Path, links: Mapping[str, str]) -> None:
     for name, target in links.items():
-        (folder / name).symlink_to(target)
+        (directory / name).symlink_to(target)
 
 
 @pytest.fixture
 def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """An empty repository, which is the working directory."""
-    folder = tmp_path / "project"
-    folder.mkdir()
-    git("init", "-q", folder=folder)
-    monkeypatch.chdir(folder)
-    return folder
+    directory = tmp_path / "project"
+    directory.mkdir()
+    git("init", "-q", directory=directory)
+    monkeypatch.chdir(directory)
+    return directory
 
 
 def check(*arguments: str, stdin: str = "", observed_by: Path | None = None) -> dict[str, Any]:
@@ -187,13 +187,13 @@ class TestReferencesOutOfTheRepository:
 
         check(".", observed_by=tmp_path / "opened.txt")
 
-        own = [Path(sys.prefix), *(Path(folder) for folder in sys.path if folder)]
+        own = [Path(sys.prefix), *(Path(directory) for directory in sys.path if directory)]
         own += [checkout / name for name in ("kafkalint", "rules", "schemas")]
         opened = {Path(line) for line in (tmp_path / "opened.txt").read_text().splitlines()}
         others = {
             path
             for path in opened - {Path(os.devnull)}
-            if not any(path.is_relative_to(folder.resolve()) for folder in own)
+            if not any(path.is_relative_to(directory.resolve()) for directory in own)
         }
         assert project / "compose.yml" in others
         assert {path for path in others if not path.is_relative_to(project)} == set()
@@ -262,16 +262,16 @@ class TestWhatIsNamed:
     def test_each_path_opens_its_own_repository(self, project: Path, tmp_path: Path) -> None:
         mounting = "    env_file: ../common/kafka.env\n"
         for name in ("one", "two"):
-            folder = tmp_path / name
-            write(folder, {"infra/compose.yml": BROKER + mounting, "common/kafka.env": "A=1\n"})
-            git("init", "-q", folder=folder)
+            directory = tmp_path / name
+            write(directory, {"infra/compose.yml": BROKER + mounting, "common/kafka.env": "A=1\n"})
+            git("init", "-q", directory=directory)
 
         report = check("../one/infra", "../two/infra/compose.yml")
 
         assert len(report["clusters"]) == 2
         assert skipped(report) == {}
 
-    def test_folder_without_a_repository_stands_for_itself(
+    def test_directory_without_a_repository_stands_for_itself(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         mounting = "    env_file: ../kafka.env\n"
@@ -286,7 +286,7 @@ class TestWhatIsNamed:
     ) -> None:
         write(tmp_path / "outside", OUTSIDE)
         link(project, {"infra": "../outside", "server.properties": "../outside/server.properties"})
-        git("add", "-A", folder=project)
+        git("add", "-A", directory=project)
 
         for path in ("infra", "infra/config", "server.properties"):
             report = check(path)
@@ -297,7 +297,7 @@ class TestWhatIsNamed:
     def test_link_of_the_users_own_is_followed(self, project: Path, tmp_path: Path) -> None:
         write(tmp_path / "outside", OUTSIDE)
         write(project, {"notes.txt": "Kafka\n"})
-        git("add", "-A", folder=project)
+        git("add", "-A", directory=project)
         link(project, {"latest": "../outside"})
 
         assert "latest/compose.yml" in clusters(check("latest"))
@@ -335,9 +335,9 @@ class TestRepositoriesOfAllKinds:
     def test_worktree_with_a_submodule(self, project: Path, tmp_path: Path) -> None:
         """Both have a file called .git, which leads to the real one."""
         write(project, {"compose.yml": BROKER + "    env_file: [.git, sub/a.env]\n"})
-        git("add", "-A", folder=project)
-        git("commit", "-qm", "Add a broker", folder=project)
-        git("worktree", "add", "-q", "../tree", folder=project)
+        git("add", "-A", directory=project)
+        git("commit", "-qm", "Add a broker", directory=project)
+        git("worktree", "add", "-q", "../tree", directory=project)
         write(
             tmp_path / "tree", {"sub/.git": "gitdir: ../.git/modules/sub\n", "sub/a.env": "A=1\n"}
         )
@@ -348,7 +348,7 @@ class TestRepositoriesOfAllKinds:
 class TestWhatGitTracks:
     def test_tracked_file_is_read_whatever_is_ignored(self, project: Path) -> None:
         write(project, {"a.yml": BROKER, "out/deep/b.yml": BROKER})
-        git("add", "-A", folder=project)
+        git("add", "-A", directory=project)
         write(project, {".gitignore": "*.yml\nout/\n", "c.yml": BROKER, "out/deep/d.yml": BROKER})
 
         assert clusters(check()) == {"a.yml", "out/deep/b.yml"}
@@ -356,16 +356,16 @@ class TestWhatGitTracks:
     def test_mark_of_a_cache_counts_only_where_nothing_is_tracked(self, project: Path) -> None:
         mark = "Signature: 8a477f597d28d172789f06886806bc55\n"
         write(project, {"tracked/compose.yml": BROKER, "tracked/CACHEDIR.TAG": mark})
-        git("add", "-A", folder=project)
+        git("add", "-A", directory=project)
         write(project, {"cache/compose.yml": BROKER, "cache/CACHEDIR.TAG": mark})
         write(project, {"empty/compose.yml": BROKER, "empty/CACHEDIR.TAG": ""})
 
         assert clusters(check()) == {"tracked/compose.yml", "empty/compose.yml"}
 
-    def test_build_file_beside_a_tracked_folder_does_not_hide_it(self, project: Path) -> None:
+    def test_build_file_beside_a_tracked_directory_does_not_hide_it(self, project: Path) -> None:
         write(project, {"build/compose.yml": BROKER, "build.gradle": ""})
         assert clusters(check()) == set()
-        git("add", "build", folder=project)
+        git("add", "build", directory=project)
         assert clusters(check()) == {"build/compose.yml"}
 
     def test_pull_request_reads_no_untracked_file_that_it_names(self, project: Path) -> None:
@@ -429,7 +429,12 @@ class TestWhatGitTracks:
             ),
             ({}, {}, ".terraform/modules/copy/credentials", ".terraform/modules/copy/credentials"),
         ],
-        ids=["link to configuration", "empty file", "link to fetched modules", "copy of a folder"],
+        ids=[
+            "link to configuration",
+            "empty file",
+            "link to fetched modules",
+            "copy of a directory",
+        ],
     )
     def test_pull_request_cannot_read_a_ci_file_by_committing_its_name(
         self,
@@ -471,7 +476,7 @@ class TestWhatGitTracks:
         write(project, {"compose.yml": BROKER + "    env_file: infra/job.env\n"})
         commit(project)
         write(project, {"infra/job.env": "KAFKA_NUM_PARTITIONS=hunter2\n"})
-        git("init", "-q", folder=project / "infra")
+        git("init", "-q", directory=project / "infra")
         commit(project / "infra")
 
         report = check("--suppressions-from", "HEAD")
@@ -509,10 +514,12 @@ class TestWhatGitTracks:
 def test_link_at_the_limit_of_a_path_leads_nowhere_outside(project: Path, by_link: bool) -> None:
     """The system opens it from the working directory, but its absolute path is too long."""
     write(project.parent, {"outside/type.txt": "of-the-runner"})
-    folder = "/".join(["a" * 250] * 16 + ["b" * 60])
-    Path(folder).mkdir(parents=True)
-    link(Path(), {f"{folder}/type.txt": f"{project.parent}/outside/type.txt", "short": folder})
-    path = f"{'short' if by_link else folder}/type.txt"
+    directory = "/".join(["a" * 250] * 16 + ["b" * 60])
+    Path(directory).mkdir(parents=True)
+    link(
+        Path(), {f"{directory}/type.txt": f"{project.parent}/outside/type.txt", "short": directory}
+    )
+    path = f"{'short' if by_link else directory}/type.txt"
     nodes = f'broker_node_group_info {{ instance_type = file("{path}") }}'
     write(project, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import git
+from directories import git
 
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
@@ -36,7 +36,7 @@ def roles(discovery: Discovery) -> dict[str, str]:
     return {file.path: "named" if file.named else "beside" for file in discovery.files}
 
 
-class TestBelowAFolder:
+class TestBelowADirectory:
     def test_every_claimed_file_is_found_in_the_order_of_the_paths(self, tree: Tree) -> None:
         tree(
             {
@@ -67,7 +67,7 @@ class TestBelowAFolder:
             "infra/compose.yml"
         ]
 
-    def test_a_folder_outside_of_the_working_directory_is_shown_as_named(
+    def test_a_directory_outside_of_the_working_directory_is_shown_as_named(
         self, tree: Tree, tmp_path: Path
     ) -> None:
         tree({"../other/compose.yml": KAFKA})
@@ -75,7 +75,7 @@ class TestBelowAFolder:
         assert found("../other") == ["../other/compose.yml"]
         assert found(str(tmp_path / "other")) == [str(tmp_path / "other" / "compose.yml")]
 
-    def test_an_empty_folder_holds_nothing_and_needs_no_notice(self, tree: Tree) -> None:
+    def test_an_empty_directory_holds_nothing_and_needs_no_notice(self, tree: Tree) -> None:
         tree({"notes.txt": "nothing"})
 
         assert discover(["."], claims) == Discovery([], [], seen_files=("notes.txt",))
@@ -96,15 +96,15 @@ class TestBelowAFolder:
 
 class TestSkippedFiles:
     @pytest.mark.parametrize(
-        "folder", [".git", "node_modules", ".terraform", ".venv", "__pycache__", "a/.tox/b"]
+        "directory", [".git", "node_modules", ".terraform", ".venv", "__pycache__", "a/.tox/b"]
     )
-    def test_folders_of_tools(self, tree: Tree, folder: str) -> None:
-        tree({f"{folder}/compose.yml": KAFKA})
+    def test_directories_of_tools(self, tree: Tree, directory: str) -> None:
+        tree({f"{directory}/compose.yml": KAFKA})
 
         assert found() == []
 
     @pytest.mark.parametrize(
-        ("folder", "tool"),
+        ("directory", "tool"),
         [
             ("target", "pom.xml"),
             ("target", "Cargo.toml"),
@@ -112,22 +112,22 @@ class TestSkippedFiles:
             ("vendor", "go.mod"),
         ],
     )
-    def test_build_folders_only_beside_the_tool_that_fills_them(
-        self, tree: Tree, folder: str, tool: str
+    def test_build_directories_only_beside_the_tool_that_fills_them(
+        self, tree: Tree, directory: str, tool: str
     ) -> None:
-        tree({f"{folder}/compose.yml": KAFKA, f"app/{folder}/compose.yml": KAFKA})
-        assert found() == [f"app/{folder}/compose.yml", f"{folder}/compose.yml"]
+        tree({f"{directory}/compose.yml": KAFKA, f"app/{directory}/compose.yml": KAFKA})
+        assert found() == [f"app/{directory}/compose.yml", f"{directory}/compose.yml"]
 
         tree({f"app/{tool}": ""})
-        assert found() == [f"{folder}/compose.yml"]
+        assert found() == [f"{directory}/compose.yml"]
 
-    @pytest.mark.parametrize("folder", ["dist", "bin", "out", "deploy", "env", ".github"])
-    def test_folders_that_people_keep_deployments_in_are_walked(
-        self, tree: Tree, folder: str
+    @pytest.mark.parametrize("directory", ["dist", "bin", "out", "deploy", "env", ".github"])
+    def test_directories_that_people_keep_deployments_in_are_walked(
+        self, tree: Tree, directory: str
     ) -> None:
-        tree({f"{folder}/compose.yml": KAFKA, "package.json": "{}", "pyproject.toml": ""})
+        tree({f"{directory}/compose.yml": KAFKA, "package.json": "{}", "pyproject.toml": ""})
 
-        assert found() == [f"{folder}/compose.yml"]
+        assert found() == [f"{directory}/compose.yml"]
 
     @pytest.mark.parametrize(
         ("marker", "content"),
@@ -177,9 +177,9 @@ class TestSkippedFiles:
 class TestGitIgnore:
     @pytest.fixture(autouse=True)
     def repository(self, tree: Tree) -> None:
-        git("init", "-q", folder=tree({}))
+        git("init", "-q", directory=tree({}))
 
-    def test_ignored_files_and_folders_are_left_out(self, tree: Tree) -> None:
+    def test_ignored_files_and_directories_are_left_out(self, tree: Tree) -> None:
         tree(
             {
                 ".gitignore": "*.local.yml\n/generated/\n",
@@ -219,7 +219,7 @@ class TestGitIgnore:
 
 
 class TestExclude:
-    def test_patterns_leave_out_files_and_folders(self, tree: Tree) -> None:
+    def test_patterns_leave_out_files_and_directories(self, tree: Tree) -> None:
         tree({"tests/a.yml": KAFKA, "x/tests/b.yml": KAFKA, "c.yml": KAFKA, "d.yml": KAFKA})
 
         assert found(exclude=["tests/", "/d.yml"]) == ["c.yml"]
@@ -269,7 +269,7 @@ class TestLinks:
 
         assert found("prod") == ["prod/compose.yml"]
 
-    def test_a_link_to_a_folder_is_followed_within_the_repository(self, tree: Tree) -> None:
+    def test_a_link_to_a_directory_is_followed_within_the_repository(self, tree: Tree) -> None:
         here = tree({".git/HEAD": "", "base/kafka/compose.yml": KAFKA, "prod/values.txt": ""})
         (here / "prod" / "base").symlink_to("../base")
 
@@ -331,7 +331,7 @@ class TestBesideANamedFile:
 
         assert discover(["c.yml"], claims).notices == []
 
-    def test_a_named_folder_has_no_context(self, tree: Tree) -> None:
+    def test_a_named_directory_has_no_context(self, tree: Tree) -> None:
         tree({"in/a.yml": KAFKA, "b.yml": KAFKA})
 
         assert roles(discover(["in"], claims)) == {"in/a.yml": "named"}
@@ -414,8 +414,8 @@ class TestUnreadableFiles:
 
         assert [file.path for file in discovery.files] == ["b.yml"]
         assert [(n.kind, n.path, n.message) for n in discovery.notices] == [
-            ("skipped", "private/", "folder cannot be read: permission denied"),
-            ("unreadable", "kafka/", "folder cannot be read: permission denied"),
+            ("skipped", "private/", "directory cannot be read: permission denied"),
+            ("unreadable", "kafka/", "directory cannot be read: permission denied"),
         ]
 
     @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""All access to the user's files and folders goes through `disk`."""
+"""All access to the user's files and directories goes through `disk`."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ FILE_SYSTEM_CALLS = {
 }
 ALLOWED_MODULES = {
     "workspace.disk": "all other modules ask here",
-    "audit.configuration": "tells folders from files among the paths of the command line",
-    "workspace.git": "makes the folder of a temporary checkout",
+    "audit.configuration": "tells directories from files among the paths of the command line",
+    "workspace.git": "makes the directory of a temporary checkout",
     "cli.terminal": "writes",
 }
 
@@ -81,15 +81,15 @@ class TestWriting:
     def test_link_in_a_repository_is_not_followed_from_elsewhere(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        for folder in ("checkout/.git", "elsewhere"):
-            (tmp_path / folder).mkdir(parents=True)
+        for directory in ("checkout/.git", "elsewhere"):
+            (tmp_path / directory).mkdir(parents=True)
         (tmp_path / "checkout/kafkalint.sarif").symlink_to("../profile.sh")
         (tmp_path / "workspace").symlink_to("checkout", target_is_directory=True)
         monkeypatch.chdir(tmp_path / "elsewhere")
 
-        for folder in ("checkout", "workspace"):
+        for directory in ("checkout", "workspace"):
             with pytest.raises(OSError, match="link"):
-                disk.write(str(tmp_path / folder / "kafkalint.sarif"), "report")
+                disk.write(str(tmp_path / directory / "kafkalint.sarif"), "report")
         disk.write(str(tmp_path / "workspace/report.json"), "{}")
 
         assert not (tmp_path / "profile.sh").exists()

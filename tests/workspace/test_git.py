@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from folders import commit
+from directories import commit
 
 from kafkalint.workspace import git
 
@@ -20,7 +20,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_tracked_files_are_relative_to_the_folder(repository: Path) -> None:
+def test_tracked_files_are_relative_to_the_directory(repository: Path) -> None:
     assert [*(git.tracked_files(".") or ())] == ["infra/server.properties"]
     assert [*(git.tracked_files("infra") or ())] == ["server.properties"]
 
@@ -45,10 +45,10 @@ def test_link_leads_where_the_revision_has_it(repository: Path) -> None:
     assert git.committed("HEAD", "infra/server.properties") == b"node.id=1\n"
     assert git.committed("HEAD", "broker/server.properties") == b"node.id=1\n"
     with git.temporary_checkout("HEAD") as root:
-        assert git.folder_in(root, "infra") == f"{root}/infra"
+        assert git.directory_in(root, "infra") == f"{root}/infra"
 
 
-def test_folder_without_a_repository_has_no_tracked_files(
+def test_directory_without_a_repository_has_no_tracked_files(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -16,10 +16,10 @@ from kafkalint.workspace.workspace import Files, report_path
 
 @pytest.fixture
 def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    folder = tmp_path / "project"
-    folder.mkdir()
-    monkeypatch.chdir(folder)
-    return folder
+    directory = tmp_path / "project"
+    directory.mkdir()
+    monkeypatch.chdir(directory)
+    return directory
 
 
 class TestReportPath:
@@ -81,7 +81,7 @@ class TestRead:
 
         assert Files().read(path) is None
 
-    def test_refuses_a_folder(self, here: Path) -> None:
+    def test_refuses_a_directory(self, here: Path) -> None:
         (here / "data").mkdir()
 
         with pytest.raises(UnreadableError, match="not a regular file"):
@@ -157,7 +157,7 @@ class TestRead:
 
 
 class TestList:
-    def test_lists_the_files_of_a_folder_sorted(self, here: Path) -> None:
+    def test_lists_the_files_of_a_directory_sorted(self, here: Path) -> None:
         (here / "infra" / "sub").mkdir(parents=True)
         for name in ("infra/b.env", "infra/a.yml", "infra/sub/c.yml", "top.yml"):
             (here / name).write_text("")
@@ -166,23 +166,23 @@ class TestList:
         assert list(Files().list("./infra/")) == ["infra/a.yml", "infra/b.env"]
         assert list(Files().list("infra/sub")) == ["infra/sub/c.yml"]
 
-    @pytest.mark.parametrize("folder", ["", "."])
-    def test_lists_the_working_directory_without_a_prefix(self, here: Path, folder: str) -> None:
+    @pytest.mark.parametrize("directory", ["", "."])
+    def test_lists_the_working_directory_without_a_prefix(self, here: Path, directory: str) -> None:
         (here / "zoo.cfg").write_text("")
 
-        assert list(Files().list(folder)) == ["zoo.cfg"]
+        assert list(Files().list(directory)) == ["zoo.cfg"]
 
-    @pytest.mark.parametrize("folder", ["nowhere", "bad\0name"])
-    def test_missing_directory_lists_nothing(self, here: Path, folder: str) -> None:
-        assert list(Files().list(folder)) == []
+    @pytest.mark.parametrize("directory", ["nowhere", "bad\0name"])
+    def test_missing_directory_lists_nothing(self, here: Path, directory: str) -> None:
+        assert list(Files().list(directory)) == []
 
     @pytest.mark.parametrize(
-        ("given", "folder"), [("new.yml", "."), ("infra/new.yml", "infra"), ("../new.yml", "..")]
+        ("given", "directory"), [("new.yml", "."), ("infra/new.yml", "infra"), ("../new.yml", "..")]
     )
     def test_given_files_are_listed_though_they_are_not_on_disk(
-        self, here: Path, given: str, folder: str
+        self, here: Path, given: str, directory: str
     ) -> None:
-        assert given in Files(contents={given: b""}).list(folder)
+        assert given in Files(contents={given: b""}).list(directory)
 
 
 def test_workspace_returns_supplied_variables(here: Path) -> None:

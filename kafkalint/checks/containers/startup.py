@@ -74,7 +74,7 @@ _FOUR_LETTERS = regex(r"\b(ruok|stat|mntr|conf|isro)\b.*\|.*(?:\bgrep\b|\bimok\b
 _WITH_WHITELIST = {"zookeeper": (3, 5), "bitnami-zookeeper": (3, 5), "cp-zookeeper": (5, 4)}
 """The first tags of images with ZooKeeper 3.5."""
 _NOT_ON_PATH = "apache-kafka"
-_FOLDERS = ("/usr/bin/", "/opt/bitnami/kafka/bin/", "/opt/kafka/bin/")
+_DIRECTORIES = ("/usr/bin/", "/opt/bitnami/kafka/bin/", "/opt/kafka/bin/")
 
 _TOOL_CALL = regex(
     r"(?<![\w-])kafka-(?:topics|broker-api-versions|cluster|configs|metadata-quorum|consumer-groups)"
@@ -278,20 +278,20 @@ def health_check(node: Node) -> Problems:
 
 def _missing_tools(container: Container, text: str) -> Problems:
     family = container.image.family if container.image else ""
-    folder = images.family(family).tools if family else ""
+    directory = images.family(family).tools if family else ""
     tag = versions.parts(container.image.tag.or_else("") or "") if container.image else None
     for program in _PROGRAM.findall(text) if family else ():
         since = images.family(family).lacks.get(program)
         if since == "" or (since and (tag or (0, 0)) >= (versions.parts(since) or (0, 0))):
             yield Problem("program-missing", container.healthcheck.origins, program)
-    if not folder or any(variable.name == "PATH" for variable in container.variables):
+    if not directory or any(variable.name == "PATH" for variable in container.variables):
         return
-    ending = "" if folder == "/usr/bin/" else ".sh"
+    ending = "" if directory == "/usr/bin/" else ".sh"
     for match in _TOOL.finditer(text):
         own, name, end = match[1] or "", match[2], match[3] or ""
-        is_reachable = own == folder or (not own and family != _NOT_ON_PATH)
-        if (not own or own in _FOLDERS) and not (is_reachable and end == ending):
-            right = f"{folder if family == _NOT_ON_PATH or own else ''}{name}{ending}"
+        is_reachable = own == directory or (not own and family != _NOT_ON_PATH)
+        if (not own or own in _DIRECTORIES) and not (is_reachable and end == ending):
+            right = f"{directory if family == _NOT_ON_PATH or own else ''}{name}{ending}"
             yield Problem("tool-path-wrong", container.healthcheck.origins, match[0], path=right)
 
 

@@ -30,7 +30,7 @@ def _write(cluster: Cluster, draft: Draft) -> None:
     if not alerts:
         return
     entry = cluster.entry_point
-    directory = entry if disk.is_folder(entry) else dirname(entry)
+    directory = entry if disk.is_directory(entry) else dirname(entry)
     monitoring.check_alert_system(cluster, draft, directory)
     text = rule_groups(alerts)
     if platform_of(cluster).runs_on_kubernetes:

@@ -156,14 +156,14 @@ class ImageConfiguration:
         """Record that the image exits without a variable that `causes` make necessary."""
         self.refuse("variable-missing", variable, *causes)
 
-    def check_myid_location(self, folder: str, variable: str) -> None:
+    def check_myid_location(self, directory: str, variable: str) -> None:
         """Record a startup error if an ensemble member's myid is written outside `dataDir`."""
         identity, data = self.first_set(variable), self.settings.get("dataDir")
         others = [key for key in self.settings if key.startswith("server.")]
-        is_elsewhere = data and data.is_known and data.data.rstrip("/") != folder.rstrip("/")
+        is_elsewhere = data and data.is_known and data.data.rstrip("/") != directory.rstrip("/")
         if identity and data and is_elsewhere and len(others) > 1:
             self.refuse(
-                "myid-misplaced", variable, data, identity, directory=folder, data_dir=data.data
+                "myid-misplaced", variable, data, identity, directory=directory, data_dir=data.data
             )
 
     def need_file(self, name: str, *values: Value[str] | None) -> None:

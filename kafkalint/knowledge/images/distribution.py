@@ -24,7 +24,7 @@ def _files() -> dict[str, dict[str, Entry]]:
 
 def _file(name: str) -> dict[str, Entry]:
     files = _files()
-    return files.get(name) or files[f"kraft/{name}"]  # the folder went away in Kafka 4.0
+    return files.get(name) or files[f"kraft/{name}"]  # the directory went away in Kafka 4.0
 
 
 def is_sample(written: Mapping[str, str]) -> bool:
@@ -89,13 +89,13 @@ def _start_line(
             draft.supply(key, text)
         return
     texts = {value_at(entry, version) for version in _possible(draft, uses_zookeeper)}
-    folders = {posixpath.dirname(text or "") for text in texts}
+    directories = {posixpath.dirname(text or "") for text in texts}
     if len(texts) == 1:
         text = texts.pop()
         if text is not None:
             draft.supply(key, text)
-    elif len(folders) == 1 and len(folders & {"", "/"}) == 0:  # as of log.dirs
-        draft.supply(key, f"{folders.pop()}/${{KAFKA_RELEASE}}")
+    elif len(directories) == 1 and len(directories & {"", "/"}) == 0:  # as of log.dirs
+        draft.supply(key, f"{directories.pop()}/${{KAFKA_RELEASE}}")
     else:
         draft.set_unknown(key, f"{key} in {name} depends on the Kafka version")
 

@@ -54,7 +54,7 @@ class Family(NamedTuple):
     """Patterns of files that its start replaces: none may be a mount itself; "A<3.3" before 3.3."""
     writes: tuple[str, ...] = ()  # those that its start writes to: none may be mounted read-only
     starts: tuple[str, ...] = ()  # a command with one of these still runs the image's own start
-    tools: str = ""  # the folder of Kafka's tools; "" where it has none, or it is unknown
+    tools: str = ""  # the directory of Kafka's tools; "" where it has none, or it is unknown
     lacks: Mapping[str, str] = _NOTHING
     """Programs that others of its kind have, each with the first tag without it ("" for all)."""
     cluster_id: str = ""  # the variable of the cluster id

@@ -201,8 +201,8 @@ def shared_depth(one: KubernetesObject, other: KubernetesObject) -> int:
 
 
 @lru_cache(maxsize=4096)
-def _shared_depth(*folders: str) -> int:
-    return common_prefix(folders).count("/")
+def _shared_depth(*directories: str) -> int:
+    return common_prefix(directories).count("/")
 
 
 def volumes(storage: Field) -> list[Field]:

@@ -118,10 +118,10 @@ def _closest(path: str, nodes: Sequence[_Placed]) -> list[_Placed]:
 
     Prometheus refers to files by their deployed paths, so proximity has to link them here.
     """
-    folders = path.split("/")[:-1]
-    shared = [len(common_prefix([folders, node.path.split("/")[:-1]])) for node in nodes]
+    directories = path.split("/")[:-1]
+    shared = [len(common_prefix([directories, node.path.split("/")[:-1]])) for node in nodes]
     most = max(shared, default=-1)
-    if len(folders) - most >= _LEVELS:
+    if len(directories) - most >= _LEVELS:
         return []
     return [node for node, number in zip(nodes, shared, strict=True) if number == most]
 
@@ -156,8 +156,8 @@ def _mappings(text: Text) -> Iterator[tree_node.Mapping]:
 
 def _is_template(file: SourceFile, workspace: Workspace) -> bool:
     """Return whether the file is a template or holds a Helm chart's overridable defaults."""
-    folder = posixpath.dirname(file.path)
-    is_default = posixpath.join(folder, "Chart.yaml") in workspace.list(folder)
+    directory = posixpath.dirname(file.path)
+    is_default = posixpath.join(directory, "Chart.yaml") in workspace.list(directory)
     return is_default or _TEMPLATE_LINE.search(file.text.content) is not None
 
 

@@ -71,7 +71,7 @@ def _by_id(cluster: Cluster) -> str:
     return cluster.id
 
 
-def _folder(cluster: Cluster, levels: int = 1) -> str:
+def _directory(cluster: Cluster, levels: int = 1) -> str:
     """Return the directory `levels` above the cluster's first file."""
     path = cluster.files[0] if cluster.files else ""
     return "/".join(path.split("/")[:-levels])
@@ -155,8 +155,8 @@ def _is_near(first: Cluster, other: Cluster) -> bool:
     Our choice: it links kafka/config/ with zookeeper/config/. Host names such as "zookeeper" recur
     in unrelated projects, so they are not enough on their own.
     """
-    folders = [_folder(cluster).split("/") for cluster in (first, other)]
-    return max(map(len, folders)) - len(common_prefix(folders)) <= 2
+    directories = [_directory(cluster).split("/") for cluster in (first, other)]
+    return max(map(len, directories)) - len(common_prefix(directories)) <= 2
 
 
 def _join_nodes(clusters: Sequence[Cluster], levels: int) -> list[Cluster]:
@@ -169,7 +169,7 @@ def _join_nodes(clusters: Sequence[Cluster], levels: int) -> list[Cluster]:
         if identity is None or not identity.is_whole or _is_self_contained(cluster, identity):
             result.append(cluster)
         else:
-            mark = identity.ensemble, identity.chroot, cluster.platform, _folder(cluster, levels)
+            mark = identity.ensemble, identity.chroot, cluster.platform, _directory(cluster, levels)
             groups.setdefault(mark, []).append((cluster, identity))
     for group in groups.values():
         members = [cluster for cluster, _ in group]

@@ -43,20 +43,20 @@ def attach_alerts(
     every cluster.
     """
     places: dict[str, list[Alert]] = {}
-    folders = _folders(clusters) if alerts else set()
+    directories = _directories(clusters) if alerts else set()
     for alert in alerts:
         if _is_about_kafka(alert) or signals.watched(alert.metric.or_else("") or "", {}):
-            places.setdefault(_folder(alert.anchor.path, folders, for_all), []).append(alert)
+            places.setdefault(_directory(alert.anchor.path, directories, for_all), []).append(alert)
     result = list(clusters)
     groups: list[tuple[list[int], list[Alert]]] = []
     unattached: dict[str, list[Alert]] = {}
-    for folder, group in places.items():
+    for directory, group in places.items():
         if not any(map(_is_about_kafka, group)):
             continue
-        if below := _below(clusters, folder, for_all):
+        if below := _below(clusters, directory, for_all):
             groups.append((below, group))
         else:
-            environment = environment_of(environment_word(folder)) or "production"
+            environment = environment_of(environment_word(directory)) or "production"
             unattached.setdefault(environment, []).extend(group)
     for group in unattached.values():
         groups.append(([len(result)], group))
@@ -179,13 +179,13 @@ def attach_scrape_targets(
     clusters: Sequence[Cluster], targets: Sequence[ScrapeTarget], for_all: Sequence[str] = ()
 ) -> tuple[Cluster, ...]:
     """Attach scrape targets to the clusters they reach, or else to all nearby clusters."""
-    folders = _folders(clusters) if targets else set()
+    directories = _directories(clusters) if targets else set()
     assigned: dict[int, list[ScrapeTarget]] = {}
     below: dict[str, list[int]] = {}
     for target in targets:
         path = target.anchor.path
         if path not in below:
-            below[path] = _below(clusters, _folder(path, folders, for_all), for_all)
+            below[path] = _below(clusters, _directory(path, directories, for_all), for_all)
         deployed = _deployed_with(target, [clusters[number] for number in below[path]], for_all)
         nearby = [number for number in below[path] if clusters[number] in deployed]
         reached = [number for number in nearby if _may_reach(target, clusters[number])]
@@ -207,10 +207,10 @@ def attach_prometheus_servers(
     clusters: Sequence[Cluster], servers: Sequence[Observer], for_all: Sequence[str] = ()
 ) -> tuple[Cluster, ...]:
     """Attach each server to the nearest clusters of its environment, or else to all of them."""
-    folders = _folders(clusters) if servers else set()
+    directories = _directories(clusters) if servers else set()
     assigned: dict[Cluster, list[MonitoringResource]] = {}
     for server in servers:
-        below = _below(clusters, _folder(server.anchor.path, folders, for_all), for_all)
+        below = _below(clusters, _directory(server.anchor.path, directories, for_all), for_all)
         nearby = [clusters[number] for number in below] or clusters
         for cluster in _deployed_with(server, nearby, for_all):
             if server.resource and _may_share_environment(server, cluster):
@@ -244,11 +244,15 @@ def _is_for_all(path: str, for_all: Iterable[str]) -> bool:
     return any(f"{path}/".startswith(f"{place}/") for place in for_all)
 
 
-def _folder(path: str, folders: Container[str], for_all: Iterable[str]) -> str:
-    """Return the closest ancestor of `path` in `folders`, or else its directory."""
+def _directory(path: str, directories: Container[str], for_all: Iterable[str]) -> str:
+    """Return the closest ancestor of `path` in `directories`, or else its directory."""
     if _is_for_all(path, for_all):
         return ""
-    around = (folder for folder in islice(_parent_directories(path), _LEVELS) if folder in folders)
+    around = (
+        directory
+        for directory in islice(_parent_directories(path), _LEVELS)
+        if directory in directories
+    )
     return next(around, path.rpartition("/")[0])
 
 
@@ -258,7 +262,7 @@ def _parent_directories(path: str) -> Iterator[str]:
         yield path
 
 
-def _folders(clusters: Iterable[Cluster]) -> set[str]:
+def _directories(clusters: Iterable[Cluster]) -> set[str]:
     """Return every directory with a cluster in or below it."""
     paths = {path for cluster in clusters if _has_brokers(cluster) for path in cluster.files}
     parents = {path.rpartition("/")[0] for path in paths}
@@ -270,9 +274,9 @@ def _has_brokers(cluster: Cluster) -> bool:
     return not cluster.nodes or any(node.software != "zookeeper" for node in cluster.nodes)
 
 
-def _below(clusters: Sequence[Cluster], folder: str, for_all: Sequence[str]) -> list[int]:
-    """Return the indexes of the clusters below `folder`, or none if there are too many."""
-    start = f"{folder}/" if folder else ""
+def _below(clusters: Sequence[Cluster], directory: str, for_all: Sequence[str]) -> list[int]:
+    """Return the indexes of the clusters below `directory`, or none if there are too many."""
+    start = f"{directory}/" if directory else ""
     below = [
         number
         for number, cluster in enumerate(clusters)

@@ -34,23 +34,23 @@ class SuppliedValues(NamedTuple):
 
 
 def load_nearby(
-    folder: str, workspace: Workspace, read: Callable[[str], Mapping[str, Values]]
+    directory: str, workspace: Workspace, read: Callable[[str], Mapping[str, Values]]
 ) -> SuppliedValues:
     """Load the variable files in and near a directory with `read`, grouped by environment."""
     files: dict[str, Values] = {}
-    for path in environment_files.candidate_files(folder, workspace.list, workspace.folders):
+    for path in environment_files.candidate_files(directory, workspace.list, workspace.directories):
         files.update(read(path))
-    return select_by_environment(folder, files)
+    return select_by_environment(directory, files)
 
 
-def select_by_environment(folder: str, files: Mapping[str, Values]) -> SuppliedValues:
+def select_by_environment(directory: str, files: Mapping[str, Values]) -> SuppliedValues:
     """Select the values of production files and of environment-neutral files."""
     others = merge_alternative_files(
-        files[path] for path in environment_files.without_environment(files, folder)
+        files[path] for path in environment_files.without_environment(files, directory)
     )
     return SuppliedValues(
         merge_alternative_files(
-            files[path] for path in environment_files.for_production(files, folder)
+            files[path] for path in environment_files.for_production(files, directory)
         ),
         {name: _with_reason(value, _MAYBE_NOT_PRODUCTION) for name, value in others.items()},
         files,

@@ -76,15 +76,15 @@ class ContainerFiles:
         """Return the project path that provides the container's file at `path`, or ""."""
         deepest, sources = 0, [""]
         for target, source in self._provided:
-            folder = target.rstrip("/")
-            if folder == path:
+            directory = target.rstrip("/")
+            if directory == path:
                 return source
             below = ""
-            if len(folder) >= deepest and path.startswith(folder + "/"):
-                below = _below(source, path[len(folder) :].lstrip("/"))
+            if len(directory) >= deepest and path.startswith(directory + "/"):
+                below = _below(source, path[len(directory) :].lstrip("/"))
             if below:
-                sources = [below] if len(folder) > deepest else [*filter(None, sources), below]
-                deepest = len(folder)
+                sources = [below] if len(directory) > deepest else [*filter(None, sources), below]
+                deepest = len(directory)
         if len(sources) == 1:
             return sources[0]
         return next(filter(self._files.has, sources), sources[0])
@@ -103,7 +103,7 @@ class ContainerFiles:
         """Return the mount and copy targets that match the regular expression `name`."""
         return [target for target, _ in self._provided if re.search(name, target)]
 
-    def in_folders(self, name: str, rivals: Iterable[str] = ()) -> list[str]:
+    def in_directories(self, name: str, rivals: Iterable[str] = ()) -> list[str]:
         """Return the paths of files called `name` in mounted directories without any `rivals`."""
         has = self._files.has
         return [
@@ -133,8 +133,8 @@ class ContainerFiles:
 
     def _program(self, name: str) -> str:
         for target, source in self._provided:
-            folder, _, last = target.rstrip("/").rpartition("/")
-            if last == name and folder in _PATH:
+            directory, _, last = target.rstrip("/").rpartition("/")
+            if last == name and directory in _PATH:
                 return source
             if target.rstrip("/") in _PATH and source.rpartition("/")[2] == name:
                 return source
@@ -143,15 +143,15 @@ class ContainerFiles:
 
 def _below(source: str, relative: str) -> str:
     """Resolve `relative` in `source`; return "" if a glob such as `conf/*.sh` excludes it."""
-    folder, pattern = posixpath.split(source)
+    directory, pattern = posixpath.split(source)
     if not _PATTERN.search(pattern):
         return join(source, relative)
-    return join(folder, relative) if fnmatchcase(relative.partition("/")[0], pattern) else ""
+    return join(directory, relative) if fnmatchcase(relative.partition("/")[0], pattern) else ""
 
 
-def join(folder: str, relative: str) -> str:
+def join(directory: str, relative: str) -> str:
     """Join and normalise two paths; an absolute second path replaces the first."""
-    return posixpath.normpath(posixpath.join(folder, relative.replace("\\", "/")))
+    return posixpath.normpath(posixpath.join(directory, relative.replace("\\", "/")))
 
 
 def deleted_directories(start: Start) -> Iterator[Value[str]]:
@@ -167,8 +167,8 @@ def _removed(words: Sequence[str]) -> Iterator[str]:
     if any(option == "--recursive" or "r" in option.lower().strip("-") for option in options):
         for word in words:
             if word.startswith("/"):
-                folder, name = posixpath.split(word)
-                yield folder if name in ("*", "") else word
+                directory, name = posixpath.split(word)
+                yield directory if name in ("*", "") else word
 
 
 def with_moves_applied(script: str) -> str:
@@ -188,11 +188,11 @@ def copied_file(script: str, target: str, text_at: Callable[[str], Text | None])
 
     Return None if the source is missing or an edit cannot be evaluated.
     """
-    folder, name = posixpath.split(target)
+    directory, name = posixpath.split(target)
     for source, to in _copies(script):
-        if to.rstrip("/") == folder and posixpath.basename(source) != name:
+        if to.rstrip("/") == directory and posixpath.basename(source) != name:
             source = posixpath.join(source.rstrip("*"), name)
-        elif to != target and to.rstrip("/") != folder:
+        elif to != target and to.rstrip("/") != directory:
             continue
         text = text_at(source)
         if text is not None:
@@ -209,13 +209,13 @@ def is_appended_to(script: str, target: str) -> bool:
 def copy_targets(script: str, present: Collection[str]) -> Iterator[str]:
     """Yield the destination paths of a script's copies, expanding `*` against `present`."""
     for source, to in _copies(script):
-        folder, name = posixpath.split(source)
+        directory, name = posixpath.split(source)
         if name == "*":
-            names = [path for path in present if posixpath.dirname(path) == folder]
+            names = [path for path in present if posixpath.dirname(path) == directory]
             yield from (posixpath.join(to, posixpath.basename(path)) for path in names)
             continue
-        is_folder = to.endswith("/") or "." not in posixpath.basename(to)
-        yield posixpath.join(to, name) if is_folder and name != posixpath.basename(to) else to
+        is_directory = to.endswith("/") or "." not in posixpath.basename(to)
+        yield posixpath.join(to, name) if is_directory and name != posixpath.basename(to) else to
 
 
 def _search_commands(pattern: re.Pattern[str], script: str) -> Iterator[re.Match[str]]:

@@ -39,9 +39,9 @@ _PERSISTENT_MOUNTS = ("volume", "bind")
 _FOR_DATA = regex(r"(?:data|kafka|zookeeper)[^/.]*\Z")
 _RANDOM_ID = regex(r"\bformat\b[^\n]*(?:\$\(|`)[^\n)`]*\brandom-uuid\b")
 _NUMBERS = regex(r"([0-4]\.\d{1,2})(?:\.\d+)*\Z")
-_IN_FOLDERS = {"broker": "server.properties", "zookeeper": "zoo.cfg"}
+_IN_DIRECTORIES = {"broker": "server.properties", "zookeeper": "zoo.cfg"}
 _ALTERNATIVE_FILES = ("kraft/server.properties", "broker.properties", "controller.properties")
-"""Files in Kafka's own configuration folder; which one an image reads is unknown."""
+"""Files in Kafka's own configuration directory; which one an image reads is unknown."""
 _NEEDED_AT_START = frozenset(
     "process.roles node.id controller.listener.names controller.quorum.voters listeners "
     "controller.quorum.bootstrap.servers inter.broker.listener.name zookeeper.connect".split()
@@ -305,7 +305,7 @@ def _mounted(
     paths: Iterable[str] = effects
     if not family.is_known:
         paths = files.named(_CONFIG[family.role])
-        paths = paths or files.in_folders(_IN_FOLDERS[family.role], _ALTERNATIVE_FILES)
+        paths = paths or files.in_directories(_IN_DIRECTORIES[family.role], _ALTERNATIVE_FILES)
     read = {
         path: None if effects.get(path) == "template" else files.properties(path) for path in paths
     }

@@ -82,12 +82,12 @@ def mount_errors(described: DescribedContainer) -> Iterator[StartupError]:
             yield StartupError("file-not-replaceable", target, (mount.origin,))
         elif mount.read_only and _is_one_of(family.writes, target, tag):
             yield StartupError("mount-read-only", target, (mount.origin,))
-    folder = posixpath.dirname(next(iter(family.writes), ""))
-    if not described.read_only.or_else(False) or not folder or "(" in folder:
+    directory = posixpath.dirname(next(iter(family.writes), ""))
+    if not described.read_only.or_else(False) or not directory or "(" in directory:
         return
     writable = (f"{mount.target.data}/" for mount in described.mounts if not mount.read_only)
-    if not f"{folder}/".startswith((*writable,)):
-        yield StartupError("filesystem-read-only", folder, described.read_only.origins)
+    if not f"{directory}/".startswith((*writable,)):
+        yield StartupError("filesystem-read-only", directory, described.read_only.origins)
 
 
 def _tag(described: DescribedContainer) -> str:
@@ -111,7 +111,7 @@ def missing_store_errors(
     """Yield an error for each required keystore or truststore that no mount can provide."""
     targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
     for file in needed:
-        paths = [f"{folder}/{file.data}" for folder in _CERTIFICATES]
+        paths = [f"{directory}/{file.data}" for directory in _CERTIFICATES]
         elsewhere = _ignored_store_location(described, file.data)
         holding = [target for target in targets if not elsewhere or target not in _DATA]
         if not any(
@@ -147,10 +147,10 @@ def secret_file_errors(described: DescribedContainer) -> Iterator[StartupError]:
 def jvm_file_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for files in JVM options that neither a mount nor the image can provide."""
     targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
-    folders = tuple(f"{path}/" for path in (*targets, *_IMAGE_DIRECTORIES))
+    directories = tuple(f"{path}/" for path in (*targets, *_IMAGE_DIRECTORIES))
     for name, value in described.environment.items():
         file = _JVM_OPTION_FILE.search(str(value.or_else(""))) if name.endswith("_OPTS") else None
-        if file and not f"{file[1]}/".startswith(folders):
+        if file and not f"{file[1]}/".startswith(directories):
             yield StartupError("file-not-mounted", file[1], value.origins, {"variable": name})
 
 

@@ -181,14 +181,14 @@ def read_operator_resources(
     kinds: Container[str] = ("ConfigMap",),
 ) -> dict[str, list[KubernetesObject]]:
     """Return the resources of `group` or `kinds` by the directory that applies them."""
-    by_folder: dict[str, list[KubernetesObject]] = {file.folder: [] for file in files}
+    by_directory: dict[str, list[KubernetesObject]] = {file.directory: [] for file in files}
     for file in files:
         manifest = read(file.text)
         reading.notices.extend(manifest.problems(file.path, lambda text: group in text))
         mixes_units = file.text.built or helm.helmfile_environment(file)
-        by_folder[file.folder] += [
+        by_directory[file.directory] += [
             resource._replace(unit=file.unit) if mixes_units else resource
             for resource in manifest.objects
             if resource.group == group or resource.kind in kinds
         ]
-    return by_folder
+    return by_directory

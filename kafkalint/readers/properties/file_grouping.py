@@ -88,7 +88,7 @@ class Member:
     def __init__(self, file: PropertyFile) -> None:
         self.file = file
         self.path = file.path
-        self.folder, _, self.name = file.path.rpartition("/")
+        self.directory, _, self.name = file.path.rpartition("/")
 
     @property
     def id(self) -> str:
@@ -130,9 +130,9 @@ def grouped(members: Sequence[M]) -> list[list[M]]:
 def names(members: Sequence[Member]) -> tuple[str, list[str]]:
     """Return the cluster name ("directory#a,b") and node names derived from the paths."""
     paths = sorted(member.path for member in members)
-    folder = "/".join(common_prefix([path.split("/")[:-1] for path in paths]))
-    start = len(f"{folder}/") if folder else 0
-    together = paths[0] if len(paths) == 1 else f"{folder}#{','.join(x[start:] for x in paths)}"
+    directory = "/".join(common_prefix([path.split("/")[:-1] for path in paths]))
+    start = len(f"{directory}/") if directory else 0
+    together = paths[0] if len(paths) == 1 else f"{directory}#{','.join(x[start:] for x in paths)}"
     return together, [member.path[start:] for member in members]
 
 

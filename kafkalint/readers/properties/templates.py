@@ -359,9 +359,9 @@ def _find_template(name: str, including: str, workspace: Workspace) -> Text | No
     if name.startswith("/") or ".." in name.split("/"):  # Jinja's loader stays in its search path
         return None
     role, templates, _ = including.rpartition("templates/")
-    folders = [role + templates, role] if templates else []
-    for folder in (*folders, dirname(including)):
-        path = normpath(join(folder, name))
+    directories = [role + templates, role] if templates else []
+    for directory in (*directories, dirname(including)):
+        path = normpath(join(directory, name))
         if path in workspace.list(dirname(path)):
             return read_or_none(workspace, path)
     return None

@@ -149,18 +149,20 @@ def _topicctl(document: Field) -> tuple[_Target, Topic]:
 
 def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[_Target, Topic]:
     spec = item.get("spec")
-    folder = posixpath.dirname(item.place.path)
+    directory = posixpath.dirname(item.place.path)
     settings = _settings(spec.get("configs"))
     partial = "a template adds settings" if spec.get("configs").is_open else ""
     for reference in spec.get("configMapRefs").items():  # they override the topic's own settings
         named = config_maps.get(reference.word, ())
-        near = [other for other in named if posixpath.dirname(other.place.path) == folder] or named
+        near = [
+            other for other in named if posixpath.dirname(other.place.path) == directory
+        ] or named
         if len(near) == 1:
             settings |= _settings(near[0].get("data"))
         else:
             partial = "these files do not define its ConfigMap exactly once"
             settings = {key: unknown(partial, reference.place) for key in settings}
-    return _Target("Jikkou", scope=folder), _topic(
+    return _Target("Jikkou", scope=directory), _topic(
         item.get("metadata", "name"),
         spec.get("partitions").integer(),
         spec.get("replicas").integer(),

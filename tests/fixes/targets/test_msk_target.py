@@ -25,7 +25,7 @@ from kafkalint.engine.requirements import Status
 from kafkalint.fixes.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ATTEMPTS, cluster
-from tests.support.folders import write
+from tests.support.directories import write
 
 PREFIX = os.environ.get("AWS_PROVIDER_PREFIX")
 EXPECTED = {

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 import yaml
-from folders import write
+from directories import write
 from strimzi_attempts import ATTEMPTS, BASE, MONITORING, NODES, fix, kafka, resource
 
 from kafkalint.audit import Options, audit_paths

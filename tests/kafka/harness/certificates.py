@@ -17,14 +17,14 @@ from harness.ports import LOOPBACK
 class Authority:
     """Signs certificates; `certificate` is the file that tells whom to trust."""
 
-    def __init__(self, folder: Path, days: int = 2) -> None:
-        self._folder = folder
+    def __init__(self, directory: Path, days: int = 2) -> None:
+        self._directory = directory
         self._days = days
         self._key = ec.generate_private_key(ec.SECP256R1())
         self._name = _name("the tests' authority")
         ca = x509.BasicConstraints(ca=True, path_length=0)
         signed = self._sign(self._name, self._key.public_key(), (ca, True))
-        self.certificate = folder / "authority.pem"
+        self.certificate = directory / "authority.pem"
         self.certificate.write_bytes(signed)
 
     def issue(self, name: str, days: int = 0, file: str = "", host: str = "") -> Path:
@@ -41,7 +41,7 @@ class Authority:
             serialization.PrivateFormat.PKCS8,
             serialization.NoEncryption(),
         )
-        written = self._folder / f"{file or name}.pem"
+        written = self._directory / f"{file or name}.pem"
         written.write_bytes(private + signed)
         return written
 

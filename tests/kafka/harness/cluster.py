@@ -53,7 +53,7 @@ class Node:
 
     id: int
     properties: dict[str, str]
-    folder: Path
+    directory: Path
     port: int = 0  # of the listener for clients; 0 for a controller
     scram: tuple[str, ...] = ()  # users to make when its storage is formatted
     release: str = ""  # whose metadata it is formatted for; "" for its own
@@ -62,7 +62,7 @@ class Node:
 
     @property
     def file(self) -> Path:
-        return self.folder / "server.properties"
+        return self.directory / "server.properties"
 
     @property
     def is_kraft(self) -> bool:
@@ -73,8 +73,8 @@ class Node:
         return "controller" in self.properties.get("process.roles", "")
 
     def write(self) -> None:
-        self.folder.mkdir(parents=True, exist_ok=True)
-        self.properties.setdefault("log.dirs", str(self.folder / "data"))
+        self.directory.mkdir(parents=True, exist_ok=True)
+        self.properties.setdefault("log.dirs", str(self.directory / "data"))
         lines = [f"{key}={text}\n" for key, text in self.properties.items()]
         self.file.write_text("".join(lines), encoding="latin-1")
 
@@ -223,8 +223,8 @@ class Cluster:
         """Start these nodes at once, with storage formatted where it is not yet."""
         begun = []
         for node in map(self.nodes.__getitem__, ids):
-            node.folder.mkdir(parents=True, exist_ok=True)
-            node.host = Host(self.kafka, node.folder / "log", *node.java_options)
+            node.directory.mkdir(parents=True, exist_ok=True)
+            node.host = Host(self.kafka, node.directory / "log", *node.java_options)
             begun.append((node.host, self._begin(node, node.host)))
         for host, orders in begun:
             for order in orders:

@@ -33,7 +33,7 @@ class Hardened(NamedTuple):
     cluster: Cluster
     authority: Authority
     admin: dict[str, str]
-    folder: Path
+    directory: Path
     controllers: dict[int, int]  # by id, where they listen
 
     @property
@@ -44,15 +44,15 @@ class Hardened(NamedTuple):
 @contextmanager
 def hardened(
     kafka: Kafka,
-    folder: Path,
+    directory: Path,
     own_settings: Mapping[int, Settings] = MappingProxyType({}),
 ) -> Iterator[Hardened]:
     """The cluster with its topics and ACLs; clients log in by SCRAM, nodes by certificates."""
-    folder.mkdir(parents=True, exist_ok=True)
-    authority = Authority(folder, days=400)
+    directory.mkdir(parents=True, exist_ok=True)
+    authority = Authority(directory, days=400)
     controllers = {number: free_port() for number in (101, 102, 103)}
     numbers = (1, 2, 3, *controllers)
-    nodes = [node_of(number, folder, authority, controllers) for number in numbers]
+    nodes = [node_of(number, directory, authority, controllers) for number in numbers]
     for node in nodes:
         node.properties |= own_settings.get(node.id, NOTHING)
     client = {
@@ -65,11 +65,11 @@ def hardened(
     with running(Cluster(kafka, nodes, client)) as cluster:
         _furnish(cluster)
         admin = {"bootstrap.servers": cluster.bootstrap_servers, **client}
-        yield Hardened(cluster, authority, admin, folder, controllers)
+        yield Hardened(cluster, authority, admin, directory, controllers)
 
 
 def node_of(
-    number: int, folder: Path, authority: Authority, controllers: Mapping[int, int]
+    number: int, directory: Path, authority: Authority, controllers: Mapping[int, int]
 ) -> Node:
     """A broker in the rack of its number, or the controller of that id."""
     is_broker = number not in controllers
@@ -85,7 +85,7 @@ def node_of(
         **_REPLICATION,
     }
     users = tuple(f"SCRAM-SHA-512=[name={name},password={PASSWORD}]" for name in USERS)
-    return Node(number, settings, folder / f"node-{number}", port, users)
+    return Node(number, settings, directory / f"node-{number}", port, users)
 
 
 _REPLICATION = {

@@ -153,17 +153,17 @@ class Host:
 
 
 class Hosting:
-    """What tries one thing after the other in a JVM of `kafka`; its log is in `folder`."""
+    """What tries one thing after the other in a JVM of `kafka`; its log is in `directory`."""
 
     kafka: Kafka
-    folder: Path
+    directory: Path
     _host: Host | None = None
 
     @property
     def host(self) -> Host:
         """The JVM; a new one after one that failed. Its heap holds a cleaner's full buffer."""
         if self._host is None or not self._host.is_running:
-            self._host = Host(self.kafka, self.folder / "log", "-Xmx768m")
+            self._host = Host(self.kafka, self.directory / "log", "-Xmx768m")
         return self._host
 
     def close(self) -> None:

@@ -46,30 +46,30 @@ class Kafka:
 def install(release: Release) -> Kafka:
     """The release, fetched where it is not in the cache; raises UnavailableError."""
     java = find_java()
-    folder = jars_of(release, java)
+    directory = jars_of(release, java)
     with alone("installation"):
-        host = _compiled_host(java, folder)
+        host = _compiled_host(java, directory)
     built = hashlib.sha256(f"{java.program} {java.version}".encode()).hexdigest()[:12]
-    jars = (*sorted(folder.glob("*.jar")), host)
+    jars = (*sorted(directory.glob("*.jar")), host)
     return Kafka(release, java, jars, host.with_name(f"{host.stem}-{built}.jsa"))
 
 
 def jars_of(release: Release, java: Java) -> Path:
-    """The folder with its jars, fetched where there is none; raises UnavailableError."""
-    folder = cache() / f"kafka-{release}"
+    """The directory with its jars, fetched where there is none; raises UnavailableError."""
+    directory = cache() / f"kafka-{release}"
     with alone("installation"):  # not even Maven shares what it fetches with another
-        if not folder.is_dir():
-            _fetch(release, folder, java)
-        _check(release, folder)
-    return folder
+        if not directory.is_dir():
+            _fetch(release, directory, java)
+        _check(release, directory)
+    return directory
 
 
-def _fetch(release: Release, folder: Path, java: Java) -> None:
+def _fetch(release: Release, directory: Path, java: Java) -> None:
     maven = shutil.which("mvn")
     if maven is None:
         raise UnavailableError("Maven (mvn) is not installed, and Kafka is not in the cache")
-    folder.parent.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
+    directory.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=directory.parent) as scratch:
         (Path(scratch) / "pom.xml").write_text(_project(release), encoding="utf-8")
         jars = Path(scratch) / "jars"
         command = [maven, "-B", "-q", "-C", f"{COPY_PLUGIN}:copy-dependencies"]
@@ -90,7 +90,7 @@ def _fetch(release: Release, folder: Path, java: Java) -> None:
             reason = _first_error(done.stdout)
             raise UnavailableError(f"Maven cannot fetch Kafka {release}: {reason}")
         _check(release, jars)
-        jars.rename(folder)
+        jars.rename(directory)
 
 
 def _project(release: Release) -> str:
@@ -114,31 +114,33 @@ def _first_error(output: str) -> str:
     return (errors[0] if errors else output).removeprefix("[ERROR]").strip()[:400]
 
 
-def _check(release: Release, folder: Path) -> None:
+def _check(release: Release, directory: Path) -> None:
     """Exactly the jars that were pinned, byte for byte; raises UnavailableError."""
     lines = (HERE / "checksums" / f"{release}.txt").read_text(encoding="utf-8").splitlines()
     pinned = {name: digest for digest, name in (line.split() for line in lines)}
-    found = {jar.name: hashlib.sha256(jar.read_bytes()).hexdigest() for jar in folder.glob("*.jar")}
+    found = {
+        jar.name: hashlib.sha256(jar.read_bytes()).hexdigest() for jar in directory.glob("*.jar")
+    }
     wrong = sorted(
         name for name in pinned.keys() | found.keys() if pinned.get(name) != found.get(name)
     )
     if wrong:
         raise UnavailableError(
-            f"{folder} is not Kafka {release} as it was pinned: {', '.join(wrong)}"
+            f"{directory} is not Kafka {release} as it was pinned: {', '.join(wrong)}"
         )
 
 
-def _compiled_host(java: Java, folder: Path) -> Path:
-    """`Host.java` as a jar beside the jars it was compiled against, in a folder of its own."""
+def _compiled_host(java: Java, directory: Path) -> Path:
+    """`Host.java` as a jar beside the jars it was compiled against, in a directory of its own."""
     source = HERE / "Host.java"
     digest = hashlib.sha256(source.read_bytes()).hexdigest()[:12]
-    jar = folder / "host" / f"host-{digest}.jar"
+    jar = directory / "host" / f"host-{digest}.jar"
     if jar.exists():
         return jar
     jar.parent.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(dir=jar.parent) as scratch:
         classes = Path(scratch) / "classes"
-        class_path = os.pathsep.join(str(path) for path in sorted(folder.glob("*.jar")))
+        class_path = os.pathsep.join(str(path) for path in sorted(directory.glob("*.jar")))
         command = [str(java.program), "-classpath", class_path]
         command += ["org.eclipse.jdt.internal.compiler.batch.Main", "-source", "17"]
         command += ["-target", "17", "-nowarn", "-classpath", class_path]

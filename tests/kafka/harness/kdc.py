@@ -27,23 +27,23 @@ udp_preference_limit = 1
   kdc = {address}
   kdc_listen = {address}
   kdc_tcp_listen = {address}
-  database_name = {folder}/principals
-  key_stash_file = {folder}/stash
+  database_name = {directory}/principals
+  key_stash_file = {directory}/stash
 }}
 [logging]
-default = FILE:{folder}/kdc.log
+default = FILE:{directory}/kdc.log
 """
 
 
 @contextmanager
-def running(folder: Path, principals: Mapping[str, str]) -> Iterator[None]:
-    """Run a KDC for this process; write krb5.conf, NAME.keytab and NAME.cache to `folder`."""
-    path = folder / "krb5.conf"
+def running(directory: Path, principals: Mapping[str, str]) -> Iterator[None]:
+    """Run a KDC for this process; write krb5.conf, NAME.keytab and NAME.cache to `directory`."""
+    path = directory / "krb5.conf"
     address = f"{LOOPBACK}:{free_port()}"
-    path.write_text(_CONFIGURATION.format(realm=REALM, address=address, folder=folder))
+    path.write_text(_CONFIGURATION.format(realm=REALM, address=address, directory=directory))
 
     def run(*command: str, check: bool = True) -> bool:
-        return subprocess.run(command, cwd=folder, check=check, timeout=60).returncode == 0
+        return subprocess.run(command, cwd=directory, check=check, timeout=60).returncode == 0
 
     def have_tickets() -> bool:
         return all(
@@ -54,7 +54,7 @@ def running(folder: Path, principals: Mapping[str, str]) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("KRB5_CONFIG", str(path))
         patch.setenv("KRB5_KDC_PROFILE", str(path))
-        patch.setenv("KRB5CCNAME", str(folder / "default.cache"))
+        patch.setenv("KRB5CCNAME", str(directory / "default.cache"))
         run("kdb5_util", "create", "-s", "-P", "master-password")
         for name, principal in principals.items():
             run("kadmin.local", "addprinc", "-randkey", principal)

@@ -18,13 +18,13 @@ CHECKOUT = Path(__file__).resolve().parents[3]
 
 
 @contextlib.contextmanager
-def kept_folder() -> Iterator[Path]:
-    """A folder that is gone at the end, but never by itself; raises UnavailableError."""
-    folder = _made()
+def kept_directory() -> Iterator[Path]:
+    """A directory that is gone at the end, but never by itself; raises UnavailableError."""
+    directory = _made()
     try:
-        yield folder
+        yield directory
     finally:
-        shutil.rmtree(folder, ignore_errors=True)
+        shutil.rmtree(directory, ignore_errors=True)
 
 
 def _made() -> Path:
@@ -42,7 +42,7 @@ def _made() -> Path:
 
 
 def _candidates() -> Iterator[Path]:
-    """Folders that may be there for whoever runs the tests, and may be written to."""
+    """Directories that may be there for whoever runs the tests, and may be written to."""
     yield cache() / "data"
     with contextlib.suppress(KeyError):  # containers run as users of whom nobody knows
         home = Path(pwd.getpwuid(os.getuid()).pw_dir)  # wherever HOME leads

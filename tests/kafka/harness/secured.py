@@ -36,7 +36,7 @@ class Secured(NamedTuple):
 @contextmanager
 def secured(
     kafka: Kafka,
-    folder: Path,
+    directory: Path,
     settings: Settings = NOTHING,
     internal: tuple[str, int] | None = None,
 ) -> Iterator[Secured]:
@@ -44,8 +44,8 @@ def secured(
 
     `internal` is the advertised address and the real port of another TLS listener.
     """
-    folder.mkdir(parents=True, exist_ok=True)
-    authority = Authority(folder)
+    directory.mkdir(parents=True, exist_ok=True)
+    authority = Authority(directory)
     sasl, mutual, controller = free_port(), free_port(), free_port()
     own = {
         **_identity(controller, {"SASL": sasl, "MUTUAL": mutual}),
@@ -63,7 +63,7 @@ def secured(
         own["listeners"] += f",INTERNAL://{LOOPBACK}:{internal[1]}"
         own["listener.security.protocol.map"] += ",INTERNAL:SSL"
     users = [f"SCRAM-SHA-512=[name={name},password={PASSWORD}]" for name in ("admin", "auditor")]
-    node = Node(1, {**own, **settings}, folder / "node-1", sasl, tuple(users))
+    node = Node(1, {**own, **settings}, directory / "node-1", sasl, tuple(users))
     trust = {"ssl.ca.location": str(authority.certificate)}
     admin = _sasl_client("SCRAM-SHA-512", "admin", trust)
     with running(Cluster(kafka, [node], admin)) as cluster:

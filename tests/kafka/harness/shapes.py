@@ -38,7 +38,7 @@ def running(cluster: Cluster) -> Iterator[Cluster]:
 @contextmanager
 def kraft(
     kafka: Kafka,
-    folder: Path,
+    directory: Path,
     places: Sequence[Place],
     settings: Settings = NOTHING,
     own_settings: Mapping[int, Settings] = MappingProxyType({}),
@@ -68,30 +68,34 @@ def kraft(
             own["broker.rack"] = place.rack
         own |= {**settings, **own_settings.get(place.id, NOTHING)}
         options = place.java_options
-        nodes.append(Node(place.id, own, folder / f"node-{place.id}", port, java_options=options))
+        nodes.append(
+            Node(place.id, own, directory / f"node-{place.id}", port, java_options=options)
+        )
     with running(Cluster(kafka, nodes)) as cluster:
         yield cluster
 
 
 @contextmanager
-def one_node(kafka: Kafka, folder: Path, settings: Settings = NOTHING) -> Iterator[Cluster]:
+def one_node(kafka: Kafka, directory: Path, settings: Settings = NOTHING) -> Iterator[Cluster]:
     """One combined node."""
-    with kraft(kafka, folder, [Place(1, "broker,controller")], settings) as cluster:
+    with kraft(kafka, directory, [Place(1, "broker,controller")], settings) as cluster:
         yield cluster
 
 
 @contextmanager
-def three_racks(kafka: Kafka, folder: Path, settings: Settings = NOTHING) -> Iterator[Cluster]:
+def three_racks(kafka: Kafka, directory: Path, settings: Settings = NOTHING) -> Iterator[Cluster]:
     """Three combined nodes, each in a rack of its own."""
     places = [Place(number, "broker,controller", f"rack-{number}") for number in (1, 2, 3)]
-    with kraft(kafka, folder, places, settings) as cluster:
+    with kraft(kafka, directory, places, settings) as cluster:
         yield cluster
 
 
 @contextmanager
-def three_and_three(kafka: Kafka, folder: Path, settings: Settings = NOTHING) -> Iterator[Cluster]:
+def three_and_three(
+    kafka: Kafka, directory: Path, settings: Settings = NOTHING
+) -> Iterator[Cluster]:
     """Three brokers in three racks, and three controllers that are no brokers."""
     places = [Place(number, "broker", f"rack-{number}") for number in (1, 2, 3)]
     places += [Place(number, "controller") for number in (101, 102, 103)]
-    with kraft(kafka, folder, places, settings) as cluster:
+    with kraft(kafka, directory, places, settings) as cluster:
         yield cluster

@@ -23,24 +23,24 @@ _PROGRAMS = {
 
 
 class Tools:
-    """The scripts of a Kafka distribution that has none, in a folder of their own."""
+    """The scripts of a Kafka distribution that has none, in a directory of their own."""
 
-    def __init__(self, kafka: Kafka, folder: Path) -> None:
-        self._folder = folder
+    def __init__(self, kafka: Kafka, directory: Path) -> None:
+        self._directory = directory
         programs = {name: f"org.apache.kafka.tools.{main}" for name, main in _PROGRAMS.items()}
         for name, program in (programs | {"kafka-storage.sh": "kafka.tools.StorageTool"}).items():
-            script = folder / name
+            script = directory / name
             command = shlex.join(kafka.command(program))
             script.write_text(f'#!/bin/sh\nexec {command} "$@"\n')
             script.chmod(0o755)
 
-    def run(self, line: str, folder: Path | None = None) -> str:
-        """What a command line prints when it is run in `folder`; it has to succeed."""
+    def run(self, line: str, directory: Path | None = None) -> str:
+        """What a command line prints when it is run in `directory`; it has to succeed."""
         done = subprocess.run(
             line,
             shell=True,
-            cwd=folder,
-            env={**os.environ, "PATH": f"{self._folder}{os.pathsep}{os.environ['PATH']}"},
+            cwd=directory,
+            env={**os.environ, "PATH": f"{self._directory}{os.pathsep}{os.environ['PATH']}"},
             capture_output=True,
             text=True,
             timeout=SECONDS,

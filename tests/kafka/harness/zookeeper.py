@@ -15,19 +15,19 @@ from harness.shapes import NOTHING, Settings, running
 
 
 @contextmanager
-def zookeeper(kafka: Kafka, folder: Path) -> Iterator[str]:
+def zookeeper(kafka: Kafka, directory: Path) -> Iterator[str]:
     """A ZooKeeper server; gives "host:port"."""
-    folder.mkdir(parents=True, exist_ok=True)
-    with closing(Host(kafka, folder / "log")) as host:
-        yield start_zookeeper(host, folder)
+    directory.mkdir(parents=True, exist_ok=True)
+    with closing(Host(kafka, directory / "log")) as host:
+        yield start_zookeeper(host, directory)
 
 
-def start_zookeeper(host: Host, folder: Path) -> str:
+def start_zookeeper(host: Host, directory: Path) -> str:
     """Start a ZooKeeper server that ends with `host`, and return its "host:port"."""
     port = free_port()
-    file = folder / "zoo.cfg"
+    file = directory / "zoo.cfg"
     file.write_text(
-        f"dataDir={folder / 'data'}\nclientPort={port}\nclientPortAddress={LOOPBACK}\n"
+        f"dataDir={directory / 'data'}\nclientPort={port}\nclientPortAddress={LOOPBACK}\n"
         "tickTime=500\nadmin.enableServer=false\n",
         encoding="latin-1",
     )
@@ -49,10 +49,10 @@ def _wait_for_port(host: Host, port: int) -> None:
 
 @contextmanager
 def with_zookeeper(
-    kafka: Kafka, folder: Path, brokers: int = 1, settings: Settings = NOTHING
+    kafka: Kafka, directory: Path, brokers: int = 1, settings: Settings = NOTHING
 ) -> Iterator[Cluster]:
     """Brokers that keep their metadata in a ZooKeeper."""
-    with zookeeper(kafka, folder / "zookeeper") as address:
+    with zookeeper(kafka, directory / "zookeeper") as address:
         nodes = []
         for number in range(brokers):
             port = free_port()
@@ -63,7 +63,7 @@ def with_zookeeper(
                 "offsets.topic.replication.factor": str(min(brokers, 3)),
                 **FAST,
             }
-            folder_of_node = folder / f"broker-{number}"
-            nodes.append(Node(number, {**own, **settings}, folder_of_node, port))
+            directory_of_node = directory / f"broker-{number}"
+            nodes.append(Node(number, {**own, **settings}, directory_of_node, port))
         with running(Cluster(kafka, nodes)) as cluster:
             yield cluster

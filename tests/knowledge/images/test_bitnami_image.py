@@ -75,7 +75,7 @@ def test_a_mounted_file_switches_all_variables_off(run: Run, path: str) -> None:
     assert {variable.key for variable in applied.variables} == {""}
 
 
-def test_the_folder_of_that_file_can_be_moved(run: Run) -> None:
+def test_the_directory_of_that_file_can_be_moved(run: Run) -> None:
     applied = run(
         "bitnami/kafka:3.7",
         mounted={"/etc/kafka/server.properties": "node.id=5\n"},
@@ -213,9 +213,9 @@ class TestSasl:
 class TestTls:
     def test_stores_are_where_the_image_expects_them(self, run: Run) -> None:
         settings = run("bitnami/kafka:3.7", KAFKA_CFG_LISTENERS="SSL://:9093").settings
-        folder = "/opt/bitnami/kafka/config/certs"
-        assert settings["ssl.keystore.location"].data == f"{folder}/kafka.keystore.jks"
-        assert settings["ssl.truststore.location"].data == f"{folder}/kafka.truststore.jks"
+        directory = "/opt/bitnami/kafka/config/certs"
+        assert settings["ssl.keystore.location"].data == f"{directory}/kafka.keystore.jks"
+        assert settings["ssl.truststore.location"].data == f"{directory}/kafka.truststore.jks"
         assert settings["ssl.client.auth"].data == "required"
 
     def test_stores_can_be_pem(self, run: Run) -> None:

@@ -135,7 +135,7 @@ TLS = {
 
 
 class TestTls:
-    def test_files_are_found_in_the_secrets_folder(self, run: Run) -> None:
+    def test_files_are_found_in_the_secrets_directory(self, run: Run) -> None:
         settings = run("confluentinc/cp-kafka:7.9.1", **TLS).settings
         place = settings["ssl.keystore.location"]
         assert place.data == "/etc/kafka/secrets/kafka1.keystore.jks"

@@ -72,7 +72,7 @@ def test_images_with_the_releases_file_keep_one_copy_of_internal_topics(containe
 
 
 @pytest.mark.parametrize(
-    ("container", "folder"),
+    ("container", "directory"),
     [
         ("cp-kafka", "/var/lib/kafka/data"),
         ("cp-server", "/var/lib/kafka/data"),
@@ -86,8 +86,8 @@ def test_images_with_the_releases_file_keep_one_copy_of_internal_topics(containe
         ("debezium, KRaft", "/kafka/data/1"),
     ],
 )
-def test_default_data_directory(container: str, folder: str) -> None:
-    assert effective(container, "log.dirs") == folder
+def test_default_data_directory(container: str, directory: str) -> None:
+    assert effective(container, "log.dirs") == directory
 
 
 def test_apache_data_defaults_to_tmp_with_any_variable_set() -> None:

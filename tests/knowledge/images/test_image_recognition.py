@@ -211,9 +211,9 @@ def test_commands_that_still_run_the_images_own_start(
 
 
 def test_every_family_of_the_index_is_described_and_names_its_sources() -> None:
-    folder = data_dir("schemas") / "data" / "images"
-    index = json.loads((folder / "index.json").read_text(encoding="utf-8"))
-    described = {path.stem for path in folder.glob("*.json")} - {
+    directory = data_dir("schemas") / "data" / "images"
+    index = json.loads((directory / "index.json").read_text(encoding="utf-8"))
+    described = {path.stem for path in directory.glob("*.json")} - {
         "index",
         "distribution",
     }
@@ -224,8 +224,8 @@ def test_every_family_of_the_index_is_described_and_names_its_sources() -> None:
 
 
 def test_no_repository_is_in_two_lists() -> None:
-    folder = data_dir("schemas") / "data" / "images"
-    index = json.loads((folder / "index.json").read_text(encoding="utf-8"))
+    directory = data_dir("schemas") / "data" / "images"
+    index = json.loads((directory / "index.json").read_text(encoding="utf-8"))
     listed = [
         member
         for group in ("families", "companions")

@@ -28,7 +28,7 @@ class TestWurstmeister:
         assert settings["port"] == "9092"
         assert not applied.refusals
 
-    def test_the_data_folder_bears_the_host_name(self, run: Run) -> None:
+    def test_the_data_directory_bears_the_host_name(self, run: Run) -> None:
         unpinned = run(self.image).settings["log.dirs"]
         assert unpinned.data == "/kafka/kafka-logs-${HOSTNAME}"
         pinned = run(self.image, hostname="kafka1").settings["log.dirs"]

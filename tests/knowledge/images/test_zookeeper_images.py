@@ -179,7 +179,7 @@ class TestBitnami:
         assert texts(applied) == {"tickTime": "1"}
 
 
-def test_wurstmeister_ignores_every_variable_and_keeps_data_in_its_own_folder(run: Run) -> None:
+def test_wurstmeister_ignores_every_variable_and_keeps_data_in_its_own_directory(run: Run) -> None:
     applied = run("wurstmeister/zookeeper", ZOO_TICK_TIME="1")
     assert texts(applied) == {
         "tickTime": "2000",

@@ -142,7 +142,7 @@ def test_data_in_tmp_goes_to_a_new_volume_where_the_image_has_one() -> None:
     assert kept_path(only(broker("/tmp/kafka-logs"))).is_absent
 
 
-def test_folder_named_after_the_host_gets_a_lasting_name_in_the_volume_of_the_image() -> None:
+def test_directory_named_after_the_host_gets_a_lasting_name_in_the_volume_of_the_image() -> None:
     by_host = only(contained(broker("/kafka/kafka-logs-${HOSTNAME}"), image_volumes=("/kafka",)))
     assert kept_path(by_host).data == "/kafka/data"
     assert new_mount(by_host).data == "kafka-data:/kafka"
@@ -157,14 +157,14 @@ def test_second_broker_on_a_shared_volume_gets_a_separate_one() -> None:
     assert unshared_mount(directories(two)[0]).data == "two-data:/var/lib/kafka/data"
 
 
-def test_the_same_folder_with_folders_inside_is_not_shared() -> None:
+def test_the_same_directory_with_directories_inside_is_not_shared() -> None:
     one = contained(broker("/data/1", "one"), mount("bind", "/srv", "/data"))
     two = contained(broker("/data/2", "two"), mount("bind", "/srv", "/data"))
     cluster(one, two)
     assert shared_with(directories(one)[0]).data == ""
 
 
-def test_zookeeper_keeps_its_files_in_a_folder_of_their_version() -> None:
+def test_zookeeper_keeps_its_files_in_a_directory_of_their_version() -> None:
     data = mount("volume", "d", "/var/lib/zookeeper/data/version-2")
     server = contained(zookeeper(dataDir="/var/lib/zookeeper/data"), data)
     assert storage_kind(only(server)).data == "volume"

@@ -8,7 +8,7 @@ from pathlib import Path
 from textwrap import indent
 
 import pytest
-from folders import all_files
+from directories import all_files
 
 from kafkalint.audit import Audit, Options, audit_paths, audit_with_sources
 from kafkalint.engine.findings import Report
@@ -59,7 +59,7 @@ def found(report: Report) -> dict[str, str]:
 
 
 @pytest.fixture(autouse=True)
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
@@ -99,7 +99,7 @@ def test_condition_of_a_template_does_not_decide_about_a_new_alert() -> None:
     assert text.index("UnderReplicated") < text.index("{{- if")
 
 
-def test_alerts_watch_the_clusters_of_the_closest_folder() -> None:
+def test_alerts_watch_the_clusters_of_the_closest_directory() -> None:
     for place in ("one/compose.yml", "one/monitoring/rules.yml", "two/compose.yml"):
         Path(place).parent.mkdir(parents=True, exist_ok=True)
         Path(place).write_text(RULES if "rules" in place else BROKER)
@@ -241,9 +241,9 @@ def test_directories_of_one_environment_watch_the_same_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    for folder in ("brokers", "consumers", "staging"):
-        Path("alerts", folder).mkdir(parents=True)
-        Path("alerts", folder, "rules.yml").write_text(RULES)
+    for directory in ("brokers", "consumers", "staging"):
+        Path("alerts", directory).mkdir(parents=True)
+        Path("alerts", directory, "rules.yml").write_text(RULES)
     sizes = {cluster.path: len(cluster.monitoring.alerts) for cluster in check().clusters}
     assert sizes == {"alerts": 2, "alerts/staging/rules.yml": 1}
 

@@ -33,7 +33,7 @@ JOB = "scrape_configs:\n  - job_name: kafka\n    static_configs: [{{targets: [{}
 
 
 @pytest.fixture(autouse=True)
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
@@ -66,7 +66,7 @@ def test_jobs_are_read_from_configured_paths(tree: Callable[..., Path]) -> None:
     far = "ops/monitoring/prometheus/kafka/jobs/prometheus.yml"
     tree({"a/compose.yml": COMPOSE, far: JOB.format("kafka:7072")})
     assert "scrape-target-without-metrics" not in found()
-    configuration = Configuration(values={"alerts": ["ops"]}, folder=str(Path.cwd()))
+    configuration = Configuration(values={"alerts": ["ops"]}, directory=str(Path.cwd()))
     chosen = Options(select=("monitoring",), configuration=configuration)
     rules = {finding.rule.id for finding in audit_paths(["."], chosen).active}
     assert "scrape-target-without-metrics" in rules

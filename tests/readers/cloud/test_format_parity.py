@@ -1,6 +1,6 @@
 """The same deployment gives the same findings, in whichever form it is written down.
 
-Each folder of `deployments/` is one deployment: in Terraform, as a call of a module, as plans
+Each directory of `deployments/` is one deployment: in Terraform, as a call of a module, as plans
 and states that Terraform made of both (see `maintenance/terraform_plans`), in Pulumi's YAML, as
 its preview and its exported stack, and as a template of CloudFormation in YAML and JSON. What a
 form cannot know has to be undecided there, and is listed here.
@@ -33,9 +33,11 @@ FORMS = {
     "pulumi-export": "stack.json",
 }
 PUT_OUT = {
-    "cloudformation-json": lambda folder: template_in_json(folder / "cloudformation/template.yaml"),
-    "pulumi-preview": lambda folder: preview(folder / "pulumi/Pulumi.yaml"),
-    "pulumi-export": lambda folder: export(folder / "pulumi/Pulumi.yaml"),
+    "cloudformation-json": lambda directory: template_in_json(
+        directory / "cloudformation/template.yaml"
+    ),
+    "pulumi-preview": lambda directory: preview(directory / "pulumi/Pulumi.yaml"),
+    "pulumi-export": lambda directory: export(directory / "pulumi/Pulumi.yaml"),
 }
 """Forms that are made of others here, as programs put them out."""
 
@@ -98,11 +100,11 @@ ADDRESSES = {
 
 @cache
 def report(deployment: str, form: str) -> Report:
-    folder = DEPLOYMENTS / deployment
+    directory = DEPLOYMENTS / deployment
     with pytest.MonkeyPatch.context() as patch, TemporaryDirectory() as temporary:
         if form in PUT_OUT:
-            (Path(temporary) / FORMS[form]).write_text(PUT_OUT[form](folder))
-        patch.chdir(temporary if form in PUT_OUT else folder / form)
+            (Path(temporary) / FORMS[form]).write_text(PUT_OUT[form](directory))
+        patch.chdir(temporary if form in PUT_OUT else directory / form)
         return audit_paths([FORMS[form]], Options(pedantic=True))
 
 

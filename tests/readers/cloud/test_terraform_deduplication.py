@@ -1,4 +1,4 @@
-"""A configuration, its plan and its state in one folder are one deployment, judged once."""
+"""A configuration, its plan and its state in one directory are one deployment, judged once."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ DEPLOYMENT = Path(__file__).parent / "deployments" / "public"
 
 
 @pytest.fixture
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     shutil.copytree(DEPLOYMENT / "module", tmp_path, dirs_exist_ok=True)
     monkeypatch.chdir(tmp_path)
     return tmp_path
 
 
-def add(folder: Path, form: str) -> None:
+def add(directory: Path, form: str) -> None:
     for file in (DEPLOYMENT / f"{form}-of-module").iterdir():
-        shutil.copy(file, folder)
+        shutil.copy(file, directory)
 
 
 def primary(report: Report) -> dict[str, tuple[str, int]]:
@@ -33,9 +33,9 @@ def primary(report: Report) -> dict[str, tuple[str, int]]:
     }
 
 
-def test_plan_supersedes_configuration_and_points_into_it(folder: Path) -> None:
+def test_plan_supersedes_configuration_and_points_into_it(directory: Path) -> None:
     before = primary(audit_paths(["."], Options()))
-    add(folder, "plan")
+    add(directory, "plan")
     report = audit_paths(["."], Options())
 
     (cluster,) = report.clusters
@@ -48,16 +48,16 @@ def test_plan_supersedes_configuration_and_points_into_it(folder: Path) -> None:
     )
 
 
-def test_configuration_supersedes_its_plan_and_state(folder: Path) -> None:
-    add(folder, "state")
+def test_configuration_supersedes_its_plan_and_state(directory: Path) -> None:
+    add(directory, "state")
     (cluster,) = audit_paths(["."], Options()).clusters
 
     assert "terraform.tfstate" not in cluster.files
 
 
-def test_plan_supersedes_state(folder: Path) -> None:
-    add(folder, "plan")
-    add(folder, "state")
+def test_plan_supersedes_state(directory: Path) -> None:
+    add(directory, "plan")
+    add(directory, "state")
     report = audit_paths(["."], Options())
 
     (cluster,) = report.clusters
@@ -66,9 +66,9 @@ def test_plan_supersedes_state(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["terraform.tfstate", "plan.json", "main.tf"])
-def test_explicit_path_is_audited_regardless_of_siblings(folder: Path, name: str) -> None:
-    add(folder, "plan")
-    add(folder, "state")
+def test_explicit_path_is_audited_regardless_of_siblings(directory: Path, name: str) -> None:
+    add(directory, "plan")
+    add(directory, "state")
     report = audit_paths([name], Options())
 
     (cluster,) = report.clusters

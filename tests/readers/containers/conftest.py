@@ -1,4 +1,4 @@
-"""Folders of Compose files, read as an audit reads them."""
+"""Directories of Compose files, read as an audit reads them."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from pathlib import Path
 from textwrap import dedent
 
 import pytest
-from folders import claimed, write
+from directories import claimed, write
 
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Cluster, Node
@@ -18,7 +18,7 @@ from kafkalint.workspace.workspace import Files
 
 @pytest.fixture
 def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Reading]:
-    """`read({path: content})`: what the source makes of the files it claims of that folder.
+    """`read({path: content})`: what the source makes of the files it claims of that directory.
 
     With `named`, of these files alone; those in `beside` nobody asked for.
     """

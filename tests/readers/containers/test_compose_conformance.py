@@ -117,8 +117,8 @@ def setting() -> Value[str]:
 
 @pytest.mark.parametrize("files", KNOWN.values(), ids=list(KNOWN))
 def test_environment_matches_compose(tree: Tree, files: dict[str, str]) -> None:
-    folder = tree(files)
-    project = [folder / name for name in (BASE, OVER) if name in files]
+    directory = tree(files)
+    project = [directory / name for name in (BASE, OVER) if name in files]
     expected = compose_loader.environment(project, "kafka").get(NAME)
     assert setting().is_absent if expected is None else setting().data == expected
 

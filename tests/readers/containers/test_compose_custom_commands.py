@@ -103,11 +103,11 @@ class TestPropertyFiles:
         assert data(node, "node.id") == "4"
         assert "is unknown" in node.partial
 
-    FOLDER = "volumes: ['./conf:/opt/k/config']"
+    DIRECTORY = "volumes: ['./conf:/opt/k/config']"
 
-    def test_one_in_a_folder_for_an_unknown_image(self, broker):
+    def test_one_in_a_directory_for_an_unknown_image(self, broker):
         node = broker(
-            self.FOLDER, others={"conf/server.properties": FILE}, image="example.com/kafka:1"
+            self.DIRECTORY, others={"conf/server.properties": FILE}, image="example.com/kafka:1"
         )
         assert data(node, "node.id") == "4"
         assert node.settings["node.id"].origins[0].path == "conf/server.properties"
@@ -116,7 +116,7 @@ class TestPropertyFiles:
     @pytest.mark.parametrize("other", ["broker.properties", "kraft/server.properties"])
     def test_directory_of_all_sample_files_is_inconclusive(self, broker, other):
         others = {"conf/server.properties": FILE, f"conf/{other}": FILE}
-        node = broker(self.FOLDER, others=others, image="example.com/kafka:1")
+        node = broker(self.DIRECTORY, others=others, image="example.com/kafka:1")
         assert "node.id" not in node.settings
 
     def test_invalid_property_file_is_reported(self, read):
@@ -294,7 +294,7 @@ class TestBuilds:
         assert reading.clusters == []
 
 
-class TestImagesOfTheSameNameAsAFolder:
+class TestImagesOfTheSameNameAsADirectory:
     TEXT = (
         "services: {kafka: {image: 'example/kafka-broker:1.2', environment: {KAFKA_BROKER_ID: 1}}}"
     )

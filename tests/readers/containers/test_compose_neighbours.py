@@ -16,13 +16,13 @@ def names(reading):
     return [[node.name for node in cluster.nodes] for cluster in reading.clusters]
 
 
-def test_files_of_one_folder_are_one_deployment(read):
+def test_files_of_one_directory_are_one_deployment(read):
     reading = read({"kafka.yml": BROKER, "zookeeper.yml": ENSEMBLE})
     assert names(reading) == [["broker", "zk"]]
     assert reading.clusters[0].gaps.unknown_nodes_reason == ""
 
 
-def test_other_folders_need_a_network_in_common(read):
+def test_other_directories_need_a_network_in_common(read):
     files = {"a/kafka.yml": BROKER, "b/zookeeper.yml": ENSEMBLE}
     assert names(read(files)) == [["broker"], ["zk"]]
     files = {path: text + NETWORK for path, text in files.items()}

@@ -245,7 +245,7 @@ class TestInclude:
             assert cluster.files == ("compose.yml", "kafka/broker.yml")
             assert cluster.id.startswith("kafka/broker.yml#")
 
-    def test_an_included_file_has_its_own_folder_and_variables(self, read):
+    def test_an_included_file_has_its_own_directory_and_variables(self, read):
         files = {
             "compose.yml": "include: [kafka/broker.yml]\n",
             ".env": "RACK=outer\n",
@@ -408,7 +408,7 @@ class TestExtends:
 
 
 class TestSeparateProjects:
-    def test_alternatives_in_one_folder_are_not_mixed(self, read):
+    def test_alternatives_in_one_directory_are_not_mixed(self, read):
         reading = read({"single.yml": BROKER, "cluster.yml": BROKER})
         assert sorted(cluster.files for cluster in reading.clusters) == [
             ("cluster.yml",),

@@ -138,7 +138,7 @@ class TestVolumes:
         mount = self.declared(broker, declaration)
         assert (mount.driver, mount.shared_storage) == (driver, shared)
 
-    def test_a_volume_that_is_a_folder_of_the_host(self, broker):
+    def test_a_volume_that_is_a_directory_of_the_host(self, broker):
         mount = self.declared(
             broker, "{driver_opts: {type: none, o: 'bind,rw', device: /srv/kafka}}"
         )

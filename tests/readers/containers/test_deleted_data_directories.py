@@ -20,4 +20,4 @@ import pytest
 )
 def test_only_deletion_at_every_start_counts(broker, command, emptied):
     node = broker(f"command: [sh, -c, {command!r}]".replace("\\n", "\n\n     "))
-    assert [folder.data for folder in node.container.emptied] == emptied
+    assert [directory.data for directory in node.container.emptied] == emptied

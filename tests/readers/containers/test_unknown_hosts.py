@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, read_clusters
 from kafkalint.model import Cluster

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report

@@ -35,13 +35,13 @@ spec:
 CLAIM = "pvcSpec: {resources: {requests: {storage: 10Gi}}}"
 
 
-def check(folder: Path, *rules: str, **fields: str) -> Report:
+def check(directory: Path, *rules: str, **fields: str) -> Report:
     text = CLUSTER
     chosen = {"alone": "true", "storage": CLAIM, "third": "2", "type": "ssl", **fields}
     for name, value in chosen.items():
         text = text.replace(f"{{{name}}}", value)
-    (folder / "kafka.yaml").write_text(text)
-    return audit_paths([str(folder)], Options(select=rules))
+    (directory / "kafka.yaml").write_text(text)
+    return audit_paths([str(directory)], Options(select=rules))
 
 
 def test_each_broker_is_a_node_with_the_shared_settings(tmp_path: Path) -> None:

@@ -30,7 +30,7 @@ def topic(name: str, number: int, brokers: int) -> dict[str, Any]:
     }
 
 
-def calls(folder: Path, topics: int, brokers: int = 6) -> int:
+def calls(directory: Path, topics: int, brokers: int = 6) -> int:
     """Count the function calls of an audit, in which each topic has ACLs for its own user."""
     acl = {"pattern_type": "PREFIXED", "host": "*", "operation": "READ", "permission": "ALLOW"}
     names = [f"t{number:05}" for number in range(topics)]
@@ -46,9 +46,9 @@ def calls(folder: Path, topics: int, brokers: int = 6) -> int:
             for kind in ("TOPIC", "GROUP")
         ],
     }
-    path = folder / f"{topics}.json"
+    path = directory / f"{topics}.json"
     path.write_text(json.dumps(taken), encoding="utf-8")
-    report = folder / "report.json"
+    report = directory / "report.json"
     count, formats = 0, ("--format", "text", "--format", f"json={report}")
 
     def profile(_: Any, event: str, __: Any) -> None:

@@ -246,11 +246,13 @@ def test_connections_share_a_token(endpoint: Endpoint, asked: list[tuple[str, st
 
 
 class TestStrimzi:
-    def log_in(self, folder: Path, options: str) -> str:
+    def log_in(self, directory: Path, options: str) -> str:
         SENT_CREDENTIALS[:] = [text for text in SENT_CREDENTIALS if text != PLANTED]
-        (folder / "secret").write_text(f"{PLANTED}\n")
-        options = options.format(secret=f'"{PLANTED}"', file=f'"{(folder / "secret").as_posix()}"')
-        path = folder / "client.properties"
+        (directory / "secret").write_text(f"{PLANTED}\n")
+        options = options.format(
+            secret=f'"{PLANTED}"', file=f'"{(directory / "secret").as_posix()}"'
+        )
+        path = directory / "client.properties"
         path.write_text(
             "security.protocol=SASL_SSL\nsasl.jaas.config=OAuthBearerLoginModule required "
             f"oauth.sasl.extension.pool=a {options};"

@@ -1,7 +1,7 @@
 """Deployments with a few of their lines changed, checked and reported in every format.
 
-Run as a program with a folder, a seed and a number of seconds, it changes the files below that
-folder again and again, and prints how many deployments it checked, what crashed, and the most
+Run as a program with a directory, a seed and a number of seconds, it changes the files below that
+directory again and again, and prints how many deployments it checked, what crashed, and the most
 time and memory that one of them took. `--only NUMBER` repeats a single one and keeps its files
 in the working directory.
 """
@@ -53,10 +53,10 @@ class Outcome(NamedTuple):
 
 
 def check(deployment: Deployment) -> Outcome:
-    """Check the files of `deployment` in a folder of their own, and write every report."""
+    """Check the files of `deployment` in a directory of their own, and write every report."""
     with (
-        tempfile.TemporaryDirectory() as folder,
-        contextlib.chdir(folder),
+        tempfile.TemporaryDirectory() as directory,
+        contextlib.chdir(directory),
         mock.patch.object(catalogue, "load", _rules),
         gc_disabled(),  # as the command runs
     ):
@@ -149,10 +149,10 @@ MUTATIONS: Sequence[Callable[[list[str], random.Random], None]] = (
 
 
 def deployments(root: Path) -> list[Deployment]:
-    """The first files of each folder below `root` and of those in it, if any speaks of Kafka."""
+    """The first files of each directory below `root` and of those in it, if any speaks of Kafka."""
     found = []
-    for folder, _, names in sorted(os.walk(root)):
-        here = Path(folder)
+    for directory, _, names in sorted(os.walk(root)):
+        here = Path(directory)
         near = [here / name for name in sorted(names)]
         near += sorted(path for path in here.glob("*/*") if path.is_file())
         texts: dict[str, str] = {}
@@ -176,12 +176,12 @@ def inputs(given: Sequence[Deployment], seed: int, start: int = 0) -> Iterator[d
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("folder", type=Path)
+    parser.add_argument("directory", type=Path)
     parser.add_argument("seed", type=int)
     parser.add_argument("seconds", type=float)
     parser.add_argument("--only", type=int, metavar="NUMBER")
     chosen = parser.parse_args()
-    given = deployments(chosen.folder)
+    given = deployments(chosen.directory)
     if chosen.only is not None:
         changed = next(inputs(given, chosen.seed, chosen.only))
         write(changed)

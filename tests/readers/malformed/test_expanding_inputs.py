@@ -80,7 +80,7 @@ def test_copies_of_a_large_file_are_not_all_read(
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems do not enforce the limit")
 def test_a_reader_that_takes_too_much_memory_leaves_the_other_files(tree: Tree) -> None:
-    folder = tree({"server.properties": BROKER, "main.tf": CLUSTER.format('"orders"')})
+    directory = tree({"server.properties": BROKER, "main.tf": CLUSTER.format('"orders"')})
     program = (
         "from kafkalint import cli\n"
         "from kafkalint.readers.cloud import terraform\n"
@@ -89,7 +89,7 @@ def test_a_reader_that_takes_too_much_memory_leaves_the_other_files(tree: Tree) 
     )
     command = [sys.executable, "-c", program, "check", "--format", "json"]
 
-    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
 
     report = json.loads(done.stdout)
     assert report["findings"]
@@ -137,8 +137,8 @@ def test_fix_that_never_satisfies_its_rule_changes_nothing(tree: Tree) -> None:
         "examples": [{kind: "a.yml", "text": "x"} for kind in ("bad", "good", "undecided")],
     }
     compose = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    environment:\n      A: b\n"
-    folder = tree({"compose.yml": compose, "rules/never-content.yaml": json.dumps(rule)})
+    directory = tree({"compose.yml": compose, "rules/never-content.yaml": json.dumps(rule)})
 
     run("fix --write --unsafe --rules rules --select never-content --env production".split())
 
-    assert (folder / "compose.yml").read_text() == compose
+    assert (directory / "compose.yml").read_text() == compose

@@ -39,9 +39,9 @@ def apply(draft: ImageConfiguration) -> None:
     draft.copy(file)
     draft.map_environment()
     if not file and not mapped:
-        folder = "" if draft.at_least("4.0").or_else(False) else "kraft/"
+        directory = "" if draft.at_least("4.0").or_else(False) else "kraft/"
         fallback = draft.mounted_as("fallback")
-        distribution.load_file_or_sample(draft, fallback, f"{folder}server.properties")
+        distribution.load_file_or_sample(draft, fallback, f"{directory}server.properties")
     draft.discards_defaults = bool(file or mapped)
     if draft.first_set("KAFKA_PROCESS_ROLES") is None or not _is_controller(draft):
         _derive_listeners(draft)

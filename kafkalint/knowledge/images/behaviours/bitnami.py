@@ -242,7 +242,9 @@ def configure(draft: ImageConfiguration) -> None:
     protocol = draft.first_set(_PROTOCOL)
     if protocol is not None and "SSL" in str(protocol.or_else("")):
         _need_truststore_for_zookeeper(draft, protocol)
-        file = "KAFKA_ZOOKEEPER_TLS_TRUSTSTORE_FILE"  # run.sh passes on the whole folder without it
+        file = (
+            "KAFKA_ZOOKEEPER_TLS_TRUSTSTORE_FILE"  # run.sh passes on the whole directory without it
+        )
         if draft.at_least("3.2").or_else(False) and draft.first_set(file) is None:
             draft.fail_missing_variable(file, protocol)
     unclear = any(value is not None and value.is_unknown for value in written)

@@ -1,7 +1,7 @@
 """Debezium's image debezium/kafka, made for its tutorial.
 
 Source: debezium/container-images, kafka/<version>/docker-entrypoint.sh. Kafka's own file is
-edited in place; the ids, the ZooKeeper address and the data folder come from variables of the
+edited in place; the ids, the ZooKeeper address and the data directory come from variables of the
 image's own and win over their KAFKA_ counterparts. From Kafka 4.0 on it is KRaft alone.
 """
 
@@ -80,11 +80,11 @@ def _set_ids(draft: ImageConfiguration, kraft: bool) -> None:
     number = draft.first_set(*_IDS) or draft.own("1", defaults_to(draft.family.title, "NODE_ID=1"))
     for key in ("broker.id", *(("node.id",) if kraft else ())):
         draft.settings[key] = number.map(str.strip)
-    folder = number.map(lambda text: f"/kafka/data/{text.strip()}")
-    if folder.is_known:
-        reason = f"{draft.family.title} stores data in a folder named after NODE_ID"
-        folder = Value(folder.data, folder.origins, Provenance.IMAGE, reason)
-    draft.settings["log.dirs"] = folder
+    directory = number.map(lambda text: f"/kafka/data/{text.strip()}")
+    if directory.is_known:
+        reason = f"{draft.family.title} stores data in a directory named after NODE_ID"
+        directory = Value(directory.data, directory.origins, Provenance.IMAGE, reason)
+    draft.settings["log.dirs"] = directory
 
 
 def _convert_voters(draft: ImageConfiguration) -> None:

@@ -81,9 +81,11 @@ def _store_logs(draft: ImageConfiguration) -> None:
     if draft.first_set("KAFKA_LOG_DIRS") is not None:
         return
     name = draft.hostname.data if draft.hostname.is_known else "${HOSTNAME}"
-    folder = f"/kafka/kafka-logs-{name}"
+    directory = f"/kafka/kafka-logs-{name}"
     draft.supply(
-        "log.dirs", folder, f"{draft.family.title} stores data in a folder named after the host"
+        "log.dirs",
+        directory,
+        f"{draft.family.title} stores data in a directory named after the host",
     )
 
 

@@ -92,8 +92,8 @@ def _unknown_directory(node: Node, key: str) -> tuple[Directory, ...]:
     if value.is_absent:
         return ()
     path = unknown(value.reason, *value.origins)
-    folder = _literal_parent(node.settings.get(key))
-    return (Directory("the data directory", node.anchor, node=node, path=path, folder=folder),)
+    directory = _literal_parent(node.settings.get(key))
+    return (Directory("the data directory", node.anchor, node=node, path=path, parent=directory),)
 
 
 def _literal_parent(text: Value[str] | None) -> str:
@@ -105,8 +105,8 @@ def _literal_parent(text: Value[str] | None) -> str:
         return ""
     open_part = placeholder(text.data)
     before = text.data.strip().partition(open_part)[0] if open_part else ""
-    folder = posixpath.dirname(before) if before.startswith("/") else ""
-    return "" if folder == "/" else folder
+    directory = posixpath.dirname(before) if before.startswith("/") else ""
+    return "" if directory == "/" else directory
 
 
 @subject("directory")
@@ -118,7 +118,7 @@ def all_directories(cluster: Cluster) -> Iterable[Directory]:
 @fact
 def is_temporary(directory: Directory) -> Value[bool]:
     """Return whether the system may delete its files, at a reboot or after some days."""
-    path = known(directory.folder, *directory.path.origins) if directory.folder else directory.path
+    path = known(directory.parent, *directory.path.origins) if directory.parent else directory.path
     mount = mount_of(directory)
     if mount is not None and mount.kind == "volume":  # nothing clears it, wherever it is mounted
         return known(False, mount.origin)
@@ -142,7 +142,7 @@ def temporary_path(directory: Directory) -> str:
 
 def is_temporary_path(path: str) -> bool:
     """Return whether the system cleans up `path`, at a reboot or after some days."""
-    return any(is_within(path, folder) for folder in TEMPORARY)
+    return any(is_within(path, directory) for directory in TEMPORARY)
 
 
 @fact
@@ -177,9 +177,9 @@ def _container_storage(directory: Directory, container: Container) -> Value[str]
     mount = mount_of(directory)
     image = [volume for volume in container.volumes_from_image if is_within(path, volume)]
     deepest = max(image, key=len, default="")
-    for folder in container.emptied:
-        if is_within(path, normalize_path(folder.data)):
-            return known("emptied", *folder.origins, *([mount.origin] if mount else ()))
+    for emptied in container.emptied:
+        if is_within(path, normalize_path(emptied.data)):
+            return known("emptied", *emptied.origins, *([mount.origin] if mount else ()))
     if mount is None and container.partial:
         return unknown(container.partial, directory.node.anchor)
     targets = [other.target for other in container.mounts if not other.target.is_known]
@@ -227,12 +227,12 @@ def _has_name_of_container(directory: Directory, container: Container) -> bool:
 
 def _has_one_mount(directory: Directory, container: Container) -> bool:
     """Return whether nothing is mounted below the known part of the directory's path."""
-    folder = directory.folder
-    if not folder or any(not mount.target.is_known for mount in container.mounts):
+    parent = directory.parent
+    if not parent or any(not mount.target.is_known for mount in container.mounts):
         return False
     targets = [normalize_path(mount.target.data) for mount in container.mounts]
     return all(
-        target == normalize_path(folder) or not is_within(target, folder) for target in targets
+        target == normalize_path(parent) or not is_within(target, parent) for target in targets
     )
 
 
@@ -257,7 +257,7 @@ def _written_origins(directory: Directory) -> tuple[Origin, ...]:
 def mount_of(directory: Directory) -> Mount | None:
     """Return the deepest mount whose target is the directory or above it."""
     container = directory.node.container
-    if container is None or not (directory.path.is_known or directory.folder):
+    if container is None or not (directory.path.is_known or directory.parent):
         return None
     deepest: Mount | None = None
     for mount in container.mounts:
@@ -274,7 +274,7 @@ def mount_of(directory: Directory) -> Mount | None:
 
 def data_file_path(directory: Directory) -> str:
     """Return the directory with the files: for ZooKeeper, version-2 inside (FileTxnSnapLog)."""
-    path: str = directory.path.data if directory.path.is_known else directory.folder
+    path: str = directory.path.data if directory.path.is_known else directory.parent
     return posixpath.join(path, "version-2") if directory.node.software == "zookeeper" else path
 
 
@@ -342,7 +342,7 @@ def has_one_copy(node: Node) -> Value[bool]:
 @fact
 def shown_path(directory: Directory) -> str:
     """Return the directory's path, or as much of it as is known; "" for nothing."""
-    anywhere = f"{directory.folder}/*" if directory.folder else ""
+    anywhere = f"{directory.parent}/*" if directory.parent else ""
     return str(directory.path.or_else("") or anywhere)
 
 
@@ -352,7 +352,7 @@ def normalize_path(path: str) -> str:
     return posixpath.normpath(path) if path else "/"
 
 
-def is_within(path: str, folder: str) -> bool:
-    """Return whether a path is `folder` itself or below it."""
-    path, folder = normalize_path(path), normalize_path(folder)
-    return path == folder or path.startswith(folder.rstrip("/") + "/")
+def is_within(path: str, directory: str) -> bool:
+    """Return whether a path is `directory` itself or below it."""
+    path, directory = normalize_path(path), normalize_path(directory)
+    return path == directory or path.startswith(directory.rstrip("/") + "/")

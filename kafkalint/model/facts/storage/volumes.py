@@ -227,8 +227,8 @@ def kept_path(directory: Directory) -> Value[str]:
         return absent(node.anchor)
     if outranked_path(directory).is_known:
         return outranked_path(directory)
-    if not directory.path.is_known and directory.folder in container.volumes_from_image:
-        return known(posixpath.join(directory.folder, "data"), node.anchor)
+    if not directory.path.is_known and directory.parent in container.volumes_from_image:
+        return known(posixpath.join(directory.parent, "data"), node.anchor)
     if not is_temporary(directory).or_else(False):
         return absent(node.anchor)
     image = container.image
@@ -271,8 +271,8 @@ def _keeps_volumes(node: Node) -> bool:
 
 def _own_volume(node: Node, target: str) -> str:
     """Return a Compose volume entry for one node, such as "kafka-1-data:/var/lib/kafka/data"."""
-    folder = posixpath.basename(normalize_path(target))
-    return f"{node.name}-{'data' if folder in node.name else folder}:{target}"
+    directory = posixpath.basename(normalize_path(target))
+    return f"{node.name}-{'data' if directory in node.name else directory}:{target}"
 
 
 @fact

@@ -142,7 +142,7 @@ def _split_list(value: Value[object]) -> Value[object]:
 # Parameter files.
 
 
-def parameter_values(folder: str, workspace: Workspace) -> Values:
+def parameter_values(directory: str, workspace: Workspace) -> Values:
     """Load parameter values from files near a template, preferring production files."""
 
     def read(path: str) -> dict[str, Values]:
@@ -159,7 +159,7 @@ def parameter_values(folder: str, workspace: Workspace) -> Values:
             workspace.leave_out(path, problem)
             return {}
 
-    supplied = supplied_values.load_nearby(folder, workspace, read)
+    supplied = supplied_values.load_nearby(directory, workspace, read)
     return {**supplied.others, **supplied.production}
 
 

@@ -57,7 +57,7 @@ class _UnitGraph:
     def __init__(
         self, deployed: Sequence[tuple[Cluster, Stack]], units: Sequence[UnitStack]
     ) -> None:
-        self._units: dict[str | None, UnitStack] = {item.unit.folder: item for item in units}
+        self._units: dict[str | None, UnitStack] = {item.unit.directory: item for item in units}
         self._clusters: dict[Stack, list[Cluster]] = {}
         for cluster, stack in deployed:
             self._clusters.setdefault(stack, []).append(cluster)
@@ -90,7 +90,7 @@ class _UnitGraph:
         waiting = list(dependencies)
         while waiting:
             dependency = waiting.pop()
-            item = self._units.get(dependency.folder)
+            item = self._units.get(dependency.directory)
             if item is None or dependency in visited:
                 continue
             visited.add(dependency)

@@ -30,7 +30,7 @@ from kafkalint.readers.cloud.terraform.module_files import (
     ModuleLoader,
     call_source,
     is_local_source,
-    resolve_folder,
+    resolve_directory,
 )
 from kafkalint.readers.cloud.terraform.remote_modules import FETCHED
 from kafkalint.readers.cloud.terraform.supplied_variables import SuppliedVariables, as_uncommitted
@@ -75,13 +75,13 @@ class RootModule:
 
     def __init__(
         self,
-        folder: str,
+        directory: str,
         loader: ModuleLoader,
         variables: SuppliedVariables,
         in_units: bool = False,
         unit: Unit | None = None,
     ) -> None:
-        self.folder = folder
+        self.directory = directory
         self.loader = loader
         self.supplied = variables
         self.in_units = in_units
@@ -90,7 +90,7 @@ class RootModule:
         self.budget = Budget()
         self.registry: dict[str, DeclaredBlock | Module | UnreadableModule] = {}
         self.files: dict[str, None] = {}
-        self.folders: set[str] = set()
+        self.directories: set[str] = set()
         self.is_broken = False  # a file of some module could not be read
         self.read: dict[str, None] = {}
         self.notices: dict[Notice, None] = {}
@@ -109,10 +109,10 @@ class RootModule:
         """The declarations of the root module."""
         workspace = self.loader.workspace
         if self.unit is None:
-            return self.loader.load(self.folder)
+            return self.loader.load(self.directory)
         if self.unit.published:
             return self.unit.published[0]
-        return module_files.load(self.folder, self.unit.working_files(workspace), workspace)
+        return module_files.load(self.directory, self.unit.working_files(workspace), workspace)
 
     def supplied_value(self, name: str) -> Value[Any] | None:
         """Return a variable's externally supplied value."""
@@ -120,15 +120,15 @@ class RootModule:
 
     def fetched(self, key: str) -> Configuration | None:
         """Return a module that `terraform init` has fetched; None where it has not been run."""
-        folder = self._fetched.get(key)
-        configuration = self.loader.load(folder) if folder else None
+        directory = self._fetched.get(key)
+        configuration = self.loader.load(directory) if directory else None
         return configuration if configuration is not None and configuration.files else None
 
     @cached_property
     def workspace(self) -> Value[Any] | None:
         """The workspace that `terraform workspace select` has chosen; None where it has not."""
         try:
-            text = self.loader.workspace.read(posixpath.join(self.folder, _CHOSEN_WORKSPACE))
+            text = self.loader.workspace.read(posixpath.join(self.directory, _CHOSEN_WORKSPACE))
         except InputError:
             return None
         name = text.content.strip() if text is not None else ""
@@ -137,25 +137,27 @@ class RootModule:
     @cached_property
     def _fetched(self) -> dict[str, str]:
         """The directories of downloaded modules, by module key."""
-        home = posixpath.join(self.folder, FETCHED)
+        home = posixpath.join(self.directory, FETCHED)
         try:
             text = self.loader.workspace.read(posixpath.join(home, "modules.json"))
             listed = json.loads(text.content)["Modules"] if text else []
             named = [(str(module["Key"]), str(module["Dir"])) for module in listed]
         except (InputError, ValueError, RecursionError, TypeError, KeyError):
             return {}
-        folders = {key: posixpath.normpath(posixpath.join(self.folder, to)) for key, to in named}
-        return {key: at for key, at in folders.items() if at.startswith(f"{home}/")}
+        directories = {
+            key: posixpath.normpath(posixpath.join(self.directory, to)) for key, to in named
+        }
+        return {key: at for key, at in directories.items() if at.startswith(f"{home}/")}
 
-    def path_from_here(self, folder: str) -> str:
+    def path_from_here(self, directory: str) -> str:
         """Return `path.module`: a module's directory relative to the root module."""
-        return posixpath.relpath(folder or ".", self.folder or ".")
+        return posixpath.relpath(directory or ".", self.directory or ".")
 
     def resolve(self, path: str) -> str | None:
         """Resolve a path against the root module; return None for `~` or an invalid path."""
         if path.startswith("~") or "\0" in path:
             return None
-        return posixpath.normpath(posixpath.join(self.folder or ".", path))
+        return posixpath.normpath(posixpath.join(self.directory or ".", path))
 
     def file(self, path: str) -> Text | None:
         """Return a file's text and record it as an input, or None if it is unreadable."""
@@ -168,9 +170,9 @@ class RootModule:
             self.read[text.path] = None
         return text
 
-    def files_in(self, folder: str) -> list[str] | None:
-        """Return the names of the files in `folder`, None where it may not be read."""
-        resolved = self.resolve(folder)
+    def files_in(self, directory: str) -> list[str] | None:
+        """Return the names of the files in `directory`, None where it may not be read."""
+        resolved = self.resolve(directory)
         if resolved is None or self.loader.workspace.refusal(resolved):
             return None
         files = self.loader.workspace.list(resolved)
@@ -210,7 +212,7 @@ class Module(EvaluationContext):
         self.prefix = f"{address}." if address else ""
         self.call_arguments = call_arguments
         self.related = related
-        self.ancestors = (*ancestors, configuration.folder)
+        self.ancestors = (*ancestors, configuration.directory)
         self.published = by
         self.release = release
         self.uncertain = uncertain
@@ -219,7 +221,7 @@ class Module(EvaluationContext):
         self._values: dict[tuple[str, str], Value[Any]] = {}
         self._expansions: dict[Block, Expansion | None] = {}
         root.modules += 1
-        root.folders.add(configuration.folder)
+        root.directories.add(configuration.directory)
         root.is_broken = root.is_broken or bool(configuration.partial)
         if not by:
             root.files.update(dict.fromkeys(configuration.files))
@@ -284,9 +286,9 @@ class Module(EvaluationContext):
         """Return the text of a file relative to the root module, or None."""
         return self.root.file(path)
 
-    def files(self, folder: str) -> list[str] | None:
+    def files(self, directory: str) -> list[str] | None:
         """Return the file names in a directory relative to the root module, or None."""
-        return self.root.files_in(folder)
+        return self.root.files_in(directory)
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""
@@ -415,9 +417,9 @@ class Module(EvaluationContext):
         return self.shown_at if self.published else (piece.origin,)
 
     def _path(self, name: str) -> Value[Any]:
-        known = {"module": self.root.path_from_here(self.configuration.folder), "root": "."}
-        if name == "cwd" and self.root.folder:
-            known["cwd"] = self.root.folder
+        known = {"module": self.root.path_from_here(self.configuration.directory), "root": "."}
+        if name == "cwd" and self.root.directory:
+            known["cwd"] = self.root.directory
         if name in known:
             return Value(known[name])
         return tf.unknown_from(f"path.{name} depends on where Terraform runs")
@@ -546,7 +548,9 @@ def called_resource_types(module: Module, block: Block) -> frozenset[str]:
     """Return the resource types that a called local or bundled module declares."""
     named = call_source(block)
     if is_local_source(named):
-        configuration = module.root.loader.load(resolve_folder(module.configuration.folder, named))
+        configuration = module.root.loader.load(
+            resolve_directory(module.configuration.directory, named)
+        )
     else:
         known = remote_modules.find_published(_release(block))
         if known is None:
@@ -559,7 +563,7 @@ def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | Un
     """Load a called module from a local directory, the download cache or a bundled model."""
     named = call_source(block)
     if is_local_source(named):
-        where = resolve_folder(module.configuration.folder, named)
+        where = resolve_directory(module.configuration.directory, named)
         if where in module.ancestors or len(module.ancestors) > _MAX_CALL_DEPTH:
             return UnreadableModule("the module calls itself")
         configuration = module.root.loader.load(where)
@@ -585,7 +589,7 @@ def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
     if _deploys_kafka(module, block):
         message = f"module {block.labels[0]} is not evaluated: {why}"
         if not is_local_source(call_source(block)):
-            message += f", or {render_commands.plan(module.root.folder)}"
+            message += f", or {render_commands.plan(module.root.directory)}"
         module.root.notices[Notice("unreadable", block.origin.path, block.span.line, message)] = (
             None
         )

@@ -33,8 +33,8 @@ Typed = dict[tuple[str, str], Block]
 class Configuration:
     """The unevaluated declarations of one module directory, by name."""
 
-    def __init__(self, folder: str) -> None:
-        self.folder = folder
+    def __init__(self, directory: str) -> None:
+        self.directory = directory
         self.files: list[str] = []
         self.variables: Named = {}
         self.outputs: Named = {}
@@ -44,7 +44,9 @@ class Configuration:
         self.data: Typed = {}
         self.providers: list[Block] = []
         self.refactorings: list[Block] = []  # moved, removed and import blocks
-        self.variable_values: dict[str, Attribute] = {}  # from the folder's own files of variables
+        self.variable_values: dict[
+            str, Attribute
+        ] = {}  # from the directory's own files of variables
         self.private: set[str] = set()  # set by a file that Git ignores
         self.notices: list[Notice] = []
         self.partial = ""
@@ -55,7 +57,7 @@ class Configuration:
         """Whether it is written to be called, rather than to be applied as a root module."""
         if self.has_backend or self.variable_values or not self.variables:
             return False
-        return not self.providers or "modules" in self.folder.split("/")
+        return not self.providers or "modules" in self.directory.split("/")
 
     def declare(self, body: Body, is_override: bool) -> None:
         """Add the declarations of one file."""
@@ -81,9 +83,9 @@ class Configuration:
                 _declare(named, labels[0], block, is_override)
 
 
-def load(folder: str, paths: Sequence[str], workspace: Workspace) -> Configuration:
+def load(directory: str, paths: Sequence[str], workspace: Workspace) -> Configuration:
     """Load a module from `paths`, reporting and skipping unreadable files."""
-    configuration = Configuration(folder)
+    configuration = Configuration(directory)
     for path in sorted(configuration_files(paths), key=is_override):
         body = _read(path, workspace, configuration)
         if body is not None:
@@ -163,7 +165,7 @@ def _read(path: str, workspace: Workspace, configuration: Configuration) -> Body
         return hcl.read(text)
     except InputError as problem:
         configuration.notices.append(Notice("unreadable", path, problem.line, problem.message))
-        configuration.partial = f"{posixpath.basename(path)} in the same folder cannot be read"
+        configuration.partial = f"{posixpath.basename(path)} in the same directory cannot be read"
         return None
 
 
@@ -209,7 +211,7 @@ def call_source(block: Block) -> str:
     return str(expression.value) if isinstance(expression, Literal) else ""
 
 
-def resolve_folder(base: str, named: str) -> str:
+def resolve_directory(base: str, named: str) -> str:
     """Resolve a local module source against the directory `base`."""
     path = posixpath.normpath(posixpath.join(base or ".", named))
     return "" if path == "." else path
@@ -227,9 +229,9 @@ class ModuleLoader:
         self.workspace = workspace
         self.loaded: dict[str, Configuration] = {}
 
-    def load(self, folder: str) -> Configuration:
-        """Return the module in `folder`."""
-        if folder not in self.loaded:
-            paths = self.workspace.list(folder)
-            self.loaded[folder] = load(folder, paths, self.workspace)
-        return self.loaded[folder]
+    def load(self, directory: str) -> Configuration:
+        """Return the module in `directory`."""
+        if directory not in self.loaded:
+            paths = self.workspace.list(directory)
+            self.loaded[directory] = load(directory, paths, self.workspace)
+        return self.loaded[directory]

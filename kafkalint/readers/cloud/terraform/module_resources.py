@@ -57,7 +57,7 @@ def build_stack(root: RootModule) -> Stack:
     files = tuple(sorted({*root.files, *root.read}))
     named = {posixpath.basename(path): path for path in reversed(configuration.files)}
     main = named.get("main.tf") or next(iter(configuration.files), "")
-    name = (root.unit.folder if root.unit else root.folder) or "."
+    name = (root.unit.directory if root.unit else root.directory) or "."
     anchor = Origin(main, Span(1, 1, 1, 1))
     var_file = root.supplied.files[-1] if root.supplied.files else ""
     state = _state(name, var_file, modules)
@@ -109,7 +109,7 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
     expansion = module.expansion(block)
     if module.published or expansion is None or expansion.instances:
         return
-    kind, folder, place = expansion.kind, module.root.folder, block.origin
+    kind, directory, place = expansion.kind, module.root.directory, block.origin
     decided = {*evaluate_or_unknown(block.body.attributes[kind].value, module.scope).origins}
     switches = (origin for origin in module.root.switches if origin in decided)
     module.root.deciding_switches.update(dict.fromkeys(switches))
@@ -119,7 +119,7 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
         if not decided.isdisjoint(module.variable(name).origins)
     )
     name = module.address(block).removeprefix(module.prefix)
-    where = f" for {folder}" if posixpath.dirname(place.path) != folder else ""
+    where = f" for {directory}" if posixpath.dirname(place.path) != directory else ""
     if module.root.supplied.files:
         where = f" for {module.root.supplied.files[-1]}"
     message = (
@@ -196,7 +196,7 @@ def resolve_optional(deployments: Sequence[Deployment]) -> Iterator[Deployment]:
     """
     created = [(root, item) for root, stack in deployments for item in _clusters(stack)]
     enabled = {item.anchor[:2] for _, item in created}
-    decided = {(root.folder, item.anchor[:2]) for root, item in created if not item.uncertain}
+    decided = {(root.directory, item.anchor[:2]) for root, item in created if not item.uncertain}
     for root, stack in deployments:
         own = _clusters(stack)
         if stack and (variant := _switched_on(root, {item.address for item in own}, enabled)):
@@ -204,7 +204,7 @@ def resolve_optional(deployments: Sequence[Deployment]) -> Iterator[Deployment]:
         elif (
             own
             and root.supplied.files
-            and all(item.uncertain and (root.folder, item.anchor[:2]) in decided for item in own)
+            and all(item.uncertain and (root.directory, item.anchor[:2]) in decided for item in own)
         ):
             message = f"may create a cluster, but {own[0].uncertain}; set it in this file"
             root.notices[Notice("unreadable", root.supplied.files[-1], 0, message)] = None
@@ -221,7 +221,7 @@ def _switched_on(root: RootModule, existing: set[str], enabled: Set[Hashable]) -
     """Return the deployment with the fewest inverted defaults that adds an unused cluster."""
     attempts: list[set[Origin]] = [{switch} for switch in root.deciding_switches]
     for inverted in islice(attempts, _MAX_ATTEMPTS):  # grows while it runs
-        variant = RootModule(root.folder, root.loader, root.supplied, root.in_units, root.unit)
+        variant = RootModule(root.directory, root.loader, root.supplied, root.in_units, root.unit)
         variant.inverted, variant.always_on = inverted, existing
         with suppress(BudgetExceeded):
             stack = build_stack(variant)

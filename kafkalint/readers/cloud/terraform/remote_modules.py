@@ -25,9 +25,9 @@ from kafkalint.readers.cloud.typed_arguments import read_settings
 from kafkalint.syntax import hcl
 from kafkalint.syntax.text import Text
 
-_BUNDLED_FOLDER = "modules"
+_BUNDLED_DIRECTORY = "modules"
 FETCHED = ".terraform/modules"
-"""Where `terraform init` puts the modules that it fetches, below the root's folder."""
+"""Where `terraform init` puts the modules that it fetches, below the root's directory."""
 
 _BUNDLED_PREFIX = "<"
 _REPOSITORY = regex(
@@ -54,14 +54,16 @@ _UNAVAILABLE = "the source of its module is not in these files"
 
 @cache
 def _bundled_index() -> dict[str, str]:
-    index: dict[str, str] = json.loads(read_data("schemas", "data", _BUNDLED_FOLDER, "index.json"))
+    index: dict[str, str] = json.loads(
+        read_data("schemas", "data", _BUNDLED_DIRECTORY, "index.json")
+    )
     return index
 
 
 @cache
 def _bundled_overrides() -> dict[str, dict[str, str]]:
     """Return the override files of each model, by the constraint on the module's version."""
-    content = read_data("schemas", "data", _BUNDLED_FOLDER, "overrides.json")
+    content = read_data("schemas", "data", _BUNDLED_DIRECTORY, "overrides.json")
     overrides: dict[str, dict[str, str]] = json.loads(content)
     return overrides
 
@@ -70,7 +72,7 @@ def _bundled_overrides() -> dict[str, dict[str, str]]:
 def _load_bundled(name: str, overrides: tuple[str, ...]) -> Configuration:
     configuration = Configuration(f"{_BUNDLED_PREFIX}{name}>")
     for file in (name, *overrides):
-        content = read_data("schemas", "data", _BUNDLED_FOLDER, file).decode()
+        content = read_data("schemas", "data", _BUNDLED_DIRECTORY, file).decode()
         body = hcl.read(Text(f"{_BUNDLED_PREFIX}{file}>", content))
         configuration.declare(body, is_override=file in overrides)
     return configuration

@@ -86,25 +86,26 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 
 def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
-    address, folder = cluster.id.partition("#")[2], root.folder or "."
+    address, directory = cluster.id.partition("#")[2], root.directory or "."
     declared = [word for prefix, word in root.environments.items() if address.startswith(prefix)]
     environment = declared[-1] if declared else ""
     switches = tuple(name for origin, name in root.switches.items() if origin in root.inverted)
     new_unit = partial(Unit, enabled_by=() if address in root.always_on else switches)
     if root.unit:
-        folder, entry = root.unit.folder or ".", root.unit.files[0]
-        unit = new_unit(folder, folder, (entry,), root.unit.environment or environment)
+        directory, entry = root.unit.directory or ".", root.unit.files[0]
+        unit = new_unit(directory, directory, (entry,), root.unit.environment or environment)
         return replace(cluster, files=(entry, *cluster.files)).in_unit(unit)
     if files := root.supplied.files:
-        name = posixpath.relpath(files[-1], folder)
-        name = f"{folder} + {name}" if root.folder else name
+        name = posixpath.relpath(files[-1], directory)
+        name = f"{directory} + {name}" if root.directory else name
         return cluster.in_unit(
-            new_unit(name, files[-1], files, environment, entry=folder, var_files=files)
+            new_unit(name, files[-1], files, environment, entry=directory, var_files=files)
         )
     is_unused = root.configuration.is_reusable and root.takes_defaults
     uses_defaults = is_unused and not (root.supplied.overriding or root.supplied.fallback)
     return replace(
-        cluster, unit=new_unit(root.folder or cluster.path, folder, (), environment, uses_defaults)
+        cluster,
+        unit=new_unit(root.directory or cluster.path, directory, (), environment, uses_defaults),
     )
 
 
@@ -117,7 +118,7 @@ def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
 
 def _states(root: RootModule, workspace: Workspace) -> set[str]:
     """Return the root module's state files, which its current configuration supersedes."""
-    return {path for path in workspace.list(root.folder) if path.endswith(".tfstate")}
+    return {path for path in workspace.list(root.directory) if path.endswith(".tfstate")}
 
 
 def read_stacks(
@@ -129,12 +130,13 @@ def read_stacks(
     """
     loader = ModuleLoader(workspace)
     chosen = supplied_variables.variables(workspace)
-    folders = ModuleGraph(workspace)
+    directories = ModuleGraph(workspace)
     unit_files = [file for file in files if is_unit(file.path)]
     units = [
         unit
         for unit in terragrunt.units(unit_files, workspace)
-        if unit.deploys_remote_kafka or any(map(folders.leads_to_kafka, (unit.module, unit.folder)))
+        if unit.deploys_remote_kafka
+        or any(map(directories.leads_to_kafka, (unit.module, unit.directory)))
     ]
     for unit in units:
         declared = supplied_variables.with_declared(workspace, chosen)
@@ -149,25 +151,27 @@ def read_stacks(
     called = {unit.module for unit in units}
     parts = _non_root_directories(units, named)
     files = [file for file in files if not is_unit(file.path)]
-    waiting = [folder for folder in _root_folders(files, folders) if folder not in parts]
+    waiting = [
+        directory for directory in _root_directories(files, directories) if directory not in parts
+    ]
     entered: set[str] = set()
     while waiting:
         lost: set[str] = set()
-        for folder in waiting:
-            is_called = folder in called or posixpath.basename(folder) in named
-            for supplied in variable_sets(loader.load(folder), workspace, chosen):
+        for directory in waiting:
+            is_called = directory in called or posixpath.basename(directory) in named
+            for supplied in variable_sets(loader.load(directory), workspace, chosen):
                 root = RootModule(
-                    folder, loader, supplied, is_called and not _is_production(folder)
+                    directory, loader, supplied, is_called and not _is_production(directory)
                 )
                 stack = _build_stack(root)
                 yield root, stack
-                entered |= root.folders
+                entered |= root.directories
                 if root.is_broken and stack is not None:
-                    lost |= folders.reached_from(folder)
-                if stack is None or not folders.may_declare_kafka(folder):
+                    lost |= directories.reached_from(directory)
+                if stack is None or not directories.may_declare_kafka(directory):
                     break
         left = [file for file in files if posixpath.dirname(file.path) in lost - entered]
-        waiting = _root_folders(left, folders)
+        waiting = _root_directories(left, directories)
 
 
 def _non_root_directories(units: Sequence[terragrunt.Unit], named: Collection[str]) -> set[str]:
@@ -177,39 +181,43 @@ def _non_root_directories(units: Sequence[terragrunt.Unit], named: Collection[st
     units that could not be evaluated.
     """
     shared = (unit.module for unit in units if "modules" in unit.module)
-    modules = {folder for folder in shared if posixpath.basename(folder) not in named}
-    return modules | {unit.folder for unit in units}
+    modules = {directory for directory in shared if posixpath.basename(directory) not in named}
+    return modules | {unit.directory for unit in units}
 
 
-def _is_production(folder: str) -> bool:
-    return environment_word(folder).lower() in PRODUCTION
+def _is_production(directory: str) -> bool:
+    return environment_word(directory).lower() in PRODUCTION
 
 
 def _build_stack(root: RootModule) -> Stack | None:
     try:
         return module_resources.build_stack(root)
     except BudgetExceeded as problem:
-        path = (root.configuration.files or [root.folder])[0]
-        message = f"{problem}; {render_commands.plan(root.folder)}"
+        path = (root.configuration.files or [root.directory])[0]
+        message = f"{problem}; {render_commands.plan(root.directory)}"
         root.notices[Notice("unreadable", path, 0, message)] = None
         return None
 
 
-def _root_folders(files: Sequence[SourceFile], folders: ModuleGraph) -> list[str]:
+def _root_directories(files: Sequence[SourceFile], directories: ModuleGraph) -> list[str]:
     """Return the Kafka-related module directories that no other module calls.
 
     A production directory remains a root if only examples or tests call it.
     """
     named = sorted({posixpath.dirname(file.path) for file in files})
-    reached = {folder: folders.reached_from(folder) for folder in named}
+    reached = {directory: directories.reached_from(directory) for directory in named}
     called: set[str] = set()
-    for folder in named:  # In a call cycle, the first directory is the root.
-        if folder not in called:
-            is_trial = environment_word(folder).lower() in DEVELOPMENT
-            others = reached[folder] - {folder}
+    for directory in named:  # In a call cycle, the first directory is the root.
+        if directory not in called:
+            is_trial = environment_word(directory).lower() in DEVELOPMENT
+            others = reached[directory] - {directory}
             called |= {callee for callee in others if not (is_trial and _is_production(callee))}
-    called -= {"" if path == "." else path for path in folders.workspace.declared.paths}
-    return [folder for folder in named if folder not in called and folders.leads_to_kafka(folder)]
+    called -= {"" if path == "." else path for path in directories.workspace.declared.paths}
+    return [
+        directory
+        for directory in named
+        if directory not in called and directories.leads_to_kafka(directory)
+    ]
 
 
 class ModuleGraph:
@@ -219,19 +227,19 @@ class ModuleGraph:
         self.workspace = workspace
         self.seen: dict[str, tuple[bool, tuple[str, ...]]] = {}
 
-    def leads_to_kafka(self, folder: str) -> bool:
+    def leads_to_kafka(self, directory: str) -> bool:
         """Return whether the module or any module that it calls mentions Kafka."""
-        return any(self._scan(module)[0] for module in self.reached_from(folder))
+        return any(self._scan(module)[0] for module in self.reached_from(directory))
 
-    def may_declare_kafka(self, folder: str) -> bool:
+    def may_declare_kafka(self, directory: str) -> bool:
         """Return whether other variables could give it a cluster; Event Hubs is never audited."""
-        texts = (text for module in self.reached_from(folder) for text in self._texts(module))
+        texts = (text for module in self.reached_from(directory) for text in self._texts(module))
         return any(has_keyword(text.plain, keywords()) for text in texts)
 
-    def reached_from(self, folder: str) -> set[str]:
+    def reached_from(self, directory: str) -> set[str]:
         """Return the directory and those of all modules that it calls transitively."""
         reached: set[str] = set()
-        waiting = [folder]
+        waiting = [directory]
         while waiting:
             here = waiting.pop()
             if here not in reached:
@@ -239,17 +247,17 @@ class ModuleGraph:
                 waiting += self._scan(here)[1]
         return reached
 
-    def _scan(self, folder: str) -> tuple[bool, tuple[str, ...]]:
-        if folder not in self.seen:
-            texts = list(self._texts(folder))
+    def _scan(self, directory: str) -> tuple[bool, tuple[str, ...]]:
+        if directory not in self.seen:
+            texts = list(self._texts(directory))
             content = b"\n".join(text.plain.encode("utf-8", "replace") for text in texts)
             named = local_calls(content)
-            called = tuple(module_files.resolve_folder(folder, source) for source in named)
-            self.seen[folder] = (mentions_kafka(content), called)
-        return self.seen[folder]
+            called = tuple(module_files.resolve_directory(directory, source) for source in named)
+            self.seen[directory] = (mentions_kafka(content), called)
+        return self.seen[directory]
 
-    def _texts(self, folder: str) -> Iterator[Text]:
-        paths = configuration_files(self.workspace.list(folder or "."))
+    def _texts(self, directory: str) -> Iterator[Text]:
+        paths = configuration_files(self.workspace.list(directory or "."))
         return filter(None, (read_or_none(self.workspace, path) for path in paths))
 
 

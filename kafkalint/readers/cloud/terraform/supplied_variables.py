@@ -102,10 +102,12 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
         values |= _load_file(path, workspace)
     if unit.is_overridden:
         values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
-    nearby = environment_files.candidate_files(unit.folder, workspace.list, workspace.folders)
+    nearby = environment_files.candidate_files(
+        unit.directory, workspace.list, workspace.directories
+    )
     offered = [
         _load_file(path, workspace)
-        for path in environment_files.for_production(nearby, unit.folder)
+        for path in environment_files.for_production(nearby, unit.directory)
         if path.endswith(environment_files.TFVARS_ENDINGS)
         and not is_variables(path)
         and not workspace.var_files()
@@ -188,7 +190,7 @@ def variable_sets(
 
     If no file is named for production and the module needs none, production may use its defaults.
     """
-    if workspace.declared.var_files or (module.folder or ".") in workspace.declared.paths:
+    if workspace.declared.var_files or (module.directory or ".") in workspace.declared.paths:
         yield with_declared(workspace, chosen)
         return
     files = {} if workspace.var_files() else dict(_candidates(module, workspace))
@@ -199,22 +201,22 @@ def variable_sets(
         "default" not in block.body.attributes and name not in module.variable_values
         for name, block in module.variables.items()
     )
-    if not files or not (needs_files or for_production(files, module.folder)):
+    if not files or not (needs_files or for_production(files, module.directory)):
         yield chosen
-    for paths in _combinations(files, module.folder):
+    for paths in _combinations(files, module.directory):
         values = {name: value for path in paths for name, value in files[path].items()}
         yield SuppliedVariables(values | chosen.overriding, chosen.fallback, paths)
 
 
 def _candidates(module: Configuration, workspace: Workspace) -> Iterator[tuple[str, Values]]:
-    folder, declared = module.folder, module.variables.keys()
+    directory, declared = module.directory, module.variables.keys()
     if not declared:
         return
-    layout = environment_files.TfvarsLayout(workspace.list, workspace.folders)
-    own = list(layout.below(folder))
-    is_alone = own or "modules" in folder.split("/") or environment_word(folder)
-    for path in own if is_alone else _shared_files(folder, layout):
-        is_loaded = is_variables(path) and posixpath.dirname(path) == folder
+    layout = environment_files.TfvarsLayout(workspace.list, workspace.directories)
+    own = list(layout.below(directory))
+    is_alone = own or "modules" in directory.split("/") or environment_word(directory)
+    for path in own if is_alone else _shared_files(directory, layout):
+        is_loaded = is_variables(path) and posixpath.dirname(path) == directory
         if is_loaded or _words(posixpath.basename(path)) & _NOT_APPLIED:
             continue
         values = _load_file(path, workspace)
@@ -223,19 +225,19 @@ def _candidates(module: Configuration, workspace: Workspace) -> Iterator[tuple[s
             yield path, values
 
 
-def _shared_files(folder: str, layout: environment_files.TfvarsLayout) -> Iterator[str]:
+def _shared_files(directory: str, layout: environment_files.TfvarsLayout) -> Iterator[str]:
     """Yield the variable files beside a module, except those named after a neighboring module."""
-    parent, name = posixpath.split(folder)
-    neighbors = {*map(posixpath.basename, layout.folders(parent))} - {
+    parent, name = posixpath.split(directory)
+    neighbors = {*map(posixpath.basename, layout.directories(parent))} - {
         name,
         *environment_files.TFVARS_DIRECTORIES,
     }
-    for path in layout.beside(folder):
-        if neighbors.isdisjoint(posixpath.relpath(path, folder).replace(".", "/").split("/")):
+    for path in layout.beside(directory):
+        if neighbors.isdisjoint(posixpath.relpath(path, directory).replace(".", "/").split("/")):
             yield path
 
 
-def _combinations(files: Mapping[str, Values], folder: str) -> list[tuple[str, ...]]:
+def _combinations(files: Mapping[str, Values], directory: str) -> list[tuple[str, ...]]:
     """Return the files of each deployment in increasing precedence.
 
     `common.tfvars` goes with every file, and `prod.secrets.tfvars` with those named for `prod`.
@@ -246,7 +248,7 @@ def _combinations(files: Mapping[str, Values], folder: str) -> list[tuple[str, .
     combinations: dict[frozenset[str], tuple[str, ...]] = {}
     for path in files:
         others = [other for other in shared if scopes[other] <= scopes[path]]
-        others += _parts(files, posixpath.dirname(path), folder)
+        others += _parts(files, posixpath.dirname(path), directory)
         paths = (*dict.fromkeys(other for other in others if other != path), path)
         combinations.setdefault(frozenset(paths), paths)
     return [

@@ -76,12 +76,12 @@ class Dependency:
 
     Attributes:
         label: The label of its `dependency` block; "" for a path in `dependencies`.
-        folder: Its directory; None if that is unknown.
+        directory: Its directory; None if that is unknown.
         outputs: The names of its outputs that the dependent unit uses.
     """
 
     label: str
-    folder: str | None
+    directory: str | None
     outputs: frozenset[str] = frozenset()
 
 
@@ -118,13 +118,13 @@ class Unit(NamedTuple):
         return bool(self.remote) and remote_modules.deploys_kafka(self.remote, self.inputs)
 
     @property
-    def folder(self) -> str:
+    def directory(self) -> str:
         """The directory in which Terragrunt runs."""
         return posixpath.dirname(self.files[0])
 
     def working_files(self, workspace: Workspace) -> list[str]:
         """Return the non-hidden files that Terragrunt copies; the unit's replace the module's."""
-        paths = [*workspace.list(self.module), *workspace.list(self.folder)]
+        paths = [*workspace.list(self.module), *workspace.list(self.directory)]
         return [*{posixpath.basename(path): path for path in paths if not is_hidden(path)}.values()]
 
 
@@ -134,7 +134,7 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
         try:
             if f"{file.path}.json" in workspace.list(posixpath.dirname(file.path)):
                 raise InputError(_with_command(_IN_JSON, file.path))
-            if _folder(file):
+            if _directory(file):
                 yield _unit(_File(file.text, workspace, Budget()), workspace)
         except InputError as problem:
             is_kafka = _names_kafka(file)  # then even a syntax error leaves it unchecked
@@ -165,19 +165,19 @@ def _unit(unit_file: _File, workspace: Workspace) -> Unit:
         both = (name for name in weaker.keys() & inputs.keys() if unit_file.is_merged_deeply)
         joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
         inputs = weaker | inputs | dict.fromkeys(joined, unknown_from("Terragrunt merges it"))
-    module = unit_file.path_of(sources[-1]) if sources else unit_file.folder
+    module = unit_file.path_of(sources[-1]) if sources else unit_file.directory
     files = [*dict.fromkeys(part.path for part in reversed(known))]
     paths = [] if is_overridden else [path for path in var_files if path]
     remote = ""
     if module is None or not any(map(is_configuration, workspace.list(module))):
         named = sources[-1].data if sources else None
         is_deployed = sources or None in parts  # otherwise other units may only include it
-        remote = str(named or posixpath.basename(unit_file.folder)) if is_deployed else ""
+        remote = str(named or posixpath.basename(unit_file.directory)) if is_deployed else ""
     written = unit_file.body.attributes.get("inputs")
     environments = (part.environment() for part in reversed(known))
     return Unit(
         files,
-        unit_file.folder if module is None else module,
+        unit_file.directory if module is None else module,
         inputs,
         paths,
         is_whole=not (layers or is_overridden),
@@ -193,19 +193,19 @@ def _unit(unit_file: _File, workspace: Workspace) -> Unit:
 
 def _dependencies(parts: Sequence[_File]) -> Iterator[Dependency]:
     """Yield the dependencies of a unit, whose blocks replace included ones with the same label."""
-    folders: dict[str, str | None] = {}
+    directories: dict[str, str | None] = {}
     for part in parts:
         for block in part.body.of_type("dependency"):
             config_path = block.body.expression("config_path")
             if block.labels and config_path:
-                folders[block.labels[0]] = part.unit_folder(part.value(config_path))
+                directories[block.labels[0]] = part.unit_directory(part.value(config_path))
         for block in part.body.of_type("dependencies"):
             for path in visible_items(part.value(block.body.expression("paths"))):
-                yield Dependency("", part.unit_folder(path))
+                yield Dependency("", part.unit_directory(path))
     used = [pair for part in parts for pair in _OUTPUT.findall(part.content)]
-    for label, folder in folders.items():
+    for label, directory in directories.items():
         outputs = frozenset(output for owner, output in used if owner == label)
-        yield Dependency(label, folder, outputs)
+        yield Dependency(label, directory, outputs)
 
 
 class _File(EvaluationContext):
@@ -223,7 +223,7 @@ class _File(EvaluationContext):
         budget.spend(len(text.content) // 10)
         self.path, self.body = text.path, hcl.read(text)
         self.content = text.content
-        self.folder: str = by.folder if by else posixpath.dirname(text.path)
+        self.directory: str = by.directory if by else posixpath.dirname(text.path)
         self._workspace, self._by, self._depth = workspace, by, depth
         self._locals: Values = {}
         self.is_merged_deeply = False
@@ -288,7 +288,7 @@ class _File(EvaluationContext):
             other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
             return other.exposed() if other else None
         included = self if self._by else next(filter(None, self.included.values()), self)
-        here, parent = _absolute(self.folder), _absolute(posixpath.dirname(included.path))
+        here, parent = _absolute(self.directory), _absolute(posixpath.dirname(included.path))
         repository = self._workspace.repository(self.path)
         path = {
             "get_repo_root": repository,
@@ -303,19 +303,19 @@ class _File(EvaluationContext):
         return None if path is None else Value(path.replace(os.sep, "/"))
 
     def _find_in_parents(self, name: str, repository: str) -> Iterator[str]:
-        folder, workspace = self.folder, self._workspace
-        while Path(repository) in Path(_absolute(folder)).parents:
-            folder = module_files.resolve_folder(folder, "..")
-            path = posixpath.join(folder, name)
-            if path in workspace.list(folder):
+        directory, workspace = self.directory, self._workspace
+        while Path(repository) in Path(_absolute(directory)).parents:
+            directory = module_files.resolve_directory(directory, "..")
+            path = posixpath.join(directory, name)
+            if path in workspace.list(directory):
                 yield from () if workspace.is_hidden(path) else [path]
             elif "." not in name and not all(map(workspace.is_hidden, self._files_below(path))):
                 yield path
 
-    def _files_below(self, folder: str) -> list[str]:
+    def _files_below(self, directory: str) -> list[str]:
         """Return the files in a directory and its direct subdirectories."""
-        folders = [folder, *self._workspace.folders(folder)]
-        return [path for directory in folders for path in self._workspace.list(directory)]
+        directories = [directory, *self._workspace.directories(directory)]
+        return [path for parent in directories for path in self._workspace.list(parent)]
 
     def value(self, expression: Expression | None) -> Value[Any]:
         """Evaluate an expression in this file; absent if there is none."""
@@ -326,11 +326,11 @@ class _File(EvaluationContext):
         text = value.data
         if not isinstance(text, str) or _NO_PATH.search(text):
             return None
-        if Path(text).is_absolute() and not Path(self.folder).is_absolute():
-            text = relpath(text, self.folder or ".").replace(os.sep, "/")
-        return module_files.resolve_folder(self.folder, text)
+        if Path(text).is_absolute() and not Path(self.directory).is_absolute():
+            text = relpath(text, self.directory or ".").replace(os.sep, "/")
+        return module_files.resolve_directory(self.directory, text)
 
-    def unit_folder(self, value: Value[object]) -> str | None:
+    def unit_directory(self, value: Value[object]) -> str | None:
         """Resolve the path of another unit, or of its file, to its directory."""
         path = self.path_of(value)
         return posixpath.dirname(path) if path and is_unit(path) else path
@@ -410,7 +410,7 @@ def modules(file: SourceFile) -> set[str]:
     The unit's own directory is included because shared includes often derive the module name
     from it.
     """
-    return {*_MODULE.findall(file.text.content), *_folder(file)}
+    return {*_MODULE.findall(file.text.content), *_directory(file)}
 
 
 def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[Notice]:
@@ -432,14 +432,14 @@ def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[
 
 
 def _names_kafka(file: SourceFile) -> bool:
-    sources = modules(file) - {*_folder(file)} or _folder(file)
+    sources = modules(file) - {*_directory(file)} or _directory(file)
     return any(remote_modules.deploys_kafka(name, ()) for name in sources)
 
 
-def _folder(file: SourceFile) -> list[str]:
+def _directory(file: SourceFile) -> list[str]:
     """Return a list with the unit's directory name, or an empty list for an include."""
-    folder, name = posixpath.split(file.path)
-    return [posixpath.basename(folder)] if name == UNIT else []
+    directory, name = posixpath.split(file.path)
+    return [posixpath.basename(directory)] if name == UNIT else []
 
 
 def _with_command(reason: str, path: str) -> str:

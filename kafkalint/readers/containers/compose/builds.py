@@ -55,7 +55,7 @@ def read(reader: Reader, image: Image | None) -> Build | None:
     if not isinstance(node, Mapping):
         return None
     context = node.get("context")
-    folder = reader.project.path(plain(context) or ".", context or node)
+    directory = reader.project.path(plain(context) or ".", context or node)
     arguments = {
         item.key.text: plain(item.value)
         for item in pairs(node.get("args"))
@@ -64,8 +64,8 @@ def read(reader: Reader, image: Image | None) -> Build | None:
     target = plain(node.get("target"))
     inline = node.get("dockerfile_inline")
     if isinstance(inline, Scalar):
-        return _parsed(reader, inline.embedded_text(), folder, arguments, target)
-    return _from_file(reader, folder, plain(node.get("dockerfile")), arguments, target)
+        return _parsed(reader, inline.embedded_text(), directory, arguments, target)
+    return _from_file(reader, directory, plain(node.get("dockerfile")), arguments, target)
 
 
 def starts_server(reader: Reader) -> bool:
@@ -91,27 +91,27 @@ def _from_image_name(reader: Reader, repository: str) -> Build | None:
     name = repository.rpartition("/")[2]
     if not name or placeholder(name):
         return None
-    folder = reader.project.path(name, reader.node)
-    text = reader.project.documents.perhaps(join(folder, "Dockerfile"))
-    build = _parsed(reader, text, folder, {}, "") if text else None
+    directory = reader.project.path(name, reader.node)
+    text = reader.project.documents.perhaps(join(directory, "Dockerfile"))
+    build = _parsed(reader, text, directory, {}, "") if text else None
     return build._replace(is_guess=True) if build else None
 
 
 def _from_file(
-    reader: Reader, folder: str, name: str, arguments: dict[str, str], target: str
+    reader: Reader, directory: str, name: str, arguments: dict[str, str], target: str
 ) -> Build | None:
-    path = join(folder, name or "Dockerfile")
-    if placeholder(path) or "://" in folder:
+    path = join(directory, name or "Dockerfile")
+    if placeholder(path) or "://" in directory:
         return None
     text = reader.project.documents.text(path)
     if text is None:
         return None
     reader.project.used.add(text.path)
-    return _parsed(reader, text, folder, arguments, target)
+    return _parsed(reader, text, directory, arguments, target)
 
 
 def _parsed(
-    reader: Reader, text: Text, folder: str, arguments: dict[str, str], target: str
+    reader: Reader, text: Text, directory: str, arguments: dict[str, str], target: str
 ) -> Build | None:
     if not reader.project.try_spend_on_file(text):
         return None
@@ -131,7 +131,7 @@ def _parsed(
         replace(parse_image(Value(stage.base.value, (stage.base.value_origin,))), is_base=True),
         environment,
         tuple(stage.volumes),
-        tuple((join(folder, copy.source), copy.target) for copy in stage.copies),
+        tuple((join(directory, copy.source), copy.target) for copy in stage.copies),
         _start(reader, stage.entrypoint),
         _start(reader, stage.command),
         text.content,

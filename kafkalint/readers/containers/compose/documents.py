@@ -103,11 +103,11 @@ class Documents:
 
     def beside(self, path: str) -> Sequence[str]:
         """Return the files in the directory of `path` whose names allow a Compose file."""
-        folder = posixpath.dirname(path)
-        if folder not in self._bases:
-            listed = self.workspace.list(folder or ".")
-            self._bases[folder] = tuple(name for name in listed if is_named_compose(name))
-        return self._bases[folder]
+        directory = posixpath.dirname(path)
+        if directory not in self._bases:
+            listed = self.workspace.list(directory or ".")
+            self._bases[directory] = tuple(name for name in listed if is_named_compose(name))
+        return self._bases[directory]
 
     def _parse(self, text: Text) -> Mapping | None:
         try:

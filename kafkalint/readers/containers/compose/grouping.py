@@ -45,7 +45,7 @@ class Stack(NamedTuple):
         layers: The paths and documents, base first.
         overlay: The last file, if its base is also audited separately.
         touched: The services that the overlay changes, or None to audit all services.
-        own_folders: Whether paths are relative to each file, as for separately started files
+        own_directories: Whether paths are relative to each file, as for separately started files
             that connect to each other.
         env_file: The `.env` whose COMPOSE_FILE lists the files, or "".
         is_incomplete: Whether a listed file could not be loaded.
@@ -54,7 +54,7 @@ class Stack(NamedTuple):
     layers: list[tuple[str, Mapping]]
     overlay: str = ""
     touched: frozenset[str] | None = None
-    own_folders: bool = False
+    own_directories: bool = False
     env_file: str = ""
     is_incomplete: bool = False
 
@@ -91,7 +91,7 @@ def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
             result.append(Stack([*_with_override(*base, documents), (path, root)], path, touched))
         else:
             alone.append(_with_override(path, root, documents))
-    result += (Stack(layers, own_folders=True) for layers in _join_neighbours(alone, documents))
+    result += (Stack(layers, own_directories=True) for layers in _join_neighbours(alone, documents))
     order = {path: number for number, path in enumerate(roots)}
     return sorted(result, key=lambda stack: order.get(stack.overlay or stack.layers[0][0], 0))
 
@@ -101,7 +101,7 @@ def command_options(stack: Stack, documents: Documents) -> dict[str, tuple[str, 
     paths = [path for path, _ in stack.layers]
     if stack.env_file == ".env" or paths[0].startswith(PIPED) or paths[0] in documents.workflows:
         return dict.fromkeys(paths, ())
-    if not stack.own_folders:
+    if not stack.own_directories:
         env_file = ("--env-file", stack.env_file) if stack.env_file else ()
         return dict.fromkeys(paths, (*env_file, *_file_options(paths)))
     options: dict[str, tuple[str, ...]] = {}
@@ -139,10 +139,10 @@ def _override_of(path: str, documents: Documents) -> str:
     """Return the override file that `docker compose up` applies to `path` by default, or ""."""
     if not _is_default(path, documents):
         return ""
-    folder = posixpath.dirname(path)
+    directory = posixpath.dirname(path)
     beside = {posixpath.basename(other) for other in documents.beside(path)}
     override = next((n for n in _OVERRIDE if n in beside), "")
-    return join(folder, override) if override else ""
+    return join(directory, override) if override else ""
 
 
 def _services(root: Mapping) -> Mapping:
@@ -214,10 +214,10 @@ def _imported_files(roots: dict[str, Mapping]) -> set[str]:
 def _included(roots: dict[str, Mapping]) -> set[str]:
     included: dict[str, str] = {}
     for path, root in roots.items():
-        folder = posixpath.dirname(path)
+        directory = posixpath.dirname(path)
         for item in root.sequence("include") or ():
             paths = item.get("path") if isinstance(item, Mapping) else item
-            included.update({join(folder, name.text): path for name in scalars(paths)})
+            included.update({join(directory, name.text): path for name in scalars(paths)})
     return {path for path, by in included.items() if included.get(by) != path}
 
 
@@ -259,13 +259,13 @@ def _extended(entry: Entry) -> tuple[str, str]:
 
 def _listed_stacks(paths: Iterable[str], documents: Documents) -> Iterator[Stack]:
     """Yield the project that COMPOSE_FILE defines in each `.env` in or above `paths`."""
-    folders = {folder for path in paths for folder in _parent_directories(path)}
-    for folder in sorted(folders):
-        path = join(folder, ".env")
+    directories = {directory for path in paths for directory in _parent_directories(path)}
+    for directory in sorted(directories):
+        path = join(directory, ".env")
         text = documents.perhaps(path) if documents.has(path) else None
         if text is None or "COMPOSE_FILE" not in text.content:
             continue
-        listed = tuple(join(folder, name) for name in _compose_files(text))
+        listed = tuple(join(directory, name) for name in _compose_files(text))
         roots = {file: _listed_root(file, documents) for file in listed}
         layers = [(file, root) for file, root in roots.items() if root is not None]
         if layers:

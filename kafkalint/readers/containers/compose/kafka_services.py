@@ -52,8 +52,8 @@ _OVERRIDES_SERVERS = regex(
     r"(?i)broker|bootstrap|kafka.{0,60}(?:host|server|ur[il]|addr|port)|profiles"
     r"|spring_(?:application_json|config|cloud)"
 )
-_IN_CONFIG_FOLDER = regex(r"\.(?:conf|alloy)\Z|/application\.(?:ya?ml|properties)\Z")
-_CONFIG_FOLDER = regex(r"/(?:alloy|etc|conf|config)/?\Z")
+_IN_CONFIG_DIRECTORY = regex(r"\.(?:conf|alloy)\Z|/application\.(?:ya?ml|properties)\Z")
+_CONFIG_DIRECTORY = regex(r"/(?:alloy|etc|conf|config)/?\Z")
 _BUILT_IN_EXPORTER = regex(
     r"(?m)^[ \t]*(?:prometheus\.exporter\.kafka\s|kafka_?metrics(?:/[\w-]+)?:|kafka_exporter:)"
 )
@@ -66,7 +66,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     documents = Documents(workspace)
     for stack in grouping.stacks(files, documents):
         known_notices = len(documents.notices)
-        project = load_project(documents, stack.layers, stack.own_folders)
+        project = load_project(documents, stack.layers, stack.own_directories)
         project.overlay = stack.overlay
         project.options = grouping.command_options(stack, documents)
         project_clusters = _clusters(project)
@@ -444,11 +444,11 @@ def _mounted_configurations(reader: Reader) -> Iterator[Text]:
     command = " ".join(scalar.text for _, scalar in reader.command_line())
     for mount in reader.mounts if "volumes" in reader.node else ():
         source = mount.source.or_else("") if mount.kind == "bind" else ""
-        is_read = source and (_is_config_folder(mount) or _CONFIG_FILE.search(command))
+        is_read = source and (_is_config_directory(mount) or _CONFIG_FILE.search(command))
         inside = [
             path
             for path in (documents.workspace.list(source) if is_read else ())
-            if (_is_config_folder(mount) and _IN_CONFIG_FOLDER.search(path))
+            if (_is_config_directory(mount) and _IN_CONFIG_DIRECTORY.search(path))
             or basename(path) in command
         ]
         for path in (source, *inside):
@@ -457,5 +457,5 @@ def _mounted_configurations(reader: Reader) -> Iterator[Text]:
                 yield text
 
 
-def _is_config_folder(mount: Mount) -> bool:
-    return bool(_CONFIG_FOLDER.search(mount.target.or_else("")))
+def _is_config_directory(mount: Mount) -> bool:
+    return bool(_CONFIG_DIRECTORY.search(mount.target.or_else("")))

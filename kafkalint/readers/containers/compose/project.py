@@ -45,7 +45,7 @@ _ENV_FILE = regex(r"(?:^|/)(?:[\w-]+\.env|\.env(?:\.[\w-]+)?)\Z")
 class FileContext(NamedTuple):
     """The base directory and the interpolation variables of a Compose file."""
 
-    folder: str
+    directory: str
     variables: Variables
 
 
@@ -189,7 +189,7 @@ class Project:
 
     def path(self, relative: str, written: Node) -> str:
         """Convert a path in the file that contains `written` to a workspace path."""
-        return join(self.scopes[written.path].folder, relative)
+        return join(self.scopes[written.path].directory, relative)
 
     def awaited(self, service: str, condition: str) -> Value[str]:
         """Return the first service whose `depends_on` waits for `service` with `condition`."""
@@ -235,21 +235,23 @@ def entry_origin(entry: Entry, logical: str) -> Origin:
 
 
 def load_project(
-    documents: Documents, layers: list[tuple[str, tree_node.Mapping]], own_folders: bool = False
+    documents: Documents, layers: list[tuple[str, tree_node.Mapping]], own_directories: bool = False
 ) -> Project:
     """Merge Compose files, base first, and their includes into a project.
 
-    Paths are relative to the base file, or to each file if `own_folders` is true.
+    Paths are relative to the base file, or to each file if `own_directories` is true.
     """
     base = posixpath.dirname(layers[0][0])
     written = {"PWD": ".", **documents.workspace.variables()}  # A shell would set PWD.
     variables = {name: VariableValue(text) for name, text in written.items()}
     project = Project(documents, layers[0][1])
     scopes: dict[str, FileContext] = {}
-    for folder in dict.fromkeys(
-        posixpath.dirname(path) if own_folders else base for path, _ in layers
+    for directory in dict.fromkeys(
+        posixpath.dirname(path) if own_directories else base for path, _ in layers
     ):
-        scopes[folder] = FileContext(folder, _supplied_variables(project, folder, variables))
+        scopes[directory] = FileContext(
+            directory, _supplied_variables(project, directory, variables)
+        )
     files = [
         (path, root, scopes.get(posixpath.dirname(path), scopes[base])) for path, root in layers
     ]
@@ -259,12 +261,12 @@ def load_project(
     return project
 
 
-def _project_name(project: Project, variables: Variables, folder: str) -> str:
+def _project_name(project: Project, variables: Variables, directory: str) -> str:
     written = project.plain(project.root.get("name"))
     if written and not placeholder(written):
         return written
     name = variables.get("COMPOSE_PROJECT_NAME")
-    return name.text if name else posixpath.basename(folder)
+    return name.text if name else posixpath.basename(directory)
 
 
 class _Including(NamedTuple):
@@ -305,18 +307,20 @@ class _Builder:
     def _include(self, item: Node, including: _Including) -> Iterator[tree_node.Mapping]:
         scope = including.scope
         paths = [item] if isinstance(item, Scalar) else []
-        folder = env_files = None
+        declared = env_files = None
         if isinstance(item, tree_node.Mapping):
             paths = list(scalars(item.get("path")))
-            folder = item.scalar("project_directory")
+            declared = item.scalar("project_directory")
             env_files = item.get("env_file")
         names = [
-            join(scope.folder, self.project.interpolate(path.text, scope.variables, path).text)
+            join(scope.directory, self.project.interpolate(path.text, scope.variables, path).text)
             for path in paths
         ]
         if not names:
             return
-        directory = join(scope.folder, folder.text) if folder else posixpath.dirname(names[0])
+        directory = (
+            join(scope.directory, declared.text) if declared else posixpath.dirname(names[0])
+        )
         inner = FileContext(directory, self._variables(directory, env_files, scope))
         for name, path in zip(names, paths, strict=True):
             root = self._open(name, path, including)
@@ -341,7 +345,7 @@ class _Builder:
         return root
 
     def _variables(self, directory: str, env_files: Node | None, scope: FileContext) -> Variables:
-        names = [join(scope.folder, item.text) for item in scalars(env_files)]
+        names = [join(scope.directory, item.text) for item in scalars(env_files)]
         variables = scope.variables
         for name in reversed(names or [join(directory, ".env")]):
             variables = _project_variables(self.project, self.documents.perhaps(name), variables)
@@ -501,22 +505,24 @@ def _project_variables(project: Project, text: Text | None, outer: Variables) ->
     return {**{name: value for name, value in variables.items() if value is not None}, **outer}
 
 
-def _supplied_variables(project: Project, folder: str, outer: Variables) -> Variables:
+def _supplied_variables(project: Project, directory: str, outer: Variables) -> Variables:
     """Return a project's variables from `.env` and from candidate `--env-file` files.
 
     Production files take precedence, because Compose skips `.env` when given `--env-file`.
     """
-    documents, dotenv_path = project.documents, join(folder, ".env")
+    documents, dotenv_path = project.documents, join(directory, ".env")
     workspace = documents.workspace
     offered = [
         path
-        for path in environment_files.candidate_files(folder, workspace.list, workspace.folders)
+        for path in environment_files.candidate_files(
+            directory, workspace.list, workspace.directories
+        )
         if _ENV_FILE.search(path) and path != dotenv_path
     ]
     if offered:
         files = {path: _project_variables(project, documents.perhaps(path), {}) for path in offered}
         supplied = supplied_values.select_by_environment(
-            folder,
+            directory,
             {
                 path: {name: Value(value.text, value.origins) for name, value in variables.items()}
                 for path, variables in files.items()

@@ -108,7 +108,7 @@ def _env_files(
     for item in node.items if isinstance(node, Sequence) else [node] if node is not None else []:
         path = item.get("path") if isinstance(item, Mapping) else item
         if isinstance(path, Scalar) and not path.is_null:
-            listed[project.scopes[path.path].folder, project.plain(path)] = item, path
+            listed[project.scopes[path.path].directory, project.plain(path)] = item, path
     for item, path in listed.values():
         missing = _load_env_file(project, service, item, path, variables, inline) or missing
     return variables, missing

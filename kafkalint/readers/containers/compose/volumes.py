@@ -215,8 +215,8 @@ def _secret_or_config(project: Project, kind: str, item: Node) -> Iterator[Mount
         origin = item.entries["source"].origin if "source" in item else item.origin
     else:
         return
-    folder = "/run/secrets/" if kind == "secret" else "/"
-    at = target if target.startswith("/") else folder + (target or name)
+    directory = "/run/secrets/" if kind == "secret" else "/"
+    at = target if target.startswith("/") else directory + (target or name)
     yield Mount(kind, _content(project, kind, name, origin), Value(at, (origin,)), origin, True)
 
 

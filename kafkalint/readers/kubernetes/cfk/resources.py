@@ -43,8 +43,8 @@ _SUPPLIED = frozenset({"node.id", "broker.id", "log.dirs", "advertised.listeners
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the clusters, treating the resources of a directory as one deployment."""
     reading = Reading()
-    by_folder = objects.read_operator_resources(files, reading, _GROUP)
-    for resources in by_folder.values():
+    by_directory = objects.read_operator_resources(files, reading, _GROUP)
+    for resources in by_directory.values():
         clusters = [
             resource
             for resource in resources

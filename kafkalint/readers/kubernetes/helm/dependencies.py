@@ -37,13 +37,13 @@ _NAME_OVERRIDES = ("nameOverride", "fullnameOverride")
 
 
 class Dependency(NamedTuple):
-    """An entry of `dependencies`; `folder` is None if the chart is not in the repository.
+    """An entry of `dependencies`; `directory` is None if the chart is not in the repository.
 
     `key` is its alias or name, under which the parent chart sets its values.
     """
 
     key: str
-    folder: str | None
+    directory: str | None
     entry: dict[str, Any]
 
 
@@ -66,77 +66,77 @@ class ChartIndex:
         except InputError:
             return None
 
-    def mentions(self, folder: str, name: str, word: str) -> bool:
+    def mentions(self, directory: str, name: str, word: str) -> bool:
         """Return whether a file of a chart contains a word, without parsing it."""
-        text = self.read(posixpath.join(folder, name))
+        text = self.read(posixpath.join(directory, name))
         return text is not None and word in text.plain
 
-    def used_by(self, folder: str) -> Iterator[str]:
+    def used_by(self, directory: str) -> Iterator[str]:
         """Yield the directories of a chart's direct and indirect dependencies, enabled or not."""
-        seen, pending = {folder}, [folder]
+        seen, pending = {directory}, [directory]
         while pending:
             for dependency in self.dependencies(pending.pop()):
-                if dependency.folder is not None and dependency.folder not in seen:
-                    seen.add(dependency.folder)
-                    pending.append(dependency.folder)
-                    yield dependency.folder
+                if dependency.directory is not None and dependency.directory not in seen:
+                    seen.add(dependency.directory)
+                    pending.append(dependency.directory)
+                    yield dependency.directory
 
-    def installs_kafka(self, folder: str) -> bool:
+    def installs_kafka(self, directory: str) -> bool:
         """Return whether a chart or a dependency has Kafka's images, resources or alerts."""
-        return self._has_part(folder) or any(map(self._has_part, self.used_by(folder)))
+        return self._has_part(directory) or any(map(self._has_part, self.used_by(directory)))
 
-    def _has_cluster_part(self, folder: str) -> bool:
+    def _has_cluster_part(self, directory: str) -> bool:
         # Many charts share a library, and few of them use its helpers for topics or users.
         return any(
             (_CLUSTER if "/_" in path else _CLUSTER_PART).search(text.plain)
-            for path in self.files(folder)
+            for path in self.files(directory)
             if path.endswith((".yaml", ".yml", ".tpl")) and (text := self.read(path))
             if has_keyword(text.plain, ("kafka", "zookeeper", "cp-server"))
         )
 
-    def _files(self, folder: str) -> list[str]:
-        files = self.below(folder)
-        ignored = _ignored_files(folder, files, self.read)
+    def _files(self, directory: str) -> list[str]:
+        files = self.below(directory)
+        ignored = _ignored_files(directory, files, self.read)
         return [path for path in files if path not in ignored]
 
-    def description(self, folder: str, name: str = "Chart.yaml") -> Mapping | None:
+    def description(self, directory: str, name: str = "Chart.yaml") -> Mapping | None:
         """Return a parsed file of a chart, or None if it is missing or invalid."""
-        return self._mapping(posixpath.join(folder, name))
+        return self._mapping(posixpath.join(directory, name))
 
-    def _word(self, folder: str, key: str) -> str:
-        description = self.description(folder)
+    def _word(self, directory: str, key: str) -> str:
+        description = self.description(directory)
         return description.word(key) if description else ""
 
-    def _dependencies(self, folder: str) -> list[Dependency]:
-        start = posixpath.join(folder, "charts/")
+    def _dependencies(self, directory: str) -> list[Dependency]:
+        start = posixpath.join(directory, "charts/")
         vendored = {
             self._word(chart, "name") or posixpath.basename(chart): chart
-            for path in self.below(folder)
+            for path in self.below(directory)
             if path.startswith(start) and path[len(start) :].split("/")[1:] == ["Chart.yaml"]
-            if path in self.files(folder)
+            if path in self.files(directory)
             for chart in [posixpath.dirname(path)]
         }
         owners = [
-            self.description(folder, name)
+            self.description(directory, name)
             for name in ("Chart.yaml", "requirements.yaml")
-            if self.mentions(folder, name, "dependencies")
+            if self.mentions(directory, name, "dependencies")
         ]
         items = [x for owner in filter(None, owners) for x in owner.sequence("dependencies") or ()]
-        vendored = self._archives(folder, items) | vendored
+        vendored = self._archives(directory, items) | vendored
         declared = [
             Dependency(
                 item.word("alias") or name,
-                vendored.get(name) or self._locate(item, folder),
+                vendored.get(name) or self._locate(item, directory),
                 from_node(item, Marks()),
             )
             for item in items
             if (name := item.word("name"))
         ]
-        used = {dependency.folder for dependency in declared}
+        used = {dependency.directory for dependency in declared}
         implicit = [Dependency(name, at, {}) for name, at in vendored.items() if at not in used]
         return list({item.key: item for item in (*implicit, *declared)}.values())
 
-    def _archives(self, folder: str, declared: Sequence[Node]) -> dict[str, str]:
+    def _archives(self, directory: str, declared: Sequence[Node]) -> dict[str, str]:
         """Return the packed subcharts by name, except known charts.
 
         The data for a known chart also covers its start scripts, which rendering leaves unread.
@@ -149,9 +149,10 @@ class ChartIndex:
             known |= {x[1] for x in references if x[1] == "zookeeper" and "bitnami" in x[0]}
         return {
             name: path
-            for path in self.below(folder)
-            if path.endswith(".tgz") and posixpath.dirname(path) == posixpath.join(folder, "charts")
-            if path in self.files(folder) and (name := self._word(path, "name"))
+            for path in self.below(directory)
+            if path.endswith(".tgz")
+            and posixpath.dirname(path) == posixpath.join(directory, "charts")
+            if path in self.files(directory) and (name := self._word(path, "name"))
             if name not in known
         }
 
@@ -159,18 +160,18 @@ class ChartIndex:
         """Find a chart by its path, or else the nearest one with its name and version."""
         repository, constraint = dependency.word("repository"), dependency.word("version")
         if repository.startswith("file://"):
-            folder = _join(parent, repository.removeprefix("file://"))
-            return folder if self.description(folder) else None
+            directory = _join(parent, repository.removeprefix("file://"))
+            return directory if self.description(directory) else None
         if _PUBLIC_REPOSITORY.search(repository):
             return None
         around = parent
         for _ in range(_SEARCH_LEVELS):
             located = [
-                folder
-                for folder in self._by_name(around).get(dependency.word("name"), ())
-                if posixpath.abspath(folder) != posixpath.abspath(parent)
+                directory
+                for directory in self._by_name(around).get(dependency.word("name"), ())
+                if posixpath.abspath(directory) != posixpath.abspath(parent)
                 and meets(
-                    constraint.replace(" - ", " "), self._word(folder, "version").split("-")[0]
+                    constraint.replace(" - ", " "), self._word(directory, "version").split("-")[0]
                 )
             ]
             if located:
@@ -180,9 +181,9 @@ class ChartIndex:
 
     def _charts_by_name(self, around: str) -> dict[str, list[str]]:
         charts: dict[str, list[str]] = {}
-        for folder, name in map(posixpath.split, self.below(around)):
+        for directory, name in map(posixpath.split, self.below(around)):
             if name == "Chart.yaml":
-                charts.setdefault(self._word(folder, "name"), []).append(folder)
+                charts.setdefault(self._word(directory, "name"), []).append(directory)
         return charts
 
 
@@ -190,8 +191,8 @@ chart_index = lru_cache(maxsize=1)(ChartIndex)
 """Returns the index of a workspace, which all its charts and releases share."""
 
 
-def _join(folder: str, path: str) -> str:
-    joined = posixpath.normpath(posixpath.join(folder, path))
+def _join(directory: str, path: str) -> str:
+    joined = posixpath.normpath(posixpath.join(directory, path))
     return "" if joined == "." else joined
 
 
@@ -245,10 +246,10 @@ def _value_at(values: Any, path: str) -> Any:
 
 
 def _ignored_files(
-    folder: str, files: Sequence[str], load: Callable[[str], Text | None]
+    directory: str, files: Sequence[str], load: Callable[[str], Text | None]
 ) -> frozenset[str]:
     """Return the files of a chart that its `.helmignore` excludes."""
-    path = posixpath.join(folder, ".helmignore")
+    path = posixpath.join(directory, ".helmignore")
     text = load(path) if path in files else None
     lines = [line.strip() for line in text.plain.splitlines()] if text else []
     patterns = [line for line in lines if line and line[0] != "#"]
@@ -267,6 +268,6 @@ def _ignored_files(
     return frozenset(
         path
         for path in files
-        for name in [posixpath.relpath(path, folder or ".")]
+        for name in [posixpath.relpath(path, directory or ".")]
         if any(matches(name, pattern) for pattern in patterns)
     )

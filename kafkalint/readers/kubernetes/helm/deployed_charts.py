@@ -106,13 +106,13 @@ def _flux_release(
     name, layers = source.get("chart").word, []
     chart = ChartReference(source.get("sourceRef", "name").word, name, source.get("version").word)
     if source.get("sourceRef", "kind").word == "GitRepository":
-        chart = chart._replace(folder=resolve(top, name))
+        chart = chart._replace(directory=resolve(top, name))
     elif spec.get("chartRef").is_filled and (oci := referenced(spec.get("chartRef"))):
         repository, _, name = oci.get("spec", "url").word.rpartition("/")
         chart = ChartReference(repository, name, oci.get("spec", "ref", "tag").word)
     if not is_wanted(chart):
         return
-    for item in source.get("valuesFiles").items() if chart.folder is not None else ():
+    for item in source.get("valuesFiles").items() if chart.directory is not None else ():
         layers += _file(item.word, top, top, source.get("ignoreMissingValuesFiles"), workspace)
     layers += [_values_from(item, referenced(item)) for item in spec.get("valuesFrom").items()]
     if spec.get("postRenderers").is_filled:
@@ -137,30 +137,32 @@ def _argo_releases(
     has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
     for source in spec.get("sources").items() or [spec.get("source")]:
         helm = source.get("helm")
-        directory = _with_parameters(source.get("path"))
+        source_path = _with_parameters(source.get("path"))
         chart_name = _with_parameters(source.get("chart"))
         if has_unresolved_patch and source.is_absent:
             chart_name = UNRESOLVED
         chart = ChartReference(
             source.get("repoURL").word, chart_name, source.get("targetRevision").word
         )
-        folder = resolve(top, directory)
-        if directory and not chart.name:
-            chart = ChartReference(folder=folder)
+        directory = resolve(top, source_path)
+        if source_path and not chart.name:
+            chart = ChartReference(directory=directory)
         elif (original := _local_source(chart, local_charts, workspace)) is not None:
-            folder = original
-            chart = ChartReference(folder=folder)
+            directory = original
+            chart = ChartReference(directory=directory)
         if not is_wanted(chart):
             continue
         layers: list[Layer] = []
         for item in helm.get("valueFiles").items():
-            layers += _file(item.word, folder, top, helm.get("ignoreMissingValueFiles"), workspace)
+            layers += _file(
+                item.word, directory, top, helm.get("ignoreMissingValueFiles"), workspace
+            )
         layers += _argo_layers(helm)
         if has_unresolved_patch or source.get("plugin").is_filled:
             layers.append(Layer(UNRESOLVED, None))
-        if chart.folder is not None:
+        if chart.directory is not None:
             for suffix in ("", f"-{name}"):  # Argo CD writes overrides back to these files
-                overrides = resolve(folder, f".argocd-source{suffix}.yaml")
+                overrides = resolve(directory, f".argocd-source{suffix}.yaml")
                 if held := releases.load_layer(overrides, workspace).values:
                     layers += _argo_layers(Field(resource.owner, held, source.place).get("helm"))
         names = (helm.get("releaseName").word or name, namespace.word)
@@ -170,7 +172,7 @@ def _argo_releases(
 
 
 def _local_source(
-    chart: ChartReference, folders: Collection[str], workspace: Workspace
+    chart: ChartReference, directories: Collection[str], workspace: Workspace
 ) -> str | None:
     """Return the directory of the only local chart with a private chart's name and major version.
 
@@ -184,13 +186,13 @@ def _local_source(
         return None
     name = posixpath.basename(chart.name)
     matches = set()
-    for folder in folders:
-        text = read_or_none(workspace, posixpath.join(folder, "Chart.yaml"))
+    for directory in directories:
+        text = read_or_none(workspace, posixpath.join(directory, "Chart.yaml"))
         described = yaml.mapping(text) if text and name in text.plain else None
         if described is None or described.word("name") != name:
             continue
         if described.word("version").partition(".")[0] == chart.version.partition(".")[0]:
-            matches.add(folder)
+            matches.add(directory)
     return matches.pop() if len(matches) == 1 else None
 
 
@@ -221,11 +223,13 @@ def _inline(field: Field) -> Iterator[Layer]:
             yield Layer(UNRESOLVED, None)
 
 
-def _file(name: str, folder: str, top: str, optional: Field, workspace: Workspace) -> list[Layer]:
+def _file(
+    name: str, directory: str, top: str, optional: Field, workspace: Workspace
+) -> list[Layer]:
     if not name or UNRESOLVED in name or "{{" in name:
         return [Layer(UNRESOLVED, None)]
     shared = _SOURCE_REFERENCE.match(name)
-    path = resolve(top, name[shared.end() :]) if shared else resolve(folder, name)
+    path = resolve(top, name[shared.end() :]) if shared else resolve(directory, name)
     if optional.word == "true" and not releases.exists(path, workspace):
         return []
     return [releases.load_layer(path, workspace)._replace(name=name)]
@@ -319,8 +323,8 @@ class ApplicationSet:
             yield _Incomplete(values=_parameters(generator.get("clusters", "values")))
 
     def _from_git(self, git: Mapping) -> Iterator[Parameters]:
-        for folder in self._matches(git, "directories"):
-            yield {"path": self._path_parameters(folder, "")}
+        for directory in self._matches(git, "directories"):
+            yield {"path": self._path_parameters(directory, "")}
         for path in self._matches(git, "files"):
             text = read_or_none(self._workspace, path)
             self._budget.write(len(text.content) if text else 0)
@@ -340,8 +344,8 @@ class ApplicationSet:
             (excluded if item.word("exclude") == "true" else included).update(paths)
         return sorted(included - excluded)
 
-    def _path_parameters(self, folder: str, filename: str) -> Parameters:
-        path = posixpath.relpath(folder or ".", self._root or ".")
+    def _path_parameters(self, directory: str, filename: str) -> Parameters:
+        path = posixpath.relpath(directory or ".", self._root or ".")
         names = {"basename": posixpath.basename(path), "filename": filename}
         names |= {f"{k}Normalized": _NOT_IN_NAMES.sub("-", v.lower()) for k, v in names.items()}
         return {"path": path, "segments": path.split("/"), **names}

@@ -71,10 +71,10 @@ class Helmfile:
         defined = [release for result in results.values() for release in result or ()]
         self.releases = list(releases.with_distinct_paths(defined))
 
-    def may_release(self, folder: str) -> bool:
-        """Return whether a part that was not evaluated may install the chart in `folder`."""
+    def may_release(self, directory: str) -> bool:
+        """Return whether a part that was not evaluated may install the chart in `directory`."""
         return bool(self.failures or self.is_incomplete) and any(
-            fnmatchcase(folder, pattern) for pattern in self.chart_patterns
+            fnmatchcase(directory, pattern) for pattern in self.chart_patterns
         )
 
     def _evaluate(self, environment: str) -> list[Release] | None:
@@ -87,10 +87,10 @@ class Helmfile:
 class _Functions(Evaluator):
     """The template functions that helmfile adds to those of Helm, or defines differently."""
 
-    def __init__(self, definitions: Any, helmfile: Helmfile, folder: str) -> None:
+    def __init__(self, definitions: Any, helmfile: Helmfile, directory: str) -> None:
         super().__init__(definitions, helmfile.budget)
         self._workspace = helmfile.workspace
-        self._folder = folder
+        self._directory = directory
 
     def call(self, name: str, arguments: list[Any]) -> Any:
         first = without_marks(str(arguments[0])) if arguments else ""
@@ -102,10 +102,10 @@ class _Functions(Evaluator):
             return unset
         if name in _EXTERNAL:
             return f"${{{first if name == 'requiredEnv' else name}}}"
-        if name == "readFile" and (text := self._workspace.read(resolve(self._folder, first))):
+        if name == "readFile" and (text := self._workspace.read(resolve(self._directory, first))):
             return text.content
         if name == "isFile":
-            path = resolve(self._folder, first)
+            path = resolve(self._directory, first)
             return releases.exists(path, self._workspace) and not self._workspace.is_hidden(path)
         return super().call(name, arguments)
 
@@ -126,7 +126,7 @@ class _State:
     ) -> None:
         self._helmfile = helmfile
         self._path = path
-        self._folder = posixpath.dirname(path)
+        self._directory = posixpath.dirname(path)
         self._environment = environment
         self._overrides = overrides
         self._depth = depth
@@ -158,7 +158,9 @@ class _State:
         return [item for part in self._parts for item in part.sequence(key) or ()]
 
     def _glob(self, pattern: str) -> list[str]:
-        return releases.glob(self._folder, pattern, self._helmfile.workspace, self._helmfile.budget)
+        return releases.glob(
+            self._directory, pattern, self._helmfile.workspace, self._helmfile.budget
+        )
 
     def _load(self, path: str, depth: int) -> None:
         text = self._helmfile.workspace.read(path)
@@ -168,7 +170,7 @@ class _State:
             raise TemplateError(f"{path} is missing or includes itself")
         self._helmfile.names_kafka |= _KAFKA_CHART.search(text.content) is not None
         self._helmfile.chart_patterns.update(
-            resolve(self._folder, f"{start}*" if tag else start)
+            resolve(self._directory, f"{start}*" if tag else start)
             for start, tag in _CHART.findall(text.content)
         )
         line = 1
@@ -186,7 +188,7 @@ class _State:
         self._helmfile.budget.spend(20)
         for base in part.sequence("bases") or ():
             if isinstance(base, Scalar):
-                self._helmfile.included.add(path := resolve(self._folder, base.text))
+                self._helmfile.included.add(path := resolve(self._directory, base.text))
                 self._load(path, depth + 1)
         self._parts.append(part)
         self._spec = merged(self._spec, part)
@@ -267,7 +269,7 @@ class _State:
         labels = from_node(item.get("labels"), self._marks) or {}
         data = {"Name": name, "Namespace": namespace, "Labels": labels}
         chart = self._chart(*(self._word(item.word(key), data) for key in ("chart", "version")))
-        self._helmfile.is_incomplete |= chart.folder is None and (
+        self._helmfile.is_incomplete |= chart.directory is None and (
             not chart.name or placeholder(chart.repository + chart.name) is not None
         )
         installed = self._word(item.word("installedTemplate") or item.word("installed"), data)
@@ -288,9 +290,9 @@ class _State:
         yield Release(chart, item.origin, tuple(layers), unit, *known)
 
     def _chart(self, reference: str, version: str) -> ChartReference:
-        folder = resolve(self._folder, reference)
-        if reference and releases.is_chart(folder, self._helmfile.workspace):
-            return ChartReference(folder=folder)
+        directory = resolve(self._directory, reference)
+        if reference and releases.is_chart(directory, self._helmfile.workspace):
+            return ChartReference(directory=directory)
         alias, _, name = reference.rpartition("/")
         urls = {item.word("name"): item.word("url") for item in self._items("repositories")}
         return ChartReference(urls.get(alias, alias), name, version)

@@ -60,7 +60,7 @@ def find(
     files: Sequence[SourceFile], workspace: Workspace, notices: list[Notice]
 ) -> Iterator[ChartValues]:
     """Yield the values of each Kafka chart release, adding notices for unknown charts."""
-    folders: dict[str, list[SourceFile]] = {}
+    directories: dict[str, list[SourceFile]] = {}
     built = [file.text for file in files if file.unit is not None]
     for file in files:
         local_charts = () if file.unit else workspace.rendered()
@@ -69,21 +69,21 @@ def find(
         )
         for release in declared:
             yield from of_release(release, notices)
-        folder = posixpath.dirname(file.path)
+        directory = posixpath.dirname(file.path)
         is_resource = declared or file.text.built or _RESOURCE.search(file.text.plain)
-        if not is_resource and not releases.is_chart(folder, workspace):
-            folders.setdefault(folder, []).append(file)
-    for folder, together in sorted(folders.items()):
-        installations = _Folder(folder, workspace, notices).installations(together)
+        if not is_resource and not releases.is_chart(directory, workspace):
+            directories.setdefault(directory, []).append(file)
+    for directory, together in sorted(directories.items()):
+        installations = _Directory(directory, workspace, notices).installations(together)
         yield from islice(installations, MAX_RELEASES)
         if next(installations, None) is not None:
-            message = f"only the first {MAX_RELEASES} installations in this folder are checked"
+            message = f"only the first {MAX_RELEASES} installations in this directory are checked"
             notices.append(Notice("unreadable", together[0].path, 0, message))
 
 
-def is_evaluated_script(path: str, folder: str) -> bool:
-    """Return whether the Helm commands of a file are evaluated for the values in `folder`."""
-    return posixpath.dirname(path) == folder and path.endswith(_SCRIPTS)
+def is_evaluated_script(path: str, directory: str) -> bool:
+    """Return whether the Helm commands of a file are evaluated for the values in `directory`."""
+    return posixpath.dirname(path) == directory and path.endswith(_SCRIPTS)
 
 
 def values_for(
@@ -194,7 +194,7 @@ def _has(written: Mapping, path: str) -> bool:
     return written.entry(*path.split(".")) is not None
 
 
-class _Folder:
+class _Directory:
     """A directory of values files outside any chart."""
 
     def __init__(self, path: str, workspace: Workspace, notices: list[Notice]) -> None:
@@ -248,9 +248,9 @@ class _Folder:
 
     def _has_local_chart_for(self, written: Mapping) -> bool:
         """Return whether a local chart defines all top-level keys of these values."""
-        for folder in self._workspace.rendered():
+        for directory in self._workspace.rendered():
             described, base = (
-                _chart_file(self._workspace.read(posixpath.join(folder, name)))
+                _chart_file(self._workspace.read(posixpath.join(directory, name)))
                 for name in ("Chart.yaml", _BASE)
             )
             if base and described and written.entries.keys() <= base.entries.keys():
@@ -273,7 +273,7 @@ class _Folder:
                 continue
             room -= len(script.content)
             if room < 0:
-                message = "the scripts of this folder are too long to search for Helm's commands"
+                message = "the scripts of this directory are too long to search for Helm's commands"
                 self._notices.append(Notice("unreadable", path, 0, message))
                 break
             for command in chart_values.commands(script):

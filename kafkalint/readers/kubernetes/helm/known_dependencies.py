@@ -39,7 +39,7 @@ class KnownCharts:
 
     def __init__(self, index: ChartIndex, workspace: Workspace, notices: list[Notice]) -> None:
         self._index = index
-        self.prerequisites = cache(lambda folder: prerequisites(folder, index))
+        self.prerequisites = cache(lambda directory: prerequisites(directory, index))
         self._workspace = workspace
         self._notices = notices
         self.defaults = cache(self._load_defaults)
@@ -49,30 +49,32 @@ class KnownCharts:
         self.switched_off: set[str] = set()  # the charts in which some release disables Kafka
 
     def installed(
-        self, folder: str, over: Mapping, rendered: RenderedChart, budget: Budget, depth: int = 0
+        self, directory: str, over: Mapping, rendered: RenderedChart, budget: Budget, depth: int = 0
     ) -> Iterator[ChartValues]:
         """Yield the known charts that one release installs. Raises BudgetExceeded."""
-        described = self._index.description(folder)
-        if described is None or depth > _MAX_DEPTH or not self.may_install(folder):
+        described = self._index.description(directory)
+        if described is None or depth > _MAX_DEPTH or not self.may_install(directory):
             return
-        values = merged(self.defaults(folder), over) if over.entries else self.defaults(folder)
-        files = self.files(folder)
-        budget.spend(sum(1 for _ in values.all()) + len(self._index.dependencies(folder)))
+        values = (
+            merged(self.defaults(directory), over) if over.entries else self.defaults(directory)
+        )
+        files = self.files(directory)
+        budget.spend(sum(1 for _ in values.all()) + len(self._index.dependencies(directory)))
         data = from_node(values, Marks())
         enabled = [
-            d for d in self._index.dependencies(folder) if is_enabled(d, data, data.get("tags"))
+            d for d in self._index.dependencies(directory) if is_enabled(d, data, data.get("tags"))
         ]
-        if any(map(_is_kafka, self._index.dependencies(folder))) and not any(
+        if any(map(_is_kafka, self._index.dependencies(directory))) and not any(
             map(_is_kafka, enabled)
         ):
-            self.switched_off.add(folder)
+            self.switched_off.add(directory)
         for dependency in enabled:
-            local = dependency.folder
+            local = dependency.directory
             if local is None or (
                 chart_values.recognise(*_reference(dependency)) and not rendered.has(local)
             ):
                 replaced = frozenset() if local is None else rendered.templates_of(local)
-                for bound in self._dependency(dependency, folder, values, described):
+                for bound in self._dependency(dependency, directory, values, described):
                     ensemble = _sibling_ensemble(bound, enabled, values)
                     yield bound._replace(ensemble=ensemble, replaced_templates=replaced)
             else:
@@ -82,37 +84,37 @@ class KnownCharts:
                     local, with_globals(below, values), rendered, budget, depth + 1
                 )
         name = described.word("name")
-        if "kafka" in name and not rendered.has(folder):
+        if "kafka" in name and not rendered.has(directory):
             chart = installations.upstream_chart(described) or (
                 _PRIVATE if name == "kafka" else None
             )
-            if chart is _PRIVATE and _renders_brokers(rendered, folder):
+            if chart is _PRIVATE and _renders_brokers(rendered, directory):
                 return
             copies = list(installations.values_for(chart, values, values.origin, *files))
             if chart is _PRIVATE and not copies and not enabled and not rendered.texts:
-                advice = self.advice(folder)
+                advice = self.advice(directory)
                 self._notices.append(installations.unknown_chart(described.origin, advice))
             for copy in copies:
-                yield copy._replace(replaced_templates=rendered.templates_of(folder))
+                yield copy._replace(replaced_templates=rendered.templates_of(directory))
 
-    def advice(self, folder: str, values: Sequence[str] = ()) -> str:
+    def advice(self, directory: str, values: Sequence[str] = ()) -> str:
         """Return the advice to check the output of Helm for a local chart."""
-        chart = releases.ChartReference(folder=folder)
-        return chart.advice(values, needs=self.prerequisites(folder))
+        chart = releases.ChartReference(directory=directory)
+        return chart.advice(values, needs=self.prerequisites(directory))
 
-    def files(self, folder: str) -> tuple[str, ...]:
+    def files(self, directory: str) -> tuple[str, ...]:
         """Return the files that hold a chart's defaults and dependencies."""
         names = ("values.yaml", "Chart.yaml", "requirements.yaml")
-        paths = (posixpath.join(folder, name) for name in names)
+        paths = (posixpath.join(directory, name) for name in names)
         return tuple(path for path in paths if releases.exists(path, self._workspace))
 
-    def has_alert_templates(self, folder: str) -> bool:
+    def has_alert_templates(self, directory: str) -> bool:
         """Return whether a chart's templates may render alerting rules."""
-        source = self._source(folder)
+        source = self._source(directory)
         return "PrometheusRule" in source or "- alert:" in source
 
     def _dependency(
-        self, dependency: Dependency, folder: str, values: Mapping, described: Mapping
+        self, dependency: Dependency, directory: str, values: Mapping, described: Mapping
     ) -> Iterator[ChartValues]:
         key, reference = dependency.key, _reference(dependency)
         if not reference[0].startswith(_REMOTE) and not chart_values.recognise(*reference):
@@ -121,10 +123,10 @@ class KnownCharts:
         origin = values.entries[key].origin if below else described.origin
         below = with_globals(below or releases.empty_values(origin.path), values)
         chart = releases.ChartReference(*reference)
-        is_default = origin.path in self.files(folder)
-        advice = self.advice(folder, [] if is_default else [origin.path])
+        is_default = origin.path in self.files(directory)
+        advice = self.advice(directory, [] if is_default else [origin.path])
         for bound in installations.bind(
-            chart, below, origin, self._notices, advice, *self.files(folder)
+            chart, below, origin, self._notices, advice, *self.files(directory)
         ):
             is_bundled = chart_values.find_bundle(*reference) is not None
             marks = (
@@ -132,28 +134,28 @@ class KnownCharts:
                 if is_bundled
                 else charts.identifying_paths(bound.chart.name)
             )
-            yield bound._replace(key=key, outside=tuple(self._outside(folder, values, marks)))
+            yield bound._replace(key=key, outside=tuple(self._outside(directory, values, marks)))
 
-    def _outside(self, folder: str, values: Mapping, marks: Collection[str]) -> Iterator[Entry]:
+    def _outside(self, directory: str, values: Mapping, marks: Collection[str]) -> Iterator[Entry]:
         """Yield top-level values that belong to a subchart and that the parent never uses."""
         present = (mark.split(".") for mark in marks if values.entry(*mark.split(".")))
         for name in sorted({keys[0] for keys in present}):
             uses = (f"Values.{name}", f'Values "{name}"', f"name: {name}", f"alias: {name}")
-            if not any(use in self._source(folder) for use in uses):
+            if not any(use in self._source(directory) for use in uses):
                 yield values.entries[name]
 
-    def _load_source(self, folder: str) -> str:
+    def _load_source(self, directory: str) -> str:
         names = ("templates/", "Chart.yaml", "requirements.yaml")
-        starts = tuple(posixpath.join(folder, name) for name in names)
-        paths = (path for path in self._index.below(folder) if path.startswith(starts))
+        starts = tuple(posixpath.join(directory, name) for name in names)
+        paths = (path for path in self._index.below(directory) if path.startswith(starts))
         return "\n".join(text.content for path in paths if (text := self._index.read(path)))
 
-    def _load_defaults(self, folder: str) -> Mapping:
-        path = posixpath.join(folder, "values.yaml")
+    def _load_defaults(self, directory: str) -> Mapping:
+        path = posixpath.join(directory, "values.yaml")
         return releases.load_layer(path, self._workspace).values or releases.empty_values(path)
 
-    def _may_install(self, folder: str) -> bool:
-        for chart in (folder, *self._index.used_by(folder)):
+    def _may_install(self, directory: str) -> bool:
+        for chart in (directory, *self._index.used_by(directory)):
             is_named = self._index.mentions(chart, "Chart.yaml", "kafka")
             described = self._index.description(chart) if is_named else None
             if (described and "kafka" in described.word("name")) or any(
@@ -163,8 +165,8 @@ class KnownCharts:
         return False
 
 
-def _renders_brokers(rendered: RenderedChart, folder: str) -> bool:
-    paths = rendered.templates_of(folder).intersection(rendered.texts)
+def _renders_brokers(rendered: RenderedChart, directory: str) -> bool:
+    paths = rendered.templates_of(directory).intersection(rendered.texts)
     manifests = (rendered.texts[path].content for path in paths)
     return any(_BROKER_KIND.search(text) and BROKER.search(text) for text in manifests)
 
@@ -190,7 +192,7 @@ def _sibling_ensemble(
     hosts = [str(address).rpartition("}}")[2].partition(":")[0] for address in addresses]
     for sibling in siblings if hosts else ():
         repository, name, _ = _reference(sibling)
-        if name != "zookeeper" or "bitnami" not in repository or sibling.folder is not None:
+        if name != "zookeeper" or "bitnami" not in repository or sibling.directory is not None:
             continue
         entry, service = values.entry(sibling.key), values.word(sibling.key, "fullnameOverride")
         suffix = f"-{values.word(sibling.key, 'nameOverride') or sibling.key}"
@@ -204,7 +206,7 @@ def _sibling_ensemble(
 
 def switched_on(release: Release, defaults: Mapping, index: ChartIndex) -> Iterator[Release]:
     """Yield the release with each condition for Kafka met that only the defaults leave false."""
-    for paths in _conditions(release.chart.folder or "", index):
+    for paths in _conditions(release.chart.directory or "", index):
         layers = {
             path: releases.parameter(path, Scalar(node.path, node.span, "true"))
             for path in paths
@@ -216,9 +218,9 @@ def switched_on(release: Release, defaults: Mapping, index: ChartIndex) -> Itera
             yield replace(release, layers=(*layers.values(), *release.layers), unit=unit)
 
 
-def broker_sources(folder: str, index: ChartIndex) -> Iterator[str]:
+def broker_sources(directory: str, index: ChartIndex) -> Iterator[str]:
     """Yield the templates with brokers and the Chart.yaml files that depend on a Kafka chart."""
-    for chart in (folder, *index.used_by(folder)):
+    for chart in (directory, *index.used_by(directory)):
         for path in index.below(chart):
             is_template = path.startswith(posixpath.join(chart, "templates/"))
             text = index.read(path) if is_template and path.endswith((".yaml", ".yml")) else None
@@ -228,11 +230,13 @@ def broker_sources(folder: str, index: ChartIndex) -> Iterator[str]:
             yield posixpath.join(chart, "Chart.yaml")
 
 
-def _conditions(folder: str, index: ChartIndex) -> Iterator[Sequence[str]]:
-    for dependency in filter(_is_kafka, index.dependencies(folder)):
+def _conditions(directory: str, index: ChartIndex) -> Iterator[Sequence[str]]:
+    for dependency in filter(_is_kafka, index.dependencies(directory)):
         yield str(dependency.entry.get("condition") or "").replace(" ", "").split(",")
-    for path in index.below(folder):
-        text = index.read(path) if path.startswith(posixpath.join(folder, "templates/")) else None
+    for path in index.below(directory):
+        text = (
+            index.read(path) if path.startswith(posixpath.join(directory, "templates/")) else None
+        )
         if text and BROKER.search(text.content):
             header = text.content.partition("apiVersion")[0]
             yield _VALUE.findall(" ".join(_CONDITION.findall(header)))

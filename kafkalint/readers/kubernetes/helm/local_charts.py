@@ -112,7 +112,7 @@ class _Chart(NamedTuple):
     """
 
     name: str
-    folder: str
+    directory: str
     description: dict[str, Any]
     values: dict[str, Any]
     files: Sequence[str]
@@ -128,13 +128,13 @@ class _Chart(NamedTuple):
     @property
     def templates(self) -> list[str]:
         """The paths of its templates."""
-        start = posixpath.join(self.folder, "templates/")
+        start = posixpath.join(self.directory, "templates/")
         paths = (path for path in self.files if path.startswith(start) and path[len(start)] != ".")
         return [path for path in paths if self.is_rendered or not _is_manifest(path)]
 
     def named(self, path: str) -> str:
         """Return Helm's name for a file of the chart."""
-        return f"{self.name}/{posixpath.relpath(path, self.folder or '.')}"
+        return f"{self.name}/{posixpath.relpath(path, self.directory or '.')}"
 
 
 class RenderedChart(NamedTuple):
@@ -143,32 +143,32 @@ class RenderedChart(NamedTuple):
     `templates` lists all templates and `failed` those that fail or need unknown input.
     """
 
-    folder: str
+    directory: str
     texts: dict[str, Text]
     templates: frozenset[str]
     failed: frozenset[str]
 
     def covers(self, path: str) -> bool:
         """Return whether a template, or every template that uses a values.yaml, was rendered."""
-        folder, name = posixpath.split(path)
+        directory, name = posixpath.split(path)
         if name == "values.yaml":
-            return self.has(folder)
+            return self.has(directory)
         return path in self.templates and path not in self.failed
 
-    def has(self, folder: str) -> bool:
-        """Return whether the chart or subchart in `folder` has templates and all rendered."""
-        paths = self.templates_of(folder)
+    def has(self, directory: str) -> bool:
+        """Return whether the chart or subchart in `directory` has templates and all rendered."""
+        paths = self.templates_of(directory)
         return bool(paths) and self.failed.isdisjoint(paths)
 
-    def templates_of(self, folder: str) -> frozenset[str]:
-        """Return the templates of the manifests of the chart or subchart in `folder`."""
-        start = posixpath.join(folder, "templates/")
+    def templates_of(self, directory: str) -> frozenset[str]:
+        """Return the templates of the manifests of the chart or subchart in `directory`."""
+        start = posixpath.join(directory, "templates/")
         own = (path for path in self.templates if path.startswith(start))
         return frozenset(filter(_is_manifest, own))
 
 
 def render(
-    folder: str,
+    directory: str,
     load: Load,
     below: List,
     cut_short: CutShort,
@@ -176,33 +176,35 @@ def render(
     name: str = "",
     namespace: str = "",
 ) -> RenderedChart:
-    """Render the chart in `folder` with the values of a release.
+    """Render the chart in `directory` with the values of a release.
 
     Output that is computed from the release's `name` or `namespace` is unknown unless it is given.
     """
     index = chart_index(load, below)
-    paths = frozenset(path for path in index.below(folder) if _TEMPLATE.search(f"/{path}"))
+    paths = frozenset(path for path in index.below(directory) if _TEMPLATE.search(f"/{path}"))
     supplied = {key: value for key, value in (("Name", name), ("Namespace", namespace)) if value}
     try:
-        sources = _sources(index, folder)
+        sources = _sources(index, directory)
         apis = ApiVersions()
         renderer = _Renderer(sources, supplied, apis)
-        texts = renderer.texts(folder, values)
+        texts = renderer.texts(directory, values)
         if required := apis.required():
             renderer = _Renderer(sources, supplied, ApiVersions(required))
-            texts = renderer.texts(folder, values)
+            texts = renderer.texts(directory, values)
     except BudgetExceeded as problem:
-        cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")
-        return RenderedChart(folder, {}, paths, paths)
+        cut_short(
+            directory, f"this chart {problem}: only the literal parts of its templates are read"
+        )
+        return RenderedChart(directory, {}, paths, paths)
     for path, reason in renderer.problems:
         cut_short(path, reason)
-    return RenderedChart(folder, texts, paths | renderer.used, frozenset(renderer.failed))
+    return RenderedChart(directory, texts, paths | renderer.used, frozenset(renderer.failed))
 
 
-def has_server(folder: str, load: Load, below: List) -> bool:
+def has_server(directory: str, load: Load, below: List) -> bool:
     """Return whether a chart or a local dependency has templates for Kafka or ZooKeeper."""
     index = chart_index(load, below)
-    files, used = index.below(folder), list(index.used_by(folder))
+    files, used = index.below(directory), list(index.used_by(directory))
     if not used and not any(_TEMPLATE.search(f"/{path}") for path in files):
         return False
     texts = (index.read(path) for path in files if path.endswith(_ENDINGS))
@@ -248,9 +250,9 @@ def _marker(text: Text, marks: Marks) -> Mark:
 class _Sources:
     """The parsed templates and values of a chart and its dependencies, shared by its releases."""
 
-    def __init__(self, index: ChartIndex, folder: str) -> None:
+    def __init__(self, index: ChartIndex, directory: str) -> None:
         self.index = index
-        paths = sorted(path for path in index.files(folder) if _TEMPLATE.search(f"/{path}"))
+        paths = sorted(path for path in index.files(directory) if _TEMPLATE.search(f"/{path}"))
         self._own, marks = _parsed(tuple(filter(None, map(index.read, paths))))
         self.marks = marks.copy()
         self.template = cache(self._template)
@@ -262,9 +264,9 @@ class _Sources:
                 return parse(text.content, _marker(text, self.marks))
         return self._own.get(path)
 
-    def _values(self, folder: str, name: str = "values.yaml") -> dict[str, Any]:
-        path = posixpath.join(folder, name)
-        text = self.index.read(path) if path in self.index.files(folder) else None
+    def _values(self, directory: str, name: str = "values.yaml") -> dict[str, Any]:
+        path = posixpath.join(directory, name)
+        text = self.index.read(path) if path in self.index.files(directory) else None
         try:
             roots = [document.root for document in yaml.read(text)] if text is not None else []
         except LimitExceeded as problem:  # Helm has no such limit
@@ -291,19 +293,19 @@ class _Renderer:
         self.used: set[str] = set()
         self.failed: set[str] = set()
 
-    def texts(self, folder: str, values: Mapping) -> dict[str, Text]:
+    def texts(self, directory: str, values: Mapping) -> dict[str, Text]:
         """Return the output of each template that renders."""
         texts = {}
-        for path, marked in self._release(folder, from_node(values, self._marks)).items():
+        for path, marked in self._release(directory, from_node(values, self._marks)).items():
             if path not in self.failed:
                 content, places = self._marks.read(marked)
                 texts[path] = Text(path, content, places=places)
         return texts
 
-    def _release(self, folder: str, over: dict[str, Any]) -> dict[str, str]:
-        self._tags = merged(self._sources.values(folder), over).get("tags")
-        name = str(self._sources.values(folder, "Chart.yaml").get("name", ""))
-        charts = list(self._chart((folder,), name, over).all())
+    def _release(self, directory: str, over: dict[str, Any]) -> dict[str, str]:
+        self._tags = merged(self._sources.values(directory), over).get("tags")
+        name = str(self._sources.values(directory, "Chart.yaml").get("name", ""))
+        charts = list(self._chart((directory,), name, over).all())
         definitions = self._definitions(charts)
         first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
         outputs: dict[str, list[str]] = {}  # aliases render a template several times
@@ -354,7 +356,7 @@ class _Renderer:
             return "", next(iter(first.missing), str(problem))
 
     def _report(self, chart: _Chart, path: str, problem: str) -> None:
-        description = self._index.description(chart.folder)
+        description = self._index.description(chart.directory)
         if description and "kafka" in description.word("name") and upstream_chart(description):
             self.failed.add(path)  # a copy of a known chart is audited by its values instead
             return
@@ -374,81 +376,81 @@ class _Renderer:
         return definitions
 
     def _chart(
-        self, folders: tuple[str, ...], name: str, over: dict[str, Any], is_wanted: bool = True
+        self, directories: tuple[str, ...], name: str, over: dict[str, Any], is_wanted: bool = True
     ) -> _Chart:
         """Load the last of a chain of dependent charts, with its enabled subcharts."""
-        folder = folders[-1]
-        if len(folders) > _MAX_DEPTH:
+        directory = directories[-1]
+        if len(directories) > _MAX_DEPTH:
             raise BudgetExceeded("nests its dependencies too deeply")
         description = {
-            **self._sources.values(folder, "Chart.yaml"),
+            **self._sources.values(directory, "Chart.yaml"),
             "name": posixpath.basename(name),
         }
         for key in ("version", "appVersion"):  # text, even if written as numbers
             description[key] = without_marks(text_of(description.get(key)))
-        description["isRoot"] = len(folders) == 1
+        description["isRoot"] = len(directories) == 1
         is_library = description.get("type") == "library"
-        written = overlaid(merged({}, self._sources.values(folder)), over)
+        written = overlaid(merged({}, self._sources.values(directory)), over)
         measure(written, self._budget)
         values = copied(merged({}, written))
-        files = self._index.files(folder)
+        files = self._index.files(directory)
         self._budget.spend(len(files))
         inner = []
         absent = []
         imported: dict[str, Any] = {}
-        for dependency in self._index.dependencies(folder) if is_wanted or is_library else ():
-            if chart := self._subchart(dependency, folders, name, written):
+        for dependency in self._index.dependencies(directory) if is_wanted or is_library else ():
+            if chart := self._subchart(dependency, directories, name, written):
                 values[dependency.key] = chart.values
                 inner.append(chart)
                 defaults = merged(
-                    self._sources.values(chart.folder),
-                    table(self._sources.values(folder).get(dependency.key)),
+                    self._sources.values(chart.directory),
+                    table(self._sources.values(directory).get(dependency.key)),
                 )
                 for exported in dependencies.imported_values(dependency, defaults):
                     measure(exported, self._budget)
                     imported = merged(copied(exported), imported)
-            elif dependency.folder is None and dependencies.is_enabled(
+            elif dependency.directory is None and dependencies.is_enabled(
                 dependency, written, self._tags
             ):
                 absent.append(dependency.key)
         values = merged(imported, values) if imported else values
         for key in absent:
             with_nulls = overlaid(
-                table(self._sources.values(folder).get(key)), table(over.get(key))
+                table(self._sources.values(directory).get(key)), table(over.get(key))
             )
             passed = overlaid(with_nulls, {"global": table(written.get("global"))})
             measure(passed, self._budget)
             values[key] = dependencies.with_unknown_defaults(copied(passed), key)
-        start = posixpath.join(folder, "charts/")
+        start = posixpath.join(directory, "charts/")
         own = [path for path in files if not path.startswith(start)]
         return _Chart(
-            name, folder, description, values, own, tuple(inner), is_wanted and not is_library
+            name, directory, description, values, own, tuple(inner), is_wanted and not is_library
         )
 
     def _subchart(
         self, dependency: Dependency, parents: tuple[str, ...], name: str, values: dict[str, Any]
     ) -> _Chart | None:
-        key, folder, entry = dependency
+        key, directory, entry = dependency
         self._budget.spend()
         over = table(values.get(key))
-        own = over if folder is None else overlaid(self._sources.values(folder), over)
+        own = over if directory is None else overlaid(self._sources.values(directory), over)
         if not dependencies.is_enabled(dependency, {**values, key: own}, self._tags):
             return None
-        if folder is None:
+        if directory is None:
             if "kafka" in key and str(entry.get("repository")).startswith("file://"):
                 reason = f"its dependency {key} is missing"
                 self.problems.append((posixpath.join(parents[-1], "Chart.yaml"), reason))
             return None
         is_wanted = (
             (
-                folder.startswith(posixpath.join(parents[-1], "charts/"))
-                and not folder.endswith(".tgz")
+                directory.startswith(posixpath.join(parents[-1], "charts/"))
+                and not directory.endswith(".tgz")
             )
-            or self._index.installs_kafka(folder)
+            or self._index.installs_kafka(directory)
             or _SERVER_IMAGE.search(str(over)) is not None
         )
         over = overlaid(over, {"global": table(values.get("global"))})
-        return self._chart((*parents, folder), f"{name}/charts/{key}", over, is_wanted)
+        return self._chart((*parents, directory), f"{name}/charts/{key}", over, is_wanted)
 
     def _data(self, chart: _Chart, release: dict[str, Any]) -> dict[str, Any]:
         """Return the template context of a chart for a release."""
@@ -479,7 +481,7 @@ class _Renderer:
 
     def _files(self, chart: _Chart) -> dict[str, Any]:
         """Return the `.Files` object of a chart."""
-        prefix = f"{chart.folder}/" if chart.folder else ""
+        prefix = f"{chart.directory}/" if chart.directory else ""
         known = set(chart.files)
 
         @cache

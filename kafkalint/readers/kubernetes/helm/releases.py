@@ -65,12 +65,12 @@ class Layer(NamedTuple):
 
 
 class ChartReference(NamedTuple):
-    """A chart in a chart repository, or in the local directory `folder`."""
+    """A chart in a chart repository, or in the local directory `directory`."""
 
     repository: str = ""
     name: str = ""
     version: str = ""
-    folder: str | None = None
+    directory: str | None = None
 
     def advice(
         self,
@@ -81,7 +81,7 @@ class ChartReference(NamedTuple):
     ) -> str:
         """Return the advice to check the output of Helm for this chart."""
         chart, url = self._location()
-        version = self.version if self.folder is None else ""
+        version = self.version if self.directory is None else ""
         command = render_commands.helm_command(
             chart, values, name, needs, repo=url, version=version, namespace=namespace
         )
@@ -89,8 +89,8 @@ class ChartReference(NamedTuple):
 
     def _location(self) -> tuple[str, str]:
         """Return Helm's argument for the chart, and the value of `--repo` if it needs one."""
-        if self.folder is not None:
-            return self.folder or ".", ""
+        if self.directory is not None:
+            return self.directory or ".", ""
         if self.repository.startswith(("http://", "https://")):
             return self.name, self.repository
         if "/" in self.name or not self.repository:
@@ -131,11 +131,13 @@ class Release:
         files = [layer.name if layer.values is not None else "" for layer in self.layers]
         available = (layer for layer in self.layers if layer.values is not None)
         # A declaration takes a local chart, and would lose inline values.
-        if self.chart.folder is None or not all(
+        if self.chart.directory is None or not all(
             x.name.endswith((".yaml", ".yml")) for x in available
         ):
             return [MissingInput(InputKind.FILE, self.missing)]
-        return [MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.folder, tuple(files))]
+        return [
+            MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.directory, tuple(files))
+        ]
 
     def advice(self, needs: render_commands.HelmPrerequisites | None = None) -> str:
         """Return the advice to check the real tool's output for this release."""
@@ -191,9 +193,9 @@ def parameter(path: str, value: Node, is_text: bool = False) -> Layer:
     return Layer("", nested([key.replace("\\.", ".") for key in _DOT.split(path)], value))
 
 
-def resolve(folder: str, path: str) -> str:
-    """Return the report path of `path` relative to `folder`; "" is the working directory."""
-    joined = posixpath.normpath(posixpath.join(folder, path))
+def resolve(directory: str, path: str) -> str:
+    """Return the report path of `path` relative to `directory`; "" is the working directory."""
+    joined = posixpath.normpath(posixpath.join(directory, path))
     if joined.startswith(".."):
         joined = os.path.relpath(joined).replace(os.sep, "/")
     return "" if joined == "." else joined
@@ -212,23 +214,23 @@ def exists(path: str, workspace: Workspace) -> bool:
     return path in workspace.list(posixpath.dirname(path))
 
 
-def is_chart(folder: str, workspace: Workspace) -> bool:
+def is_chart(directory: str, workspace: Workspace) -> bool:
     """Return whether a directory holds a Helm chart."""
-    return exists(posixpath.join(folder, "Chart.yaml"), workspace)
+    return exists(posixpath.join(directory, "Chart.yaml"), workspace)
 
 
 def glob(
-    folder: str, pattern: str, workspace: Workspace, budget: Budget, directories: bool = False
+    directory: str, pattern: str, workspace: Workspace, budget: Budget, directories: bool = False
 ) -> list[str]:
     """Return the files or directories that match a pattern with `*` and `**`."""
     matches: set[str] = set()
-    pending = [(folder, pattern.strip("/").split("/"))]
+    pending = [(directory, pattern.strip("/").split("/"))]
     while pending:
         current, (part, *rest) = pending.pop()
         if rest and "*" not in part:
             pending.append((resolve(current, part), rest))
             continue
-        paths = workspace.folders(current) if rest or directories else workspace.list(current)
+        paths = workspace.directories(current) if rest or directories else workspace.list(current)
         budget.spend(10 + len(paths))
         names = ((path, posixpath.basename(path)) for path in paths)
         paths = [path for path, name in names if name != ".git" and fnmatchcase(name, part)]
@@ -252,12 +254,12 @@ class ValuesFiles:
         self._around = cache(self._candidates_in)
         self._load = cache(lambda path: load_layer(path, files))
 
-    def stacks(self, folder: str, defaults: Mapping, keys: set[str]) -> list[tuple[Layer, ...]]:
+    def stacks(self, directory: str, defaults: Mapping, keys: set[str]) -> list[tuple[Layer, ...]]:
         """Return each values file of a chart, preceded by the files that it extends.
 
         `keys` are the top-level keys that the chart accepts. Raises BudgetExceeded.
         """
-        paths = [*self._inside(folder, keys), *self._outside(folder, keys)]
+        paths = [*self._inside(directory, keys), *self._outside(directory, keys)]
         paths = [path for path in paths if _share_image(self._load(path).values, defaults)]
         if len(paths) > _MAX_FILES:
             raise BudgetExceeded(f"has more than {_MAX_FILES} values files")
@@ -278,26 +280,26 @@ class ValuesFiles:
             return ()
         return values.entries.keys()
 
-    def _inside(self, folder: str, keys: set[str]) -> Iterator[str]:
-        for path in self._files.below(folder):
-            name = path.removeprefix(posixpath.join(folder, ""))
+    def _inside(self, directory: str, keys: set[str]) -> Iterator[str]:
+        for path in self._files.below(directory):
+            name = path.removeprefix(posixpath.join(directory, ""))
             if name in ("values.yaml", "Chart.yaml", "requirements.yaml") or not _may_be_values(
                 name
             ):
                 continue
-            if self._files.enclosing_chart(path) != folder:
+            if self._files.enclosing_chart(path) != directory:
                 continue
             written = self._keys(path) if "/" not in name or _is_conventional(name) else ()
             is_plainly_values = "values" in _words(name) and "/" not in name
             if written and (is_plainly_values or not keys.isdisjoint(written)):
                 yield path
 
-    def _outside(self, folder: str, keys: set[str]) -> Iterator[str]:
+    def _outside(self, directory: str, keys: set[str]) -> Iterator[str]:
         """Yield the files near the chart that are named after it, or after no other component."""
-        chart = _subject(posixpath.basename(folder))
-        siblings = self._files.folders(posixpath.dirname(folder))
+        chart = _subject(posixpath.basename(directory))
+        siblings = self._files.directories(posixpath.dirname(directory))
         is_alone = sum(is_chart(path, self._files) for path in siblings) == 1
-        for parent in ancestors(folder, self._files):
+        for parent in ancestors(directory, self._files):
             for path in self._around(parent):
                 parts = posixpath.splitext(path.removeprefix(posixpath.join(parent, "")))[0]
                 subjects = {_subject(part) for part in parts.split("/")} - {()}
@@ -312,13 +314,13 @@ class ValuesFiles:
                 if is_related and 2 * len(accepted) > len(written):
                     yield path
 
-    def _candidates_in(self, folder: str) -> list[str]:
-        paths = [*self._files.list(folder)]
-        for child in self._files.folders(folder):
+    def _candidates_in(self, directory: str) -> list[str]:
+        paths = [*self._files.list(directory)]
+        for child in self._files.directories(directory):
             name = posixpath.basename(child)
             if _VALUES.intersection(_words(name)) or environment_of(name):
                 paths += self._files.below(child)
-        names = {path: path.removeprefix(posixpath.join(folder, "")) for path in paths}
+        names = {path: path.removeprefix(posixpath.join(directory, "")) for path in paths}
         return [
             path
             for path, name in names.items()
@@ -336,9 +338,9 @@ def ancestors(path: str, files: Files) -> Iterator[str]:
         yield (path := resolve(path, ".."))
 
 
-def names_deployment(stack: tuple[Layer, ...], folder: str) -> bool:
+def names_deployment(stack: tuple[Layer, ...], directory: str) -> bool:
     """Return whether the last file is named for a deployment rather than an optional feature."""
-    name = stack[-1].name.removeprefix(posixpath.join(folder, ""))
+    name = stack[-1].name.removeprefix(posixpath.join(directory, ""))
     if not all(_is_shared(layer.name) for layer in stack[:-1]):
         return environment_word(stack[-1].name) != environment_word(stack[-2].name)
     return bool(environment_word(name) or (_TARGETS | {"values"}).intersection(name.split("/")))
@@ -364,10 +366,10 @@ def _subject(name: str) -> tuple[str, ...]:
 
 
 def _may_be_values(name: str) -> bool:
-    *folders, file = name.split("/")
+    *directories, file = name.split("/")
     is_other = not {"secret", "secrets", "schema", "helmfile"}.isdisjoint(_words(file))
     is_yaml = file.endswith((".yaml", ".yml")) and not name.startswith(".")
-    return is_yaml and not is_other and _NOT_VALUES.isdisjoint(folders)
+    return is_yaml and not is_other and _NOT_VALUES.isdisjoint(directories)
 
 
 def _is_conventional(name: str) -> bool:
@@ -377,10 +379,10 @@ def _is_conventional(name: str) -> bool:
 
 
 def _is_shared(path: str) -> bool:
-    return {*_words(_stem(path))} <= _SHARED | {"values"} or _in_shared_folder(path)
+    return {*_words(_stem(path))} <= _SHARED | {"values"} or _in_shared_directory(path)
 
 
-def _in_shared_folder(path: str) -> bool:
+def _in_shared_directory(path: str) -> bool:
     return posixpath.basename(posixpath.dirname(path)) in _SHARED
 
 
@@ -388,14 +390,14 @@ def _extends(path: str, base: str) -> bool:
     """Return whether `base` is a shared file above `path`, or `a.yaml` is that of `a.b.yaml`."""
     if _specificity(base) >= _specificity(path):
         return False
-    scope = posixpath.dirname(posixpath.dirname(base) if _in_shared_folder(base) else base)
+    scope = posixpath.dirname(posixpath.dirname(base) if _in_shared_directory(base) else base)
     if _is_shared(base) and path.startswith(posixpath.join(scope, "")):
         return True
     return path.startswith(f"{posixpath.splitext(base)[0]}.")
 
 
 def _specificity(path: str) -> tuple[int, bool, int]:
-    return path.count("/") - _in_shared_folder(path), not _is_shared(path), len(path)
+    return path.count("/") - _in_shared_directory(path), not _is_shared(path), len(path)
 
 
 def _share_image(*layers: Mapping | None) -> bool:

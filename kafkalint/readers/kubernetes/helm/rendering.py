@@ -24,7 +24,7 @@ def render(
     """
     paths = [*(file.path for file in discovered.files), *(f"{path}/" for path in selection.paths)]
     paths += discovered.packed_charts
-    folders = {files.enclosing_chart(path.removeprefix("./")) for path in paths}
+    directories = {files.enclosing_chart(path.removeprefix("./")) for path in paths}
     is_excerpt = any(
         path.endswith((".yaml", ".yml", ".gotmpl"))
         for start in selection.paths
@@ -32,7 +32,7 @@ def render(
         for path in (start, *files.list(start))
     )
     is_claimed = built or any(helm.NAME in file.sources for file in discovered.files)
-    charts = {folder for folder in folders if folder is not None}
+    charts = {directory for directory in directories if directory is not None}
     has_releases = charts or is_claimed or selection.values or (is_excerpt and not discovered.files)
     if not has_releases and not discovered.packed_charts:
         return Rendering()

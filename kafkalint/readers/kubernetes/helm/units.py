@@ -205,23 +205,23 @@ class Units:
         self._unevaluated: dict[tuple[ChartReference, str], None] = {}  # with the release's file
 
     def evaluate(
-        self, discovered: Discovery, folders: set[str], built: Sequence[SourceFile]
+        self, discovered: Discovery, directories: set[str], built: Sequence[SourceFile]
     ) -> Output:
-        """Evaluate the charts in `folders`, their parents, and the declared releases."""
+        """Evaluate the charts in `directories`, their parents, and the declared releases."""
         declared: dict[str, list[Release]] = {}
-        for release in (*self._declared(discovered, folders), *self._of_overlays(built)):
-            if release.chart.folder is not None:
-                declared.setdefault(release.chart.folder, []).append(release)
+        for release in (*self._declared(discovered, directories), *self._of_overlays(built)):
+            if release.chart.directory is not None:
+                declared.setdefault(release.chart.directory, []).append(release)
         wanted: dict[str, int] = {}
-        for folder in sorted(
-            {*folders, *declared, *self._parents(folders), *self._nearby(folders)}
+        for directory in sorted(
+            {*directories, *declared, *self._parents(directories), *self._nearby(directories)}
         ):
-            with crashes.contained(self._notices, "reading its dependencies", folder):
-                if self._is_wanted(ChartReference(folder=folder)):
-                    wanted[folder] = len(list(self._index.used_by(folder)))
-        for folder in sorted(wanted, key=lambda chart: -wanted[chart]):  # parents first
-            with crashes.contained(self._notices, "rendering its templates", folder):
-                self._add_chart(folder, declared.get(folder, []))
+            with crashes.contained(self._notices, "reading its dependencies", directory):
+                if self._is_wanted(ChartReference(directory=directory)):
+                    wanted[directory] = len(list(self._index.used_by(directory)))
+        for directory in sorted(wanted, key=lambda chart: -wanted[chart]):  # parents first
+            with crashes.contained(self._notices, "rendering its templates", directory):
+                self._add_chart(directory, declared.get(directory, []))
         for path in self._selection.values:
             if path not in self._output.values_files:
                 self._report(
@@ -231,59 +231,65 @@ class Units:
         return self._output
 
     def _is_wanted(self, chart: ChartReference) -> bool:
-        if chart.folder is None:
+        if chart.directory is None:
             return installations.is_kafka(chart)
-        return releases.is_chart(chart.folder, self._files) and (
-            self._has_server(chart.folder) or self._known.may_install(chart.folder)
+        return releases.is_chart(chart.directory, self._files) and (
+            self._has_server(chart.directory) or self._known.may_install(chart.directory)
         )
 
-    def _parents(self, folders: set[str]) -> Iterator[str]:
+    def _parents(self, directories: set[str]) -> Iterator[str]:
         """Yield the selected charts nearby that depend on these; they need not mention Kafka."""
-        above = {up for folder in folders for up in releases.ancestors(folder, self._files)}
-        for chart in above.union(*map(self._files.folders, above)) - folders:
+        above = {
+            up for directory in directories for up in releases.ancestors(directory, self._files)
+        }
+        for chart in above.union(*map(self._files.directories, above)) - directories:
             path = posixpath.join(chart, "Chart.yaml")
             if self._selection.includes(path) and releases.exists(path, self._files):
                 with crashes.contained(self._notices, "reading its dependencies", chart):
-                    if not folders.isdisjoint(self._index.used_by(chart)):
+                    if not directories.isdisjoint(self._index.used_by(chart)):
                         yield chart
 
     def _above_selection(self) -> list[str]:
         paths = () if self._selection.is_exact else self._selection.paths
         return sorted({up for path in paths for up in releases.ancestors(path, self._files)})
 
-    def _nearby(self, folders: set[str]) -> Iterator[str]:
+    def _nearby(self, directories: set[str]) -> Iterator[str]:
         """Yield the directories of possible charts for selected values that are outside a chart."""
-        for above in () if folders else self._above_selection():
+        for above in () if directories else self._above_selection():
             for name in ("", "charts", "helm"):
-                yield from self._files.folders(posixpath.join(above, name))
+                yield from self._files.directories(posixpath.join(above, name))
 
-    def _declared(self, discovered: Discovery, folders: set[str]) -> Iterator[Release]:
+    def _declared(self, discovered: Discovery, directories: set[str]) -> Iterator[Release]:
         # Values that are private to a CI job must not reach untrusted templates.
         claimed = (file.path for file in discovered.files if helm.NAME in file.sources)
         paths = [path for path in claimed if not self._files.trust_group(path)]
-        above = (path for folder in self._above_selection() for path in self._files.list(folder))
+        above = (
+            path for directory in self._above_selection() for path in self._files.list(directory)
+        )
         yield from self._of_helmfiles(sorted(filter(helm.is_helmfile, {*paths, *above})))
         for path in paths:
             with crashes.contained(self._notices, "reading what it installs", path):
                 text = read_or_none(self._files, path) or Text(path, "")
-                yield from self._of_manifest(text, folders)
+                yield from self._of_manifest(text, directories)
 
-    def _of_manifest(self, text: Text, folders: set[str]) -> Iterator[Release]:
+    def _of_manifest(self, text: Text, directories: set[str]) -> Iterator[Release]:
         """Yield the releases of local charts, and record those that cannot be evaluated."""
 
         def is_wanted(chart: ChartReference) -> bool:
-            is_computed = UNRESOLVED in (chart.folder or chart.name)
-            if is_computed or chart.folder is None:
+            is_computed = UNRESOLVED in (chart.directory or chart.name)
+            if is_computed or chart.directory is None:
                 self._unevaluated[chart, text.path] = None
             return not is_computed and self._is_wanted(chart)
 
-        declared = deployed_charts.read(text, self._files, self._notices, is_wanted, (), folders)
+        declared = deployed_charts.read(
+            text, self._files, self._notices, is_wanted, (), directories
+        )
         if not declared and helm.may_pass_values(text.path, text.plain.encode(errors="replace")):
             self._add_installers(text)
         elif declared and "/templates/" in f"/{text.path}":
             self._output.installers.extend(installers.of_application_template(text))
         for release in declared:
-            if release.chart.folder is None:
+            if release.chart.directory is None:
                 if list(installations.of_release(release, [])):
                     self._output.values_files.update(release.unit.files[1:])
             elif UNRESOLVED not in dict(release.layers) and "/templates/" not in f"/{text.path}":
@@ -308,7 +314,7 @@ class Units:
                     file.text, self._files, self._notices, self._is_wanted, texts
                 )
                 for release in declared:
-                    if release.chart.folder is None:
+                    if release.chart.directory is None:
                         self._unevaluated[release.chart, file.path] = None
                         self._output.values_files.update(release.unit.files[1:])
                     elif UNRESOLVED in dict(release.layers):
@@ -340,7 +346,7 @@ class Units:
                 advice = render_commands.helmfile(helmfile.path, helmfile.failures[0])
                 self._report(helmfile.path, f"{reason}; {advice}")
             for release in helmfile.releases:
-                if release.chart.folder is not None:
+                if release.chart.directory is not None:
                     yield release
                 elif self._is_selected(release):
                     self._unevaluated[release.chart, helmfile.path] = None
@@ -348,28 +354,32 @@ class Units:
                     self._add_clusters(release, [*installations.of_release(release, self._notices)])
 
     def _is_selected(self, release: Release) -> bool:
-        selection, folder = self._selection, release.chart.folder
+        selection, directory = self._selection, release.chart.directory
         if selection.excluded.ignores(release.unit.path):
             return False
         if selection.is_exact:
             own = [path for path in release.unit.files if not selection.excluded.ignores(path)]
             return all(map(selection.includes, own))
         paths = [*release.unit.files]
-        if folder is not None:
-            parts = tuple(posixpath.join(folder, part) for part in ("templates/", "charts/"))
-            paths += [path for path in self._index.below(folder) if path.startswith(parts)]
+        if directory is not None:
+            parts = tuple(posixpath.join(directory, part) for part in ("templates/", "charts/"))
+            paths += [path for path in self._index.below(directory) if path.startswith(parts)]
         return any(map(selection.includes, paths))
 
-    def _release(self, folder: str, stack: Sequence[Layer]) -> Release:
-        chart = folder or posixpath.basename(posixpath.abspath("."))
-        files = releases.layer_files(stack, *self._known.files(folder))
-        unit = Unit(chart, folder or ".", files, uses_defaults=True)
+    def _release(self, directory: str, stack: Sequence[Layer]) -> Release:
+        chart = directory or posixpath.basename(posixpath.abspath("."))
+        files = releases.layer_files(stack, *self._known.files(directory))
+        unit = Unit(chart, directory or ".", files, uses_defaults=True)
         if stack:
             path = stack[-1].name
-            unit = Unit(f"{chart} + {path.removeprefix(posixpath.join(folder, ''))}", path, files)
-            unit = replace(unit, entry=folder or ".", values=tuple(layer.name for layer in stack))
-        origin = self._known.defaults(folder).origin
-        return Release(ChartReference(folder=folder), origin, tuple(stack), unit)
+            unit = Unit(
+                f"{chart} + {path.removeprefix(posixpath.join(directory, ''))}", path, files
+            )
+            unit = replace(
+                unit, entry=directory or ".", values=tuple(layer.name for layer in stack)
+            )
+        origin = self._known.defaults(directory).origin
+        return Release(ChartReference(directory=directory), origin, tuple(stack), unit)
 
     def _unread_release(self, result: _Result) -> tuple[str, str, str] | None:
         """Return the file, the reason and the hint if the deployed values are not all known."""
@@ -379,25 +389,25 @@ class Units:
                 f"the values of {release.missing} are unavailable", release.missing_inputs
             )
             return release.origin.path, reason, "pass them with --values"
-        folder = release.chart.folder
+        directory = release.chart.directory
         is_conventional = release.unit.uses_defaults or release.unit.values
-        if folder is None or not is_conventional or self._selection.values:
+        if directory is None or not is_conventional or self._selection.values:
             return None
-        path = next((file.path for file in self._helmfiles if file.may_release(folder)), "")
-        hint = render_commands.helmfile(path) if path else self._known.advice(folder, [""])
-        path = path or self._unevaluated_release(release, folder)
+        path = next((file.path for file in self._helmfiles if file.may_release(directory)), "")
+        hint = render_commands.helmfile(path) if path else self._known.advice(directory, [""])
+        path = path or self._unevaluated_release(release, directory)
         if path and release.unit.uses_defaults:
             return path, _unevaluated_reason(path), hint
         path = path or self._differing_installer(result)
         if not path:
             return None
         # A notice on one of the cluster's own files is dropped once the cluster is declared.
-        own = release.unit.path if release.unit.values else posixpath.join(folder, "Chart.yaml")
+        own = release.unit.path if release.unit.values else posixpath.join(directory, "Chart.yaml")
         return own, _unevaluated_reason(path), hint
 
-    def _unevaluated_release(self, release: Release, folder: str) -> str:
+    def _unevaluated_release(self, release: Release, directory: str) -> str:
         """Return the file of an unevaluated release that may install a local chart, or ""."""
-        description = self._index.description(folder)
+        description = self._index.description(directory)
         name = description.word("name") if description else ""
         comparable = {
             installer.path
@@ -405,10 +415,10 @@ class Units:
             if release.unit.values and _installs(installer, release)
         }
         for chart, path in self._unevaluated:
-            if chart.folder == folder and path in comparable:
+            if chart.directory == directory and path in comparable:
                 continue  # `_differing_installer` compares its values with those of the release.
-            if chart.folder is not None:
-                pattern, actual = chart.folder, folder
+            if chart.directory is not None:
+                pattern, actual = chart.directory, directory
             elif chart.name and not chart_values.recognise(
                 chart.repository, chart.name, chart.version
             ):
@@ -426,11 +436,11 @@ class Units:
     def _differing_installer(self, result: _Result) -> str:
         """Return the file that installs a conventional release with another result, or ""."""
         release = result.release
-        folder = release.chart.folder or ""
+        directory = release.chart.directory or ""
         switches = release.layers[: len(release.unit.enabled_by)]
         relevant = (item for item in self._output.installers if _installs(item, release))
         for number, installer in enumerate(relevant):
-            layers = (*switches, *installer.layers(release.layers, folder, self._files))
+            layers = (*switches, *installer.layers(release.layers, directory, self._files))
             installed = replace(release, layers=layers)
             if number == _MAX_INSTALLERS or any(layer.values is None for layer in layers):
                 return installer.path
@@ -442,31 +452,31 @@ class Units:
                 return installer.path
         return ""
 
-    def _add_chart(self, folder: str, declared: Sequence[Release]) -> None:
+    def _add_chart(self, directory: str, declared: Sequence[Release]) -> None:
         room = MAX_RELEASES
         try:
-            for result in self._if_enabled(folder, self._results(folder, declared)):
+            for result in self._if_enabled(directory, self._results(directory, declared)):
                 if room:
                     self._add(result._replace(known=result.known[:room]))
                 room -= len(result.known) or 1
                 if room < 0:
-                    self._report(posixpath.join(folder, "Chart.yaml"), _TOO_MANY)
+                    self._report(posixpath.join(directory, "Chart.yaml"), _TOO_MANY)
                     break
             if declared:
-                self._report_unevaluated(folder)
+                self._report_unevaluated(directory)
         except BudgetExceeded as problem:
-            self._report(folder, f"this chart {problem}; {self._known.advice(folder)}")
+            self._report(directory, f"this chart {problem}; {self._known.advice(directory)}")
 
-    def _report_unevaluated(self, folder: str) -> None:
-        if not any(known_dependencies.broker_sources(folder, self._index)):
+    def _report_unevaluated(self, directory: str) -> None:
+        if not any(known_dependencies.broker_sources(directory, self._index)):
             return
         for chart, path in self._unevaluated:
-            if chart.folder == folder and "/templates/" not in f"/{path}":
+            if chart.directory == directory and "/templates/" not in f"/{path}":
                 self._report(
-                    path, f"{_unevaluated_reason(path)}; {self._known.advice(folder, [''])}"
+                    path, f"{_unevaluated_reason(path)}; {self._known.advice(directory, [''])}"
                 )
 
-    def _if_enabled(self, folder: str, results: Iterator[_Result]) -> Iterator[_Result]:
+    def _if_enabled(self, directory: str, results: Iterator[_Result]) -> Iterator[_Result]:
         """Yield the results; if none has brokers, with Kafka enabled where only defaults forbid."""
         without_brokers: list[_Result] = []
         for result in islice(results, MAX_RELEASES + 1):
@@ -474,94 +484,95 @@ class Units:
                 yield from chain(without_brokers, [result], results)
                 return
             without_brokers.append(result)
-        defaults = self._known.defaults(folder)
+        defaults = self._known.defaults(directory)
         final: list[_Result] = []
         for result in without_brokers:
             variants = known_dependencies.switched_on(result.release, defaults, self._index)
             enabled = map(self._evaluate, islice(variants, _MAX_SWITCHES))
             final.append(next((variant for variant in enabled if variant.has_brokers), result))
         if final and not any(result.has_brokers or result.problems for result in final):
-            self._record_without_brokers(folder, final)
+            self._record_without_brokers(directory, final)
         yield from final
 
-    def _record_without_brokers(self, folder: str, results: Sequence[_Result]) -> None:
-        source = next(known_dependencies.broker_sources(folder, self._index), "")
-        chart = posixpath.join(folder, "Chart.yaml")
-        is_unknown_chart = source == chart and folder not in self._known.switched_off
+    def _record_without_brokers(self, directory: str, results: Sequence[_Result]) -> None:
+        source = next(known_dependencies.broker_sources(directory, self._index), "")
+        chart = posixpath.join(directory, "Chart.yaml")
+        is_unknown_chart = source == chart and directory not in self._known.switched_off
         if not source or is_unknown_chart or ".tgz/" in source:  # these have their own notices
             return
         # Brokers that the values of a deployment switch off are known not to be deployed.
         uses_defaults = any(result.release.unit.uses_defaults for result in results)
         is_unknown = uses_defaults or any(map(self._unread_release, results))
-        advice = self._known.advice(folder, [""])
+        advice = self._known.advice(directory, [""])
         message = f"{_NO_BROKERS}; pass others with --values, or {advice}"
         kind = "unreadable" if is_unknown else "skipped"
         self._output.without_brokers[chart] = Notice(kind, source, 0, message)
 
-    def _results(self, folder: str, declared: Sequence[Release]) -> Iterator[_Result]:
-        defaults, own = self._known.defaults(folder), self._known.files(folder)
-        keys = {*defaults.entries, *(item.key for item in self._index.dependencies(folder))}
-        stacks = self._values_files.stacks(folder, defaults, keys)
+    def _results(self, directory: str, declared: Sequence[Release]) -> Iterator[_Result]:
+        defaults, own = self._known.defaults(directory), self._known.files(directory)
+        keys = {*defaults.entries, *(item.key for item in self._index.dependencies(directory))}
+        stacks = self._values_files.stacks(directory, defaults, keys)
         used = {path for release in declared for path in release.unit.files[1:]}
         self._output.values_files.update(used, *map(releases.layer_files, stacks))
-        is_dependency = folder in self._known.enabled or any(
-            path.startswith(posixpath.join(folder, "templates/")) for path in self._installed
+        is_dependency = directory in self._known.enabled or any(
+            path.startswith(posixpath.join(directory, "templates/")) for path in self._installed
         )
         chosen = [
             replace(release, unit=replace(release.unit, files=(*release.unit.files, *own)))
             for release in declared
         ]
-        if self._selection.values or (folder or ".") in self._files.declared.paths:
+        if self._selection.values or (directory or ".") in self._files.declared.paths:
             self._output.values_files.update(self._selection.values)
             if self._files.declared.variables or self._files.declared.var_files:
-                self._report(folder, "a chart takes no variables; declare files in `values`")
+                self._report(directory, "a chart takes no variables; declare files in `values`")
             supplied = [releases.load_layer(path, self._files) for path in self._selection.values]
-            chosen = [] if is_dependency else [self._release(folder, supplied)]
+            chosen = [] if is_dependency else [self._release(directory, supplied)]
         elif declared or is_dependency:
             chosen += [
-                self._release(folder, stack)
+                self._release(directory, stack)
                 for stack in stacks
-                if stack[-1].name not in used and _is_undeclared(stack[-1].name, folder, declared)
+                if stack[-1].name not in used
+                and _is_undeclared(stack[-1].name, directory, declared)
             ]
         else:
-            yield from self._by_convention(folder, stacks)
+            yield from self._by_convention(directory, stacks)
         yield from map(self._evaluate, filter(self._is_selected, chosen))
 
-    def _by_convention(self, folder: str, stacks: list[tuple[Layer, ...]]) -> Iterator[_Result]:
+    def _by_convention(self, directory: str, stacks: list[tuple[Layer, ...]]) -> Iterator[_Result]:
         """Yield a release for each values file, and the defaults if none may be for production.
 
         The file of an optional feature is a release only if it changes Kafka.
         """
-        evaluate = cache(lambda stack: self._evaluate(self._release(folder, stack)))
+        evaluate = cache(lambda stack: self._evaluate(self._release(directory, stack)))
         needs_defaults = True
         for stack in stacks:
-            if not self._is_selected(self._release(folder, stack)):
+            if not self._is_selected(self._release(directory, stack)):
                 continue
             path, result = stack[-1].name, evaluate(stack)
             is_example = releases.is_example(path) and path not in self._selection.paths
             if is_example and not result.has_brokers and evaluate(()).has_brokers:
                 continue
             is_deployment = path in self._selection.paths or releases.names_deployment(
-                stack, folder
+                stack, directory
             )
             if is_deployment or result.fingerprint() != evaluate(stack[:-1]).fingerprint():
-                environment = _environment(path, folder)
+                environment = _environment(path, directory)
                 may_be_production = environment == "production" or (
                     not environment and result.fingerprint()
                 )
                 if may_be_production and (result.has_brokers or not is_example):
                     needs_defaults = False
                 yield result
-        if needs_defaults and self._is_selected(self._release(folder, ())):
+        if needs_defaults and self._is_selected(self._release(directory, ())):
             yield evaluate(())
 
     def _evaluate(self, release: Release) -> _Result:
-        folder, files = release.chart.folder or "", self._files
+        directory, files = release.chart.directory or "", self._files
         problems: list[tuple[str, str]] = []
-        rendered = RenderedChart(folder, {}, frozenset(), frozenset())
-        if self._has_server(folder) or self._known.has_alert_templates(folder):
+        rendered = RenderedChart(directory, {}, frozenset(), frozenset())
+        if self._has_server(directory) or self._known.has_alert_templates(directory):
             rendered = local_charts.render(
-                folder,
+                directory,
                 files.read,
                 files.below,
                 lambda path, reason: problems.append((path, reason)),
@@ -569,7 +580,7 @@ class Units:
                 release.name,
                 release.namespace,
             )
-        known = self._known.installed(folder, release.values, rendered, Budget())
+        known = self._known.installed(directory, release.values, rendered, Budget())
         return _Result(release, rendered, list(islice(known, MAX_RELEASES + 1)), problems)
 
     def _add(self, result: _Result) -> None:
@@ -578,12 +589,12 @@ class Units:
         unread = None if known and release.missing else self._unread_release(result)
         self._add_clusters(release, known, unread[1] if unread and release.layers else "")
         for path, reason in problems:
-            advice = release.advice(self._known.prerequisites(chart.folder))
+            advice = release.advice(self._known.prerequisites(chart.directory))
             self._report(path, f"{reason}; pass its values with --values, or {advice}")
             self._output.unread[release.unit] = UnreadInput(f"{path} is not fully rendered", advice)
         if unread and result.fingerprint():
             path, reason, hint = unread
-            defaults = {*self._index.below(chart.folder), *chart.templates}
+            defaults = {*self._index.below(chart.directory), *chart.templates}
             defaults.difference_update(releases.layer_files(release.layers))
             sources = filter(None, map(self._index.read, chart.texts))
             defaults.difference_update(text.path for text in sources if "{{" not in text.content)
@@ -604,7 +615,7 @@ class Units:
             self._output.defaults.update(dict.fromkeys(chart.texts, release.unit))
         # The manifests are claimed together, because a Service alone may not mention Kafka.
         everything = "\n".join(text.content for text in chart.texts.values())
-        readers = self._claims(f"{chart.folder}/templates/all.yaml", everything.encode())
+        readers = self._claims(f"{chart.directory}/templates/all.yaml", everything.encode())
         claimed = list(product(readers, chart.texts.values()))
         unrendered = list(self._unrendered_manifests(chart))
         configures_brokers = any(_configures_brokers(text) for _, text in (*claimed, *unrendered))
@@ -616,7 +627,7 @@ class Units:
             if reader == workloads.NAME and text.path in replaced:
                 continue
             if not self._selection.excluded.ignores(text.path):
-                file = SourceFile(text.path, text, True, chart.folder, unit, release.unit)
+                file = SourceFile(text.path, text, True, chart.directory, unit, release.unit)
                 self._output.manifests.append((reader, file))
 
     def _unrendered_manifests(self, chart: RenderedChart) -> Iterator[tuple[str, Text]]:
@@ -646,23 +657,26 @@ def _unevaluated_reason(path: str) -> str:
 
 def _installs(installer: Installer, release: Release) -> bool:
     """Return whether an installer may create the deployment that a conventional release models."""
-    folder = release.chart.folder or ""
+    directory = release.chart.directory or ""
     if release.unit.values:
-        return installer.passes(release.unit.path, folder)
+        return installer.passes(release.unit.path, directory)
     # The defaults stand for production, and most commands beside a chart only test it.
     word = environment_word(
         " ".join(("", installer.path, *installer.files, *sorted(installer.words)))
     )
-    return environment_of(word) == "production" and installer.mentions(folder)
+    return environment_of(word) == "production" and installer.mentions(directory)
 
 
-def _environment(path: str, folder: str) -> str:
-    if word := environment_word(path.removeprefix(posixpath.join(folder, ""))):
+def _environment(path: str, directory: str) -> str:
+    if word := environment_word(path.removeprefix(posixpath.join(directory, ""))):
         return environment_of(word)
-    return "development" if is_for_ci(path, folder) else ""
+    return "development" if is_for_ci(path, directory) else ""
 
 
-def _is_undeclared(path: str, folder: str, declared: Sequence[Release]) -> bool:
+def _is_undeclared(path: str, directory: str, declared: Sequence[Release]) -> bool:
     """Return whether a values file is for a kind of environment that no release deploys."""
     names = (release.unit.environment or release.unit.path for release in declared)
-    return _environment(path, folder) not in {"", *(_environment(name, folder) for name in names)}
+    return _environment(path, directory) not in {
+        "",
+        *(_environment(name, directory) for name in names),
+    }

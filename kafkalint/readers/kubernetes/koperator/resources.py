@@ -25,8 +25,8 @@ _RELEASE = regex(r"(?<!\d)(?:\d\.\d+-)?(\d+\.\d+)\.\d+\Z")
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build a cluster for each `KafkaCluster` resource."""
     reading = Reading()
-    by_folder = objects.read_operator_resources(files, reading, _GROUP)
-    resources = (resource for together in by_folder.values() for resource in together)
+    by_directory = objects.read_operator_resources(files, reading, _GROUP)
+    resources = (resource for together in by_directory.values() for resource in together)
     reading.clusters.extend(
         _cluster(resource)
         for resource in resources

@@ -38,7 +38,7 @@ _FLUX_CHANGES = (
     *("namePrefix", "nameSuffix", "targetNamespace", "postBuild"),
 )
 _VARIABLE = regex(r"(?<!\$)\$\{(\w++)(?::?[=-]([^${}]*+))?\}")
-_MAX_FOLDERS = 1000
+_MAX_DIRECTORIES = 1000
 
 
 def is_remote(name: str) -> bool:
@@ -48,15 +48,15 @@ def is_remote(name: str) -> bool:
 
 @dataclass(frozen=True, eq=False)
 class Kustomization:
-    """A kustomization whose paths are relative to `folder`; `error` says why it is unreadable."""
+    """A kustomization with paths relative to `directory`; `error` says why it is unreadable."""
 
-    folder: str
+    directory: str
     root: Mapping
     error: InputError | None = None
 
     def resolve(self, name: str) -> str:
         """Return the path of a file or directory that it names."""
-        return posixpath.normpath(posixpath.join(self.folder, name))
+        return posixpath.normpath(posixpath.join(self.directory, name))
 
     @cached_property
     def includes(self) -> list[str]:
@@ -86,7 +86,7 @@ class Loader:
         self.kustomization = cache(self._kustomization)
         self.documents = cache(self._documents)
         self.bases = cache(self._bases)
-        self._files = cache(lambda folder: frozenset(workspace.list(folder)))
+        self._files = cache(lambda directory: frozenset(workspace.list(directory)))
 
     def is_file(self, path: str) -> bool:
         """Return whether a path is a file, without the notice that reading it may cause."""
@@ -104,21 +104,21 @@ class Loader:
     def _bases(self, kustomization: Kustomization) -> list[Kustomization]:
         return [*filter(None, map(self.kustomization, kustomization.includes))]
 
-    def _kustomization(self, folder: str) -> Kustomization | None:
-        paths = () if self.is_file(folder) else self.workspace.list(folder)
+    def _kustomization(self, directory: str) -> Kustomization | None:
+        paths = () if self.is_file(directory) else self.workspace.list(directory)
         path = next(filter(is_kustomization, paths), None)
         if path is None:
             return None
         empty = Mapping(path, Span(1, 1, 1, 1))
         try:
             roots = (root for root in self.documents(path) if isinstance(root, Mapping))
-            return Kustomization(folder, next(roots, empty))
+            return Kustomization(directory, next(roots, empty))
         except InputError as error:
             # Its bases still show whether it deploys Kafka.
             text = read_or_none(self.workspace, path)
             names = _PARENT_PATH.findall(text.content) if text else []
             bases = sequence(empty, (string(name, empty) for name in names))
-            return Kustomization(folder, with_field(empty, "resources", bases), error)
+            return Kustomization(directory, with_field(empty, "resources", bases), error)
 
     def _documents(self, path: str) -> list[Node]:
         text = self.workspace.read(path)
@@ -144,25 +144,25 @@ def read_flux(document: Node, loader: Loader) -> Kustomization | None:
     for parent in reversed(PurePosixPath(spec.path).parents):
         if parent.is_absolute() and not parent.is_relative_to(repository):
             continue
-        folder = posixpath.normpath(parent / path)
-        if names := [posixpath.relpath(name, folder) for name in _contents(folder, loader)]:
+        directory = posixpath.normpath(parent / path)
+        if names := [posixpath.relpath(name, directory) for name in _contents(directory, loader)]:
             root = mapping(spec, filter(None, map(spec.entry, _FLUX_CHANGES)))
             root = with_field(root, "namespace", spec.get("targetNamespace"))
             resources = sequence(spec, (string(name, spec) for name in names))
-            return Kustomization(folder, with_field(root, "resources", resources))
+            return Kustomization(directory, with_field(root, "resources", resources))
     return None
 
 
 def _contents(top: str, loader: Loader) -> Iterator[str]:
     """Yield the manifests below a directory, and the directories that have a kustomization."""
-    folders, workspace = [top], loader.workspace
-    for folder in folders:
-        if loader.kustomization(folder):
-            yield folder
+    directories, workspace = [top], loader.workspace
+    for directory in directories:
+        if loader.kustomization(directory):
+            yield directory
             continue
-        yield from (path for path in workspace.list(folder) if path.endswith((".yaml", ".yml")))
-        if len(folders) < _MAX_FOLDERS:
-            folders += workspace.folders(folder)
+        yield from (path for path in workspace.list(directory) if path.endswith((".yaml", ".yml")))
+        if len(directories) < _MAX_DIRECTORIES:
+            directories += workspace.directories(directory)
 
 
 def substitute_variables(build: Build, post_build: Mapping) -> None:

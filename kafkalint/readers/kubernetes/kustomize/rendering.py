@@ -26,16 +26,16 @@ def render(
     """Build the overlays that concern Kafka."""
     notices: list[Notice] = []
     around = {
-        str(folder)
+        str(directory)
         for path in discovered.named_files
-        for folder in PurePosixPath(path).parents[:PATCH_DEPTH]
+        for directory in PurePosixPath(path).parents[:PATCH_DEPTH]
     }
     paths = [file.path for file in discovered.files]
-    paths += [path for folder in around for path in workspace.list(folder)]
+    paths += [path for directory in around for path in workspace.list(directory)]
     has_flux = any(FLUX_API.encode() in file.content for file in discovered.files)
     kustomizations = {*filter(is_kustomization, paths)}
-    folders = {*map(posixpath.dirname, kustomizations)}
-    beside = (file for file in discovered.files if posixpath.dirname(file.path) in folders)
+    directories = {*map(posixpath.dirname, kustomizations)}
+    beside = (file for file in discovered.files if posixpath.dirname(file.path) in directories)
     has_kafka_beside = any(b"kafka" in file.content for file in beside)
     overlays = Overlays(notices=notices)
     with crashes.contained(notices, "finding the Kustomize overlays"):
@@ -48,8 +48,10 @@ def render(
 
 def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:
     """Search the possible inputs without parsing: any word of a kustomization may be a path."""
-    entries = cache(lambda folder: {*workspace.list(folder), *workspace.folders(folder)})
-    has_plain_names = cache(lambda folder: all(map(_PATH.fullmatch, entries(folder))))
+    entries = cache(
+        lambda directory: {*workspace.list(directory), *workspace.directories(directory)}
+    )
+    has_plain_names = cache(lambda directory: all(map(_PATH.fullmatch, entries(directory))))
     pending, seen = sorted(kustomizations), set(kustomizations)
     for path in pending:
         text = read_or_none(workspace, path)

@@ -58,7 +58,7 @@ def build_all(discovered: Discovery, selection: Selection, workspace: Workspace)
     loader, steps = Loader(workspace), _MAX_STEPS
     named = discovered.named_files | {file.path for file in discovered.files if file.named}
     tops = _find_entry_points(discovered, loader)
-    folders = Counter(top.folder for top in tops)
+    directories = Counter(top.directory for top in tops)
     for top in tops:
         texts = _inputs(top, loader)
         if excluded.ignores(top.root.path) or not any(map(mentions_kafka, texts)):
@@ -70,7 +70,7 @@ def build_all(discovered: Discovery, selection: Selection, workspace: Workspace)
             continue
         build.budget.steps = allowed = min(build.budget.steps, steps)
         with crashes.contained(notices, "building it", top.root.path):
-            manifests = _build(top, loader, build, folders[top.folder] > 1)
+            manifests = _build(top, loader, build, directories[top.directory] > 1)
             replaced.update(_replaced(top, texts, build, loader))
             built += [
                 (reader, file._replace(named=not named.isdisjoint((file.path, *unit.files))))
@@ -96,10 +96,10 @@ def _omitted(
     """Yield the files beside a kustomization that no kustomization uses."""
     layers = {layer for top in tops for layer in loader.closure(top)}
     used = {path for layer in layers for path in (*layer.files, *layer.includes)}
-    folders = {x.folder for x in layers if x.includes and not x.error}
+    directories = {x.directory for x in layers if x.includes and not x.error}
     for file in discovered.files:
         is_unused = file.path not in used and file.path not in discovered.named_files
-        if is_unused and (posixpath.dirname(file.path) or ".") in folders:
+        if is_unused and (posixpath.dirname(file.path) or ".") in directories:
             yield file
 
 
@@ -142,7 +142,7 @@ def _replaced(
 
 
 def _build(
-    top: Kustomization, loader: Loader, build: Build, shares_folder: bool
+    top: Kustomization, loader: Loader, build: Build, shares_directory: bool
 ) -> list[tuple[str, SourceFile]]:
     """Return the built manifests with their readers; a failure becomes the only gap."""
     try:
@@ -157,13 +157,13 @@ def _build(
         return []
     path = top.root.path
     is_flux = not is_kustomization(path)
-    own = path if is_flux and shares_folder else top.folder
+    own = path if is_flux and shares_directory else top.directory
     inputs = (text.path for text in _inputs(top, loader) if text.path != path)
     unit = Unit(
-        name=f"{top.folder} + {path}" if is_flux else top.folder,
+        name=f"{top.directory} + {path}" if is_flux else top.directory,
         path=own,
         files=(path, *sorted({file for _, _, files in claimed for file in files} - {path})),
-        uses_defaults=not is_flux and not _BASES.isdisjoint(top.folder.split("/")),
+        uses_defaults=not is_flux and not _BASES.isdisjoint(top.directory.split("/")),
         inherited=tuple(file for file in inputs if posixpath.relpath(file, own).startswith("../")),
     )
     return [(reader, SourceFile(text.path, text, unit=unit)) for reader, text, _ in claimed]
@@ -214,7 +214,7 @@ def _outline(node: tree_node.Node, key: str, budget: Budget) -> Iterator[str]:
 def _notices(top: Kustomization, build: Build, texts: Sequence[Text]) -> Iterator[Notice]:
     path = top.root.path
     has_charts = "helmCharts" in top.root or any(item.word("name") for item in build.unread)
-    advice = render_commands.kustomize(top.folder, has_charts)
+    advice = render_commands.kustomize(top.directory, has_charts)
     if build.gaps and any(_DEPLOYMENT.search(text.plain) for text in texts):
         gap = build.gaps[0]
         place = "" if gap.path in ("", path) else f" ({gap.path}:{gap.line})"
@@ -241,17 +241,17 @@ def _is_for_brokers(change: tree_node.Node) -> bool:
 
 def _find_entry_points(discovered: Discovery, loader: Loader) -> list[Kustomization]:
     """Return the kustomizations at or around the discovered files that are entry points."""
-    folders = {
+    directories = {
         posixpath.dirname(file.path) or "."
         for file in discovered.files
         if is_kustomization(file.path)
     }
-    folders.update(_owning_folders(discovered, loader))
-    local = [*filter(None, map(loader.kustomization, sorted(folders)))]
+    directories.update(_owning_directories(discovered, loader))
+    local = [*filter(None, map(loader.kustomization, sorted(directories)))]
     by_flux = [*_flux_kustomizations(discovered, local, loader)]
     overlays = [item for item in by_flux if not _only_lists(item)]
-    applied = {item.folder for item in by_flux if _only_lists(item)}
-    applied |= {*loader.workspace.declared.paths} - {item.folder for item in overlays}
+    applied = {item.directory for item in by_flux if _only_lists(item)}
+    applied |= {*loader.workspace.declared.paths} - {item.directory for item in overlays}
     candidates = [item for item in local if not _lists_environments(item, loader)]
     reached = {item: set(loader.closure(item)) for item in (*candidates, *overlays)}
     used = {
@@ -261,15 +261,15 @@ def _find_entry_points(discovered: Discovery, loader: Loader) -> list[Kustomizat
         if user not in reached.get(base, ())  # a cycle is built, and so reported
         if user in overlays or not _is_other_environment(base, user)
     }
-    return [item for item in candidates if item not in used or item.folder in applied] + overlays
+    return [item for item in candidates if item not in used or item.directory in applied] + overlays
 
 
-def _owning_folders(discovered: Discovery, loader: Loader) -> Iterator[str]:
+def _owning_directories(discovered: Discovery, loader: Loader) -> Iterator[str]:
     for path in discovered.named_files:
-        for folder in map(str, PurePosixPath(path).parents[:PATCH_DEPTH]):
-            owner = loader.kustomization(folder)
+        for directory in map(str, PurePosixPath(path).parents[:PATCH_DEPTH]):
+            owner = loader.kustomization(directory)
             if owner and (path in owner.files or path in owner.includes):
-                yield folder
+                yield directory
 
 
 def _flux_kustomizations(
@@ -294,7 +294,9 @@ def _only_lists(kustomization: Kustomization) -> bool:
 
 def _environment(kustomization: Kustomization, other: Kustomization) -> str:
     """Return the environment in the part of a directory's path that the other does not share."""
-    word = environment_word(posixpath.relpath(kustomization.folder, other.folder).lstrip("./"))
+    word = environment_word(
+        posixpath.relpath(kustomization.directory, other.directory).lstrip("./")
+    )
     return environment_of(word)
 
 
@@ -307,7 +309,7 @@ def _lists_environments(kustomization: Kustomization, loader: Loader) -> bool:
 def _is_other_environment(base: Kustomization, user: Kustomization) -> bool:
     """Return whether a base is also deployed, as production is if staging is derived from it."""
     own = _environment(base, user)
-    if not own or "base" in posixpath.basename(base.folder):
+    if not own or "base" in posixpath.basename(base.directory):
         return False
-    are_siblings = posixpath.dirname(base.folder) == posixpath.dirname(user.folder)
+    are_siblings = posixpath.dirname(base.directory) == posixpath.dirname(user.directory)
     return are_siblings or (own == "production" and _environment(user, base) not in ("", own))

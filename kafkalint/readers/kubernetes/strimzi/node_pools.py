@@ -219,7 +219,7 @@ def _directories(software: str, storage: Field) -> Iterator[DirectorySpec]:
         return
     for volume in volumes(storage):
         number = "" if volume is storage else f"-{volume.get('id').text().or_else('0')}"
-        folder = "/kafka-log" if software == "kafka" else ""
+        directory = "/kafka-log" if software == "kafka" else ""
         kind, is_deleted = volume.get("type").text(), volume.get("deleteClaim").boolean()
         kept_by = kind.map(KEPT_BY.get)
         if kind.is_known and kept_by.data is None:
@@ -227,7 +227,7 @@ def _directories(software: str, storage: Field) -> Iterator[DirectorySpec]:
         if is_deleted.is_absent:
             is_deleted = supplied(False, volume.place, defaults_to("Strimzi", "deleteClaim: false"))
         yield DirectorySpec(
-            f"/var/lib/{software}/data{number}{folder}",
+            f"/var/lib/{software}/data{number}{directory}",
             volume.place,
             kept_by,
             _capacity(volume),

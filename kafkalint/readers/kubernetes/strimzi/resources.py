@@ -66,8 +66,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     installers: dict[Hashable, list[KubernetesObject]] = {}
     for scope, group in _by_scope(files).items():
         manifests = [file for file in group if not file.path.endswith(".tf")]
-        by_folder = read_operator_resources(manifests, reading, GROUP, kinds)
-        objects[scope] = [resource for folder in by_folder.values() for resource in folder]
+        by_directory = read_operator_resources(manifests, reading, GROUP, kinds)
+        objects[scope] = [resource for directory in by_directory.values() for resource in directory]
         installers[scope] = operator_releases.find_installers(objects[scope], group, workspace)
     everything = [resource for resources in objects.values() for resource in resources]
     all_installers = [installer for own in installers.values() for installer in own]

@@ -43,11 +43,11 @@ _OTHER_USERS = regex(r"(?i)clickhouse|solr|hbase|hadoop|druid|pinot|pulsar|nifi|
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the clusters that the manifests run, with notices for skipped input."""
     reading = Reading()
-    folders: dict[str, list[SourceFile]] = {}
+    directories: dict[str, list[SourceFile]] = {}
     for file in files:
-        folders.setdefault(file.folder, []).append(file)
+        directories.setdefault(file.directory, []).append(file)
     running = []
-    for together in folders.values():
+    for together in directories.values():
         if any(map(may_run_server, together)):
             if _serve_others(together, workspace):
                 message = "ZooKeeper serves programs other than Kafka: not checked"

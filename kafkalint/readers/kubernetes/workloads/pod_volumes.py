@@ -152,14 +152,14 @@ def _copies(
     volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
     for container in _other_containers(owner, pod):
         mounts = container.get("volumeMounts").items()
-        folders = {x.get("name").word: x.get("mountPath").word.rstrip("/") for x in mounts}
-        if volume not in folders:
+        directories = {x.get("name").word: x.get("mountPath").word.rstrip("/") for x in mounts}
+        if volume not in directories:
             continue
         held = PodFiles()
-        for name in folders.keys() & volumes.keys():
+        for name in directories.keys() & volumes.keys():
             _add_files(held, name, volumes[name], pod, resources)
         named = ((source.split("/", 1), entry) for source, entry in held.entries.items())
-        at = {f"{folders[name]}/{inside}": entry for (name, inside), entry in named}
+        at = {f"{directories[name]}/{inside}": entry for (name, inside), entry in named}
         script = "\n".join(word.text for _, word in command_words(container))
         if path:
             script = "\n".join([script, *(entry.text.content for entry in at.values())])
@@ -173,13 +173,13 @@ def _copies(
         script = pod_environment.Shell(_literals(container, pod), pod.name).run(script)
         for target in copy_targets(script, texts):
             text = copied_file(script, target, texts.get)
-            if text is not None and target.startswith(f"{folders[volume]}/"):
-                relative = target.removeprefix(folders[volume])
+            if text is not None and target.startswith(f"{directories[volume]}/"):
+                relative = target.removeprefix(directories[volume])
                 copies[volume + relative] = DataEntry(text, Value(text.content))
                 is_extended |= is_appended_to(script, target)
         for present, other in created_links(script):
-            if copy := copies.get(present.replace(folders[volume], volume, 1)):
-                copies[other.replace(folders[volume], volume, 1)] = copy
+            if copy := copies.get(present.replace(directories[volume], volume, 1)):
+                copies[other.replace(directories[volume], volume, 1)] = copy
     return copies, is_extended
 
 
@@ -198,7 +198,7 @@ def _kind(volume: Field, name: str, pod: Pod) -> tuple[str, Value[str], Value[st
     nothing, place = known("", volume.place), volume.place
     scratch, host = volume.get("emptyDir"), volume.get("hostPath", "path")
     if volume.is_open or any(kind.is_open for _, kind in volume.entries()):
-        # a template or an overlay chooses between a claim and an empty folder
+        # a template or an overlay chooses between a claim and an empty directory
         return "volume", unknown("a template decides about the volume", place), absent()
     if isinstance(scratch.node, Scalar) and placeholder(scratch.node.text):
         return "volume", unknown(f"{scratch.node.text} decides about the volume", place), absent()

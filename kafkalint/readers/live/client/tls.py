@@ -80,12 +80,12 @@ def _authorities(properties: Properties) -> str | None:
     if not location or location in _SYSTEM:
         return None
     if Path(location).is_dir():
-        return _folder(properties, location)
+        return _directory(properties, location)
     return _from_file(properties, "ssl.ca.location", lambda path: trusted_certificates(path, None))
 
 
-def _folder(properties: Properties, location: str) -> str:
-    """Return all certificates in a folder, as OpenSSL's `-CApath`."""
+def _directory(properties: Properties, location: str) -> str:
+    """Return all certificates in a directory, as OpenSSL's `-CApath`."""
     certificates = []
     for path in sorted(Path(location).iterdir()):
         try:
@@ -167,7 +167,7 @@ def _from_file(properties: Properties, key: str, read: Callable[[str], T]) -> T:
         beside = Path(properties.file).parent / path
         with suppress(OSError):  # a key pasted as the path exceeds the file name limit
             if not Path(path).exists() and properties.file and beside.exists():
-                remedy = f"Relative paths start at the current folder. Did you mean {beside}?"
+                remedy = f"Relative paths start at the current directory. Did you mean {beside}?"
         raise properties.problem(key, f"{path}: {problem.message}", remedy) from None
 
 

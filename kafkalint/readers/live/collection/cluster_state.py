@@ -268,6 +268,8 @@ def _log_dir(answer: Any, has_disk_sizes: bool) -> LogDir:
     }
     largest = {*nlargest(LARGEST_REPLICAS, sizes, key=sizes.__getitem__)}
     kept = {
-        folder: size for folder, size in sizes.items() if folder in largest or folder[:2] == "__"
+        directory: size
+        for directory, size in sizes.items()
+        if directory in largest or directory[:2] == "__"
     }
     return LogDir(answer.log_dir, name, total, usable, sum(sizes.values()), len(sizes), kept)

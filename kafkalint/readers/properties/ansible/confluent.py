@@ -123,15 +123,17 @@ def server_files(site: Site) -> Iterator[tuple[str, PropertyFile]]:
 
 def _copied_variables(site: Site, kind: str) -> dict[str, Node]:
     """Return the `defaults` or `vars` of the project's copy of the collection, if it has one."""
-    roots = dirname(site.inventory.path), site.project.folder
-    folders = (join(root, copy, "roles/variables", kind) for root in roots for copy in _COPIES)
-    layers = (x for folder in folders for x in site.project.tasks.variable_set(folder, "main"))
+    roots = dirname(site.inventory.path), site.project.directory
+    directories = (join(root, copy, "roles/variables", kind) for root in roots for copy in _COPIES)
+    layers = (
+        x for directory in directories for x in site.project.tasks.variable_set(directory, "main")
+    )
     return next(layers, {})
 
 
 class _Server(Host):
     def __init__(self, site: Site, name: str, group: str) -> None:
-        super().__init__(site, name, site.project.folder or dirname(site.inventory.path))
+        super().__init__(site, name, site.project.directory or dirname(site.inventory.path))
         self._group = group
         self._copied = _copied_variables(site, "defaults")
         self._file = PropertyFile(site.inventory.path, site.inventory.hosts[name].origin)

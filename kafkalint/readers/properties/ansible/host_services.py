@@ -20,14 +20,14 @@ from kafkalint.readers.properties.ansible.hosts import Host, Site
 from kafkalint.readers.properties.ansible.installation import Installation, source_paths
 from kafkalint.readers.properties.ansible.inventory import Play, Projects
 from kafkalint.readers.properties.ansible.role_variables import RoleVariables
-from kafkalint.readers.properties.ansible.tasks import SOURCE_FOLDERS, Step, Tasks, words
+from kafkalint.readers.properties.ansible.tasks import SOURCE_DIRECTORIES, Step, Tasks, words
 from kafkalint.readers.properties.ansible.variables import Variables
 from kafkalint.readers.properties.brokers.host_files import ROLE, HostFiles
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.file_grouping import Member
 from kafkalint.syntax.tree_node import Node
 
-_SOURCE_FOLDER = regex(r"(?:^|/)(?:files|templates)/")
+_SOURCE_DIRECTORY = regex(r"(?:^|/)(?:files|templates)/")
 _MAY_BE_ONE_HOST = regex(r"\{\{|\[-?\d+\]")
 
 
@@ -91,8 +91,8 @@ class RoleServices:
 
     def _installation(self, file: PropertyFile) -> Installation | None:
         """Run the plays for the hosts that get a file, or else its role; None if neither has it."""
-        source_folder = _SOURCE_FOLDER.search(file.path)
-        if source_folder is None and not file.path.endswith(".j2"):
+        source_directory = _SOURCE_DIRECTORY.search(file.path)
+        if source_directory is None and not file.path.endswith(".j2"):
             return None
         project = self._projects.around(file.path)
         tasks = project.tasks
@@ -104,7 +104,7 @@ class RoleServices:
                 installation.run(play.node, self._with_variables(_steps(play)))
         if patterns:
             return installation
-        steps = [*tasks.of_role(file.path[: source_folder.start()])] if source_folder else []
+        steps = [*tasks.of_role(file.path[: source_directory.start()])] if source_directory else []
         if not self._locate(file, tasks, steps):
             return None
         installation.run(None, self._with_variables(steps))
@@ -112,7 +112,7 @@ class RoleServices:
 
     def _locate(self, file: PropertyFile, tasks: Tasks, steps: Iterable[Step]) -> bool:
         """Record the destination and handlers of a file, and return whether a step installs it."""
-        installing = (step for step in steps if step.action in SOURCE_FOLDERS)
+        installing = (step for step in steps if step.action in SOURCE_DIRECTORIES)
         for step, variables in self._with_variables(installing):
             for local, _ in step.passes(variables):
                 if file.path in source_paths(tasks, step, variables, local):
@@ -123,7 +123,7 @@ class RoleServices:
 
     def _with_variables(self, steps: Iterable[Step]) -> Iterator[tuple[Step, Variables]]:
         for step in steps:
-            yield step, self._variables(step.folders[0])
+            yield step, self._variables(step.directories[0])
 
     def _role_variables(self, role: str) -> Variables:
         variables = RoleVariables(join(role, "templates/*.j2"), self._workspace)

@@ -43,10 +43,10 @@ class Site:
     budget: Budget = field(default_factory=Budget)
     files: dict[str, None] = field(default_factory=dict)
 
-    def layers(self, host: str, playbook_folder: str) -> list[Layer]:
+    def layers(self, host: str, playbook_directory: str) -> list[Layer]:
         """Return the inventory variables of a host by rising precedence."""
         inventory, load = self.inventory, self.project.tasks.variable_set
-        roots = dict.fromkeys((dirname(inventory.path), playbook_folder))
+        roots = dict.fromkeys((dirname(inventory.path), playbook_directory))
         groups = inventory.groups_of(host) or ["all"]
 
         def files(kind: str, names: Sequence[str]) -> list[Layer]:
@@ -71,11 +71,11 @@ class Host(Variables):
 
     is_complete = True
 
-    def __init__(self, site: Site, name: str, folder: str) -> None:
+    def __init__(self, site: Site, name: str, directory: str) -> None:
         super().__init__(site.project.tasks.workspace, site.budget)
-        self.site, self.name, self._folder = site, name, folder
+        self.site, self.name, self._directory = site, name, directory
         self._tasks = site.project.tasks
-        self._inventory = site.layers(name, folder)
+        self._inventory = site.layers(name, directory)
         self._layers = self._inventory
         self._parameters: Layer = {}
         self._included: list[Layer] = []
@@ -133,7 +133,7 @@ class Host(Variables):
         if name in self.facts or host not in self.site.inventory.hosts:
             raise UnresolvedError
         if host not in self._peers:
-            self._peers[host] = Host(self.site, host, self._folder)
+            self._peers[host] = Host(self.site, host, self._directory)
             self._peers[host]._peers = self._peers
         return self._peers[host].value(name).data
 
@@ -154,8 +154,10 @@ class Host(Variables):
         if self.name not in hosts:
             return
         self._play_hosts = hosts
-        roles = [*dict.fromkeys(step.folders[0] for step in play.steps if step.action == "role")]
-        start = Step(play.node, (self._folder,))
+        roles = [
+            *dict.fromkeys(step.directories[0] for step in play.steps if step.action == "role")
+        ]
+        start = Step(play.node, (self._directory,))
         layers = [definitions(node) for node in elements(play.node.get("vars"))]
         layers += [_unknown({x.word("name"): x for x in elements(play.node.get("vars_prompt"))})]
         for entry in elements(play.node.get("vars_files")):
@@ -171,7 +173,7 @@ class Host(Variables):
                 yield step
 
     def _enter(self, step: Step, roles: Sequence[str], of_play: Sequence[Layer]) -> None:
-        defaults, of_roles = self._tasks.role_layers((*roles, *reversed(step.folders[:-1])))
+        defaults, of_roles = self._tasks.role_layers((*roles, *reversed(step.directories[:-1])))
         self._layers = [*defaults, *self._inventory, *of_play, *of_roles, step.variables]
         self._layers += self._included
         self._parameters = step.parameters

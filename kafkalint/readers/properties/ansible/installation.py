@@ -15,7 +15,7 @@ from kafkalint.readers.properties.ansible.tasks import (
     COMMANDS,
     EDITS,
     SERVICE_MODULES,
-    SOURCE_FOLDERS,
+    SOURCE_DIRECTORIES,
     Step,
     Tasks,
 )
@@ -84,7 +84,7 @@ class Installation:
             for service, is_certain in _restarted_services(step, variables):
                 is_parallel = is_certain and step.is_parallel
                 self._restarts.append(_Restart(service, triggers, play if is_parallel else None))
-            if step.action in SOURCE_FOLDERS:
+            if step.action in SOURCE_DIRECTORIES:
                 self._install(step, variables, play.path if play else "")
             elif step.action in EDITS and self.files:
                 self._edit(step, variables)
@@ -177,7 +177,7 @@ def source_paths(tasks: Tasks, step: Step, variables: Variables, local: Locals) 
     if not source or step.argument("remote_src").lower() in ("yes", "true"):
         return []
     pattern = f"{source}*" if source.endswith("/") else source
-    return tasks.find(step, SOURCE_FOLDERS[step.action], pattern)
+    return tasks.find(step, SOURCE_DIRECTORIES[step.action], pattern)
 
 
 def _after_change(step: Step) -> Step:

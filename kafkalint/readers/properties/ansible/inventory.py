@@ -21,7 +21,7 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.placeholders import blank_to_fill_in
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
-from kafkalint.workspace.exclusion import skips_folder
+from kafkalint.workspace.exclusion import skips_directory
 
 _MAX_ENTRIES = 20_000
 _MAX_DEPTH = 20
@@ -33,7 +33,7 @@ _GROUP_VARIABLE = regex(r"^\s*(\w+)\s*=\s*(.*)")
 _PATTERN = regex(r"([!&]?)([^\s,:\[\]]+)(?:\[(\d{1,9})(:\d{0,9})?\])?")
 
 _MAX_LEVELS = 8
-_MAX_FOLDERS = 5_000
+_MAX_DIRECTORIES = 5_000
 _SKIPPED = ("molecule", "group_vars", "host_vars", "ansible_collections")
 _PLAY = regex(rb"(?m)^[ -]{2,6}(?:hosts|(?:ansible\.builtin\.)?import_playbook):")
 _LIST = regex(rb"(?:\s|#.*|---)*+-\s")
@@ -217,7 +217,7 @@ class Project:
     templates: frozenset[str] = frozenset()
     merges_dictionaries: bool = False
     mentions_confluent: bool = False
-    folder: str = ""  # of the outermost playbook
+    directory: str = ""  # of the outermost playbook
 
 
 class Projects:
@@ -238,36 +238,36 @@ class Projects:
 
     def inventories_near(self, path: str) -> list[str]:
         """Return the inventories below the nearest parent directory that has any."""
-        for folder in self._ancestors(path):
-            if paths := [*filter(self._is_inventory, self._below(folder))]:
+        for directory in self._ancestors(path):
+            if paths := [*filter(self._is_inventory, self._below(directory))]:
                 return paths
         return []
 
     def extra_variable_files(self, inventory: str) -> list[str]:
         """Return the YAML files in an inventory's own directory, conventionally passed with -e."""
-        folder = dirname(inventory)
-        others = [path for path in self._workspace.list(folder) if path != inventory]
-        if self._project(folder or ".") or any(map(self._is_inventory, others)):
+        directory = dirname(inventory)
+        others = [path for path in self._workspace.list(directory) if path != inventory]
+        if self._project(directory or ".") or any(map(self._is_inventory, others)):
             return []
         return [path for path in others if path.endswith((".yml", ".yaml"))]
 
     def _ancestors(self, path: str) -> Iterator[str]:
-        root, folder = self._workspace.repository(path), dirname(path) or "."
+        root, directory = self._workspace.repository(path), dirname(path) or "."
         for _ in range(_MAX_LEVELS):
-            yield folder
-            if relpath(folder, root) == ".":
+            yield directory
+            if relpath(directory, root) == ".":
                 return
-            folder = normpath(join(folder, ".."))
+            directory = normpath(join(directory, ".."))
 
     def _walk(self, root: str) -> list[str]:
-        folders, paths = [(root, 0)], list[str]()
-        for folder, depth in folders:
-            paths += self._workspace.list(folder)
-            if depth < _MAX_LEVELS and len(folders) < _MAX_FOLDERS:
-                folders += [
+        directories, paths = [(root, 0)], list[str]()
+        for directory, depth in directories:
+            paths += self._workspace.list(directory)
+            if depth < _MAX_LEVELS and len(directories) < _MAX_DIRECTORIES:
+                directories += [
                     (child, depth + 1)
-                    for child in self._workspace.folders(folder)
-                    if basename(child) not in _SKIPPED and not skips_folder(basename(child), ())
+                    for child in self._workspace.directories(directory)
+                    if basename(child) not in _SKIPPED and not skips_directory(basename(child), ())
                 ]
         return paths
 
@@ -312,8 +312,8 @@ class Projects:
             b"confluent." in content or b"name: kafka_broker" in content
             for content in playbooks.values()
         )
-        merges, folder = any(map(_MERGE.search, settings)), dirname(next(iter(playbooks)))
-        return Project(tasks, plays, templates, merges, is_confluent, folder or ".")
+        merges, directory = any(map(_MERGE.search, settings)), dirname(next(iter(playbooks)))
+        return Project(tasks, plays, templates, merges, is_confluent, directory or ".")
 
 
 def _play(node: Node, tasks: Tasks, candidates: frozenset[str]) -> Play:

@@ -46,10 +46,10 @@ class RoleVariables(Variables):
     def __init__(self, path: str, workspace: Workspace) -> None:
         super().__init__(workspace, Budget())
         self._name = PurePosixPath(path).name
-        folder = path.rpartition("/")[0]
+        directory = path.rpartition("/")[0]
         role, templates, _ = f"/{path}".rpartition("/templates/")
         self.is_ansible = bool(templates) and path.endswith(".j2")
-        self._role = role.lstrip("/") if templates else folder
+        self._role = role.lstrip("/") if templates else directory
         parent, _, last = self._role.rpartition("/")[0].rpartition("/")
         names = ("", *environment_files.PRODUCTION_NAMES)
         inventories = [f"{base}/{name}".rstrip("/") for base in _INVENTORIES for name in names]
@@ -128,10 +128,15 @@ class RoleVariables(Variables):
 
     @cached_property
     def _other_roots(self) -> list[str]:
-        """Inventories for a part of production (`prod-eu`), and the folder of playbooks."""
+        """Inventories for a part of production (`prod-eu`), and the directory of playbooks."""
         project = self._roots[0]
-        folders = [x for y in _INVENTORIES for x in self.workspace.folders(_join(project, y))]
-        roots = [*environment_files.for_production(folders, project), _join(project, "playbooks")]
+        directories = [
+            x for y in _INVENTORIES for x in self.workspace.directories(_join(project, y))
+        ]
+        roots = [
+            *environment_files.for_production(directories, project),
+            _join(project, "playbooks"),
+        ]
         return [root for root in roots if root not in self._roots]
 
     def _inventory_files(self, roots: Iterable[str], *names: str) -> list[str]:
@@ -149,23 +154,23 @@ class RoleVariables(Variables):
         """Names that tasks, playbooks and inventories set, however they do it."""
         names: set[str] = set()
         for root in dict.fromkeys([self._role, *self._roots, *self._other_roots]):
-            for folder in (root, *(_join(root, name) for name in _SETTING)):
-                for path in self.workspace.list(folder):
+            for directory in (root, *(_join(root, name) for name in _SETTING)):
+                for path in self.workspace.list(directory):
                     if f"/{path}".endswith((*_YAML, ".ini", *_HOSTS)):
                         text = self._text(path)
                         names.update(_WORD.findall(text.content) if text else ())
         return frozenset(names)
 
-    def _main(self, root: str, folder: str, name: str) -> list[str]:
+    def _main(self, root: str, directory: str, name: str) -> list[str]:
         """Return the files of a variable set, such as defaults/main.yml or defaults/main/*."""
-        base = _join(root, folder)
+        base = _join(root, directory)
         self._is_partial |= bool(self.workspace.refusal(base))
         return [*variable_files(self.workspace, base, name)]
 
-    def _nested_files(self, folder: str) -> list[str]:
+    def _nested_files(self, directory: str) -> list[str]:
         """Return the variable files in a directory and its direct subdirectories."""
-        folders = (folder, *self.workspace.folders(folder))
-        return [path for directory in folders for path in variable_files(self.workspace, directory)]
+        directories = (directory, *self.workspace.directories(directory))
+        return [path for parent in directories for path in variable_files(self.workspace, parent)]
 
     def _read(self, paths: Iterable[str]) -> dict[str, Node]:
         variables: dict[str, Node] = {}
@@ -191,5 +196,5 @@ def _same(one: Node, other: Node) -> bool:
     return isinstance(one, Scalar) and isinstance(other, Scalar) and one.text == other.text
 
 
-def _join(folder: str, name: str) -> str:
-    return f"{folder}/{name}" if folder else name
+def _join(directory: str, name: str) -> str:
+    return f"{directory}/{name}" if directory else name

@@ -86,8 +86,8 @@ def _read_site(site: Site, beside: HostFiles) -> Reading:
         unit = _unit(site, group[0][0])
         name = _group_name(site.inventory, group) if len(groups) > 1 else "kafka"
         reading.clusters.append(_cluster(site, name, group, beside).in_unit(unit))
-        folders = {dirname(file.path) for _, file in group}
-        reading.consumed.update(x for x in site.project.templates if dirname(x) in folders)
+        directories = {dirname(file.path) for _, file in group}
+        reading.consumed.update(x for x in site.project.templates if dirname(x) in directories)
         reading.consumed.update(path for _, file in group for path in file.included)
         reading.consumed.add(site.inventory.path)
     return reading

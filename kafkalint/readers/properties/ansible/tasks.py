@@ -23,13 +23,13 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
 EDITS = ("lineinfile", "blockinfile", "replace", "ini_file")
-SOURCE_FOLDERS = {"template": "templates", "copy": "files"}
+SOURCE_DIRECTORIES = {"template": "templates", "copy": "files"}
 """The modules that install a file, and the directory of a role in which they find it."""
 SERVICE_MODULES = ("service", "systemd", "systemd_service", "sysvinit", "supervisorctl")
 COMMANDS = ("command", "shell")
 _ACTIONS = (
     *("set_fact", "include_vars", "get_url", "unarchive", "notify"),
-    *(*SOURCE_FOLDERS, *EDITS, *SERVICE_MODULES, *COMMANDS),
+    *(*SOURCE_DIRECTORIES, *EDITS, *SERVICE_MODULES, *COMMANDS),
 )
 _HOST_LIMITS = ("serial", "throttle", "run_once", "delegate_to")
 _UNKNOWN_CONDITION = "ansible_facts"
@@ -44,7 +44,7 @@ class Step:
     """A task with the conditions and variables that it inherits.
 
     Attributes:
-        folders: The directories of the enclosing roles, innermost first, and of the playbook.
+        directories: The directories of the enclosing roles, innermost first, and of the playbook.
         parameters: The parameters of roles and includes, which override facts.
         variables: The `vars` of blocks and tasks, which facts override.
         notifies: The handlers that it notifies.
@@ -53,7 +53,7 @@ class Step:
     """
 
     task: Node
-    folders: tuple[str, ...]
+    directories: tuple[str, ...]
     action: str = ""
     arguments: dict[str, Node] = field(default_factory=dict)
     conditions: tuple[str, ...] = ()
@@ -158,9 +158,9 @@ class Tasks:
         text = self.workspace.read(path)
         return next((document.root for document in yaml.read(text)), None) if text else None
 
-    def _variable_set(self, folder: str, name: str) -> list[dict[str, Node]]:
-        self.workspace.refusal(folder)
-        paths = variable_files(self.workspace, folder, name)
+    def _variable_set(self, directory: str, name: str) -> list[dict[str, Node]]:
+        self.workspace.refusal(directory)
+        paths = variable_files(self.workspace, directory, name)
         return [definitions(self.load(path)) for path in paths]
 
     def _role_layers(self, roles: tuple[str, ...]) -> list[list[dict[str, Node]]]:
@@ -174,11 +174,15 @@ class Tasks:
         """Return the files that a task may mean by `name`; `kind` is a role's subdirectory."""
         pattern = _EXPRESSION.sub("*", name)
         pattern = pattern.removeprefix("*/") if "_dir" in name or "_path" in name else pattern
-        folders = [place for folder in step.folders for place in (join(folder, kind), folder)]
-        for folder in (*folders, dirname(step.task.path)) if not name.startswith("/") else ():
-            wanted = normpath(join(folder, pattern))
+        directories = [
+            place for directory in step.directories for place in (join(directory, kind), directory)
+        ]
+        for directory in (
+            (*directories, dirname(step.task.path)) if not name.startswith("/") else ()
+        ):
+            wanted = normpath(join(directory, pattern))
             parent = dirname(wanted.partition("*")[0])
-            places = self.workspace.folders(parent) if "*" in dirname(wanted) else [parent]
+            places = self.workspace.directories(parent) if "*" in dirname(wanted) else [parent]
             paths = [path for place in places for path in self.workspace.list(place)]
             if matches := [path for path in paths if fnmatchcase(path, wanted)]:
                 return matches
@@ -194,7 +198,7 @@ class Tasks:
 
     def handlers(self, play: Node, steps: Iterable[Step]) -> Iterator[Step]:
         """Yield the steps of the handlers of a play and of the roles among its `steps`."""
-        roles = {step.folders[0]: step for step in steps if step.action == "role"}
+        roles = {step.directories[0]: step for step in steps if step.action == "role"}
         sections = [
             (self.load(path), step)
             for role, step in roles.items()
@@ -223,13 +227,17 @@ class Tasks:
     def _role(self, name: str, step: Step, start: str = "main") -> Iterator[Step]:
         names = basename(name.rstrip("/")), name.rpartition(".")[2]
         roles = [role for role in self._roles if basename(role) in names]
-        role = max(roles, key=lambda path: path.startswith(join(step.folders[-1], "")), default="")
+        role = max(
+            roles, key=lambda path: path.startswith(join(step.directories[-1], "")), default=""
+        )
         self._spend(step)
         if not role:
             argument = Scalar(step.task.path, step.task.span, name)
             yield replace(step, action="missing_role", arguments={"": argument})
         elif (entry := join(role, start)) not in step.parents:
-            step = replace(step, folders=(role, *step.folders), parents=(*step.parents, entry))
+            step = replace(
+                step, directories=(role, *step.directories), parents=(*step.parents, entry)
+            )
             for meta in self.variable_set(join(role, "meta"), "main"):
                 yield from self._listed_roles(meta.get("dependencies"), step)
             yield replace(step, action="role")

@@ -55,16 +55,16 @@ def definitions(node: Node | None) -> dict[str, Node]:
     return {entry.key.text: entry.value for entry in node} if isinstance(node, Mapping) else {}
 
 
-def variable_files(workspace: Workspace, folder: str, name: str = "") -> Iterator[str]:
-    """Yield the variable files in `folder`, or only `name`, `name.yml` and those in `name/`."""
-    for path in workspace.list(folder):
+def variable_files(workspace: Workspace, directory: str, name: str = "") -> Iterator[str]:
+    """Yield the variable files in `directory`, or only `name`, `name.yml` and those in `name/`."""
+    for path in workspace.list(directory):
         stem, extension = splitext(basename(path))
         is_data = extension in ("", ".yml", ".yaml", ".json")
         if basename(path) == name or (is_data and name in ("", stem)):
             yield path
     if name and "/" not in name:
-        for directory in (join(folder, name), *workspace.folders(join(folder, name))):
-            yield from variable_files(workspace, directory)
+        for child in (join(directory, name), *workspace.directories(join(directory, name))):
+            yield from variable_files(workspace, child)
 
 
 class Variables:

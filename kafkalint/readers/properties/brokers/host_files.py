@@ -119,7 +119,7 @@ class HostFiles:
         self._workspace = workspace
         self._read: dict[str, _HostFile] = {}
         self._installed: set[str] = set()
-        self._paths = cache(lambda folder: tuple(self._find_paths(folder)))
+        self._paths = cache(lambda directory: tuple(self._find_paths(directory)))
         self._service_files = cache(self._read_service_files)
 
     def services(self, brokers: Iterable[PropertyFile]) -> tuple[RelatedService, ...]:
@@ -160,9 +160,11 @@ class HostFiles:
         """Return whether a task or a nearby file may configure Log4j or delete old logs."""
         return self._mention(dirname(broker.path), _MAY_LIMIT_LOGS, broker.task_files)
 
-    def topics(self, folders: Iterable[str]) -> tuple[Topic, ...]:
-        """Return the topics that scripts near `folders` create or alter."""
-        places = {normpath(join(folder, near)) for folder in folders for near in (".", "..")}
+    def topics(self, directories: Iterable[str]) -> tuple[Topic, ...]:
+        """Return the topics that scripts near `directories` create or alter."""
+        places = {
+            normpath(join(directory, near)) for directory in directories for near in (".", "..")
+        }
         paths = [path for place in sorted(places) for path in self._workspace.list(place)]
         scripts = (read_or_none(self._workspace, path) for path in paths if path.endswith(".sh"))
         return tuple(
@@ -176,32 +178,32 @@ class HostFiles:
         if unit.lines or not files or broker.service_files is not None:
             return unit
         # Each host's file is commonly installed under Kafka's own name, unless a file has that.
-        folder = dirname(broker.path)
-        names = {basename(path).removesuffix(".j2") for path in self._workspace.list(folder)}
+        directory = dirname(broker.path)
+        names = {basename(path).removesuffix(".j2") for path in self._workspace.list(directory)}
         if _INSTALLED_NAME in names or broker.text("process.roles") == "controller":
             return unit
-        return unit_of(files, join(folder, _INSTALLED_NAME))
+        return unit_of(files, join(directory, _INSTALLED_NAME))
 
     def _files_of_host(self, broker: PropertyFile) -> ServiceFiles:
         if broker.service_files is not None:
             return broker.service_files
         return self._service_files(dirname(broker.path))
 
-    def jvm_options(self, folder: str, broker: PropertyFile) -> tuple[Value[str], ...]:
-        """Return the JVM options that systemd passes to a node configured in `folder`."""
+    def jvm_options(self, directory: str, broker: PropertyFile) -> tuple[Value[str], ...]:
+        """Return the JVM options that systemd passes to a node configured in `directory`."""
         unit = self.unit(broker)
         options = tuple(start_script_options(broker_environment(self._files_of_host(broker), unit)))
         started = unit.setting("ExecStart")
         may_set_heap = any("-Xmx" in option.or_else("-Xmx") for option in options)
-        if started.is_absent or may_set_heap or self._mention(folder, _MAY_SET_HEAP):
+        if started.is_absent or may_set_heap or self._mention(directory, _MAY_SET_HEAP):
             return options
         reason = "kafka-server-start.sh starts Java with -Xmx1G"
         return (*options, Value("-Xmx1G", started.origins, Provenance.KAFKA, reason))
 
-    def _read_service_files(self, folder: str) -> ServiceFiles:
-        """Return the units near `folder`, with their drop-ins and environment files."""
+    def _read_service_files(self, directory: str) -> ServiceFiles:
+        """Return the units near `directory`, with their drop-ins and environment files."""
         paths = []
-        for path in self._paths(folder):
+        for path in self._paths(directory):
             if self._file(path).is_unit:
                 drop_ins = self._workspace.list(f"{path.removesuffix('.j2')}.d")
                 paths += [path, *(x for x in drop_ins if x.endswith((".conf", ".conf.j2")))]
@@ -212,7 +214,7 @@ class HostFiles:
         names = {basename(line.value.data) for line in lines if line.key == "EnvironmentFile"}
         if not names:
             return files
-        nearby = (path for place in _places(folder) for path in self._workspace.list(place))
+        nearby = (path for place in _places(directory) for path in self._workspace.list(place))
         loaded = [path for path in nearby if basename(path).removesuffix(".j2") in names]
         return files | dict(self._lines(loaded))
 
@@ -222,9 +224,9 @@ class HostFiles:
                 if text := self._workspace.read(path):
                     yield path, read_lines(text, self._workspace)
 
-    def _mention(self, folder: str, words: re.Pattern[str], others: Iterable[str] = ()) -> bool:
-        """Return whether a file near `folder` or in `others` matches `words` by path or content."""
-        texts = (read_or_none(self._workspace, path) for path in (*self._paths(folder), *others))
+    def _mention(self, directory: str, words: re.Pattern[str], others: Iterable[str] = ()) -> bool:
+        """Return whether a file near `directory` or in `others` has `words` in its path or text."""
+        texts = (read_or_none(self._workspace, path) for path in (*self._paths(directory), *others))
         of_brokers = (text for text in texts if text and not _STARTS_CLIENT.search(text.content))
         return any(words.search(f"{text.path} {text.content}") for text in of_brokers)
 
@@ -233,10 +235,10 @@ class HostFiles:
         return {path for path, file in self._read.items() if file.is_unit} | self._installed
 
     def certificates(
-        self, settings: Mapping[str, Value[str]], folder: str
+        self, settings: Mapping[str, Value[str]], directory: str
     ) -> dict[str, Value[PemCertificate]]:
-        """Return the certificates near `folder` that the settings use."""
-        return certificates.load(settings, partial(self._installed_file, folder))
+        """Return the certificates near `directory` that the settings use."""
+        return certificates.load(settings, partial(self._installed_file, directory))
 
     def has_all_jvm_options(self, broker: PropertyFile) -> bool:
         """Return whether a systemd unit starts Kafka itself, with no other source of options."""
@@ -249,16 +251,16 @@ class HostFiles:
         others = (*sorted(sources), *broker.task_files)
         return not self._mention(dirname(broker.path), _MAY_ADD_OPTIONS, others)
 
-    def jaas(self, folder: str, jvm_options: Iterable[Value[str]]) -> Value[str]:
-        """Return the JAAS file that systemd passes to the nodes configured in `folder`."""
-        read = partial(self._installed_file, folder)
+    def jaas(self, directory: str, jvm_options: Iterable[Value[str]]) -> Value[str]:
+        """Return the JAAS file that systemd passes to the nodes configured in `directory`."""
+        read = partial(self._installed_file, directory)
         return logins_from_options(jvm_options, read)
 
-    def _installed_file(self, folder: str, path: str) -> Text | None:
-        """Return the file near `folder` that is installed at `path` on the broker's host."""
+    def _installed_file(self, directory: str, path: str) -> Text | None:
+        """Return the file near `directory` that is installed at `path` on the broker's host."""
         name = basename(path) if path.startswith("/") else path
         for near in _CERTIFICATE_DIRS:
-            candidate = normpath(join(folder, near, name))
+            candidate = normpath(join(directory, near, name))
             # Reading a guessed path outside the boundary would report it; listing does not.
             if candidate not in self._workspace.list(dirname(candidate)):
                 continue
@@ -266,14 +268,14 @@ class HostFiles:
                 return text
         return None
 
-    def _find_paths(self, folder: str) -> Iterator[str]:
-        yield from filter(_LOGGING.search, self._workspace.list(folder))
-        for place in (normpath(join(folder, near)) for near in ("..", *_ROLE_DIRS)):
+    def _find_paths(self, directory: str) -> Iterator[str]:
+        yield from filter(_LOGGING.search, self._workspace.list(directory))
+        for place in (normpath(join(directory, near)) for near in ("..", *_ROLE_DIRS)):
             for path in filter(_LOGGING.search, self._workspace.list(place)):
                 text = read_or_none(self._workspace, path)
-                if place != folder and text is not None and "kafka" in text.content:
+                if place != directory and text is not None and "kafka" in text.content:
                     yield path
-        for place in _places(folder):
+        for place in _places(directory):
             for path in self._workspace.list(place):
                 if any(kind.search(path) for kind in (*_DESCRIBING, ENVIRONMENT_FILE, _CONTEXT)):
                     yield path
@@ -304,12 +306,12 @@ class HostFiles:
         return _HostFile(wanted, is_unit)
 
 
-def _places(folder: str) -> list[str]:
-    """Return the directories that may hold host files of the nodes configured in `folder`."""
-    is_role = folder.endswith(("templates", "files"))
+def _places(directory: str) -> list[str]:
+    """Return the directories that may hold host files of the nodes configured in `directory`."""
+    is_role = directory.endswith(("templates", "files"))
     of_role = _ROLE_DIRS if is_role else ()
-    places = [join(folder, place) for place in (*_NEAR, *of_role)]
-    above = folder
+    places = [join(directory, place) for place in (*_NEAR, *of_role)]
+    above = directory
     while above != dirname(above):
         above = dirname(above)
         places += [join(above, place) for place in _SYSTEM_DIRS]
@@ -390,8 +392,8 @@ def record_script_edits(file: PropertyFile, workspace: Workspace) -> None:
 def _editing_script(path: str, workspace: Workspace) -> Text | None:
     """Return a nearby script that edits or overrides the file at `path`, without its comments."""
     name = basename(path)
-    for folder in dict.fromkeys(normpath(join(dirname(path), near)) for near in _SCRIPT_DIRS):
-        for candidate in filter(_SCRIPT.search, workspace.list(folder)):
+    for directory in dict.fromkeys(normpath(join(dirname(path), near)) for near in _SCRIPT_DIRS):
+        for candidate in filter(_SCRIPT.search, workspace.list(directory)):
             script = read_or_none(workspace, candidate)
             if script is not None and name in script.content:
                 code = _COMMENT.sub("", script.content).replace("\\\n", " ")

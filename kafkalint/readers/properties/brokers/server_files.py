@@ -75,7 +75,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             reading.notices.append(Notice("unreadable", group[MAX_NODES].path, 0, message))
             del group[MAX_NODES:]
         ensemble = surroundings.local_zookeeper(group)
-        programs = [*services.services((member.folder for member in group), workspace)]
+        programs = [*services.services((member.directory for member in group), workspace)]
         of_tasks = roles.attach(group)
         reading.clusters.append(cluster(group, ensemble, host, [*programs, *of_tasks]))
         reading.consumed.update(path for node in ensemble for path in node.files)
@@ -129,9 +129,9 @@ def cluster(
     """Build a cluster from the broker files `members` and the ZooKeeper nodes `others`."""
     name, names = file_grouping.names(members)
     nodes = [member.node(node_name, host) for member, node_name in zip(members, names, strict=True)]
-    folders = [member.folder for member in members]
+    directories = [member.directory for member in members]
     beside = (*host.services(member.file for member in members), *programs)
-    topics = host.topics(folders)
+    topics = host.topics(directories)
     files = sorted(member.path for member in members)
     files += [path for node in (*nodes, *others) for path in node.files]
     files += [subject.anchor.path for subject in (*beside, *topics)]
@@ -176,19 +176,19 @@ class NearbyZooKeeper:
             return ()
         servers = [
             server
-            for folder in dict.fromkeys(member.folder for member in members)
-            for server in self._in(folder)
+            for directory in dict.fromkeys(member.directory for member in members)
+            for server in self._in(directory)
             if not server.peers and server.file.text("clientPort") == port
         ]
         return (servers[0].node(servers[0].name),) if len(servers) == 1 else ()
 
-    def _in(self, folder: str) -> tuple[Server, ...]:
-        if folder not in self.servers:
-            self.servers[folder] = tuple(self._read(folder))
-        return self.servers[folder]
+    def _in(self, directory: str) -> tuple[Server, ...]:
+        if directory not in self.servers:
+            self.servers[directory] = tuple(self._read(directory))
+        return self.servers[directory]
 
-    def _read(self, folder: str) -> Iterator[Server]:
-        for path in self.workspace.list(folder):
+    def _read(self, directory: str) -> Iterator[Server]:
+        for path in self.workspace.list(directory):
             if path in self.brokers or not is_named_properties(path):
                 continue
             try:
@@ -272,7 +272,7 @@ class BrokerFile(Member):
             yield ("voters", self.peers)
             for voter in self.peers:  # one list may have a typing error
                 if not is_loopback(voter.partition("@")[2].rpartition(":")[0]):
-                    yield ("voter", voter, "folder", self.folder)
+                    yield ("voter", voter, "directory", self.directory)
                     yield ("voter", voter, "numbered", mask_numbers(self.path))
         if not self.id:
             return
@@ -285,10 +285,10 @@ class BrokerFile(Member):
             ("zookeeper", self.zookeeper),
         ):
             if addresses:
-                yield (kind, addresses, "folder", self.folder)
+                yield (kind, addresses, "directory", self.directory)
                 yield (kind, addresses, "numbered", mask_numbers(self.path))
                 if _is_distinctive(addresses):
-                    yield (kind, addresses, "beside", self.folder.rpartition("/")[0], self.name)
+                    yield (kind, addresses, "beside", self.directory.rpartition("/")[0], self.name)
                     if numbers:
                         yield (kind, "of brokers", numbers, *map(_without_number, addresses))
 
@@ -304,7 +304,7 @@ class BrokerFile(Member):
         """Build the node that this file configures."""
         unit = beside.unit(self.file)
         release = self._release(release_of(unit.setting("ExecStart")))
-        jvm_options = beside.jvm_options(self.folder, self.file)
+        jvm_options = beside.jvm_options(self.directory, self.file)
         return Node(
             name=name,
             anchor=self.file.anchor,
@@ -319,10 +319,10 @@ class BrokerFile(Member):
             replicas=self._replicas(),
             jvm_options=jvm_options,
             has_all_jvm_options=beside.has_all_jvm_options(self.file),
-            jaas=beside.jaas(self.folder, jvm_options),
+            jaas=beside.jaas(self.directory, jvm_options),
             memory_limit=memory_limit(unit),
             restart=restart_policy(unit),
-            certificates=beside.certificates(self.file.settings, self.folder),
+            certificates=beside.certificates(self.file.settings, self.directory),
             files=(self.path, *self.file.included),
         )
 

@@ -49,9 +49,11 @@ def _sets_replication_factor(program: RelatedService) -> bool:
     )
 
 
-def services(folders: Iterable[str], workspace: Workspace) -> Iterator[RelatedService]:
-    """Yield the services configured near the broker directories `folders`."""
-    places = dict.fromkeys(normpath(join(folder, near)) for folder in folders for near in _NEAR)
+def services(directories: Iterable[str], workspace: Workspace) -> Iterator[RelatedService]:
+    """Yield the services configured near the broker directories `directories`."""
+    places = dict.fromkeys(
+        normpath(join(directory, near)) for directory in directories for near in _NEAR
+    )
     for path in (path for place in places for path in workspace.list(place)):
         if related := service(path, workspace):
             yield related

@@ -110,14 +110,14 @@ class Server(Member):
             return
         if not all(is_loopback(_host_of(text)) for _, text in members):
             # Without IDs, only the same file in sibling directories stands for several servers.
-            yield members if self.id else (members, self.name, self.folder.rpartition("/")[0])
+            yield members if self.id else (members, self.name, self.directory.rpartition("/")[0])
         if any(_host_of(text) in _EVERYWHERE for _, text in members):  # the server's own entry
             yield from (
                 (member, "numbered", mask_numbers(self.path))
                 for member in members
                 if _host_of(member[1]) not in _EVERYWHERE
             )
-        yield (members, "folder", self.folder)
+        yield (members, "directory", self.directory)
         yield (members, "numbered", mask_numbers(self.path))
 
     def node(self, name: str) -> Node:
@@ -160,15 +160,15 @@ def read_server(text: Text, workspace: Workspace) -> Server:
     Raises SyntaxProblem if ZooKeeper would reject the file.
     """
     file = read_settings(text, workspace)
-    folder = file.path.rpartition("/")[0]
-    _read_id(file, folder, workspace)
-    if not file.partial and f"{folder}/Dockerfile".lstrip("/") in workspace.list(folder):
+    directory = file.path.rpartition("/")[0]
+    _read_id(file, directory, workspace)
+    if not file.partial and f"{directory}/Dockerfile".lstrip("/") in workspace.list(directory):
         file.partial = "the image with this file may set it"
         file.prefixes += _IMAGE_PREFIXES
     dynamic = file.text("dynamicConfigFile")
     if not dynamic:
         return Server(file)
-    beside = read_or_none(workspace, f"{folder}/{_file_name(dynamic)}".lstrip("/"))
+    beside = read_or_none(workspace, f"{directory}/{_file_name(dynamic)}".lstrip("/"))
     if beside is None:  # it has no other keys (QuorumPeerConfig)
         file.partial = file.partial or f"its dynamicConfigFile {dynamic} is not in these files"
         file.prefixes += _MEMBERSHIP
@@ -184,11 +184,11 @@ def read_server(text: Text, workspace: Workspace) -> Server:
     return Server(file, (beside.path,))
 
 
-def _read_id(file: PropertyFile, folder: str, workspace: Workspace) -> None:
+def _read_id(file: PropertyFile, directory: str, workspace: Workspace) -> None:
     """Add the setting "myid" that ZooKeeper reads from a file in dataDir."""
     data = _file_name(file.text("dataDir"))
     for name in dict.fromkeys(("myid", f"{data}/myid", "data/myid")):
-        text = read_or_none(workspace, f"{folder}/{name}".lstrip("/"))
+        text = read_or_none(workspace, f"{directory}/{name}".lstrip("/"))
         digits = text.content.strip() if text else ""
         if text is not None and digits.isascii() and digits.isdecimal() and len(digits) < 12:
             origin = text.origin(1, 1, 1, len(digits) + 1)._replace(logical="myid")

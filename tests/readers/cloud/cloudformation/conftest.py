@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import claimed, write
+from directories import claimed, write
 from stacks import ReadStacks
 
 from kafkalint.knowledge.secrets.detection import without_secret

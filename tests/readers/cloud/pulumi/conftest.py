@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import claimed, write
+from directories import claimed, write
 from stacks import ReadStacks
 
 from kafkalint.core.notices import Notice

@@ -1,4 +1,4 @@
-"""Folders of Terraform files, read as an audit reads them."""
+"""Directories of Terraform files, read as an audit reads them."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from terraform_folders import Evaluate, Folders, Read, read_folder
+from terraform_directories import Directories, Evaluate, Read, read_directory
 
 from kafkalint.core.values import Value
 
@@ -21,8 +21,8 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Read:
         files: Mapping[str, str],
         variables: Mapping[str, str] | None = None,
         var_files: Sequence[str] = (),
-    ) -> Folders:
-        return read_folder(tmp_path, files, variables, var_files)
+    ) -> Directories:
+        return read_directory(tmp_path, files, variables, var_files)
 
     return reader
 

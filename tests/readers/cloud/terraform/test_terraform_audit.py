@@ -1,4 +1,4 @@
-"""Folders and files of Terraform as an audit meets them: what is judged, and what is said."""
+"""Directories and files of Terraform as an audit meets them: what is judged, and what is said."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import git
+from directories import git
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
@@ -65,7 +65,7 @@ def test_directory_is_read_with_its_modules(audit: Audit) -> None:
     assert cluster.name == "orders"
     assert {"live/main.tf", "msk/main.tf", "msk/server.properties"} <= set(cluster.files)
     assert {"broker-count-below-three", "auto-create-topics-enabled"} <= rules(report)
-    assert not report.notices  # what is wrong in a folder without Kafka is not our business
+    assert not report.notices  # what is wrong in a directory without Kafka is not our business
 
 
 def test_properties_used_by_terraform_are_not_a_separate_broker(audit: Audit) -> None:
@@ -157,7 +157,7 @@ def test_a_finding_names_the_variable_and_the_call_too(audit: Audit) -> None:
 
 
 @pytest.mark.parametrize("path", ["live/main.tf", "msk/main.tf", "msk", "live"])
-def test_a_file_that_is_named_brings_the_rest_of_its_folder(path: str, audit: Audit) -> None:
+def test_a_file_that_is_named_brings_the_rest_of_its_directory(path: str, audit: Audit) -> None:
     report = audit({**FILES, ".git/HEAD": ""}, path)
 
     assert len(report.clusters) == 1

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from terraform_folders import Evaluate, Read
+from terraform_directories import Evaluate, Read
 
 from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.platforms import clusters
@@ -116,9 +116,9 @@ def test_irrelevant_unknown_operand_is_ignored(
         ('"a" + 1', "expected a number"),
         ("self.arn", "self.arn cannot be used here"),
         ("path.elsewhere", "path.elsewhere depends on where Terraform runs"),
-        ('file("/etc/passwd")', "/etc/passwd does not exist or is outside the checked folder"),
+        ('file("/etc/passwd")', "/etc/passwd does not exist or is outside the checked directory"),
         ('file("../../../../../etc/passwd")', "etc/passwd does not exist or is outside"),
-        ('file("nowhere")', "nowhere does not exist or is outside the checked folder"),
+        ('file("nowhere")', "nowhere does not exist or is outside the checked directory"),
     ],
 )
 def test_unknown_value_has_a_reason(source: str, reason: str, evaluate: Evaluate) -> None:

@@ -13,7 +13,7 @@ import pytest
 from effort import effort
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from terraform_folders import Folders, read_folder
+from terraform_directories import Directories, read_directory
 
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import Reference
@@ -80,21 +80,21 @@ anything = st.recursive(leaves, expressions, max_leaves=12)
 
 
 @contextmanager
-def working_in(folder: str) -> Iterator[Path]:
+def working_in(directory: str) -> Iterator[Path]:
     before = Path.cwd()
-    os.chdir(folder)
+    os.chdir(directory)
     try:
-        yield Path(folder)
+        yield Path(directory)
     finally:
         os.chdir(before)
 
 
-def read(files: dict[str, str]) -> Folders:
-    with tempfile.TemporaryDirectory() as folder, working_in(folder) as here:
-        return read_folder(here, files)
+def read(files: dict[str, str]) -> Directories:
+    with tempfile.TemporaryDirectory() as directory, working_in(directory) as here:
+        return read_directory(here, files)
 
 
-def values_of(found: Folders) -> Iterator[Value[object]]:
+def values_of(found: Directories) -> Iterator[Value[object]]:
     stack = [v for e in found.stacks for r in e.resources for v in r.arguments.values()]
     while stack:
         value = stack.pop()

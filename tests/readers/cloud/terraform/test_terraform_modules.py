@@ -6,7 +6,7 @@ import random
 from pathlib import Path
 
 import pytest
-from terraform_folders import Read, read_folder
+from terraform_directories import Read, read_directory
 
 from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Reference
@@ -149,7 +149,7 @@ def test_a_comment_calls_no_module(read: Read, comment: str) -> None:
     assert found.addresses == ["aws_msk_cluster.orders"]
 
 
-def test_several_folders_are_several_roots(read: Read) -> None:
+def test_several_directories_are_several_roots(read: Read) -> None:
     found = read(
         {
             "a/main.tf": 'resource "aws_msk_cluster" "a" {}',
@@ -519,10 +519,11 @@ def test_malformed_file_is_reported_and_others_are_audited(read: Read) -> None:
 
     assert found.addresses == ["aws_msk_cluster.x"]
     assert found.said[0].startswith("unreadable broken.tf:2 ")
-    assert found.stack.partial == "broken.tf in the same folder cannot be read"
+    assert found.stack.partial == "broken.tf in the same directory cannot be read"
     value = found.value("aws_msk_cluster.x", "n")
     assert (
-        value.reason == "local.brokers is not declared: broken.tf in the same folder cannot be read"
+        value.reason
+        == "local.brokers is not declared: broken.tf in the same directory cannot be read"
     )
 
 
@@ -563,10 +564,10 @@ resource "aws_msk_cluster" "x" {
 def test_the_order_of_files_and_blocks_changes_nothing(
     seed: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def told(files: dict[str, str], folder: Path) -> list[str]:
-        folder.mkdir()
-        monkeypatch.chdir(folder)
-        found = read_folder(folder, files)
+    def told(files: dict[str, str], directory: Path) -> list[str]:
+        directory.mkdir()
+        monkeypatch.chdir(directory)
+        found = read_directory(directory, files)
         return sorted(
             f"{resource.address} {name} {value.data!r} {value.reason}"
             for stack in found.stacks

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from terraform_folders import Read
+from terraform_directories import Read
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.core.values import Provenance

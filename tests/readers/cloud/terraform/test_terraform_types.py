@@ -85,7 +85,7 @@ EXPECTED = [
 
 
 @pytest.fixture
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "m").mkdir()
     (tmp_path / "main.tf").write_text(ROOT)
@@ -93,7 +93,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_module_results_match_terraform(folder: Path) -> None:
+def test_module_results_match_terraform(directory: Path) -> None:
     loader = ModuleLoader(Files())
     module = Module(RootModule("", loader, SuppliedVariables({}, {})), loader.load(""))
     ours = [module.local(name) for name in LOCALS]
@@ -103,8 +103,8 @@ def test_module_results_match_terraform(folder: Path) -> None:
 
 
 @terraform_installed.needed
-def test_recorded_results_match_installed_terraform(folder: Path) -> None:
-    terraform_installed.run(folder, "init", "-backend=false")
+def test_recorded_results_match_installed_terraform(directory: Path) -> None:
+    terraform_installed.run(directory, "init", "-backend=false")
     asked = [f"local.{name}" for name in LOCALS] + [f"var.{name}" for name in VARIABLES]
 
-    assert terraform_installed.values(folder, asked) == EXPECTED
+    assert terraform_installed.values(directory, asked) == EXPECTED

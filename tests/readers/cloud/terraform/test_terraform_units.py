@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import git
+from directories import git
 
 from kafkalint.audit import Options, audit_clusters, audit_paths
 from kafkalint.engine.requirements import Checklist
@@ -45,9 +45,9 @@ def rules() -> set[str]:
     return {finding.rule.id for finding in audit_paths(["."], Options(pedantic=True)).findings}
 
 
-@pytest.mark.parametrize("folder", ["stacks/msk/env", "stacks/vars", "environments"])
-def test_each_variable_file_is_a_unit_that_can_be_checked_alone(tree: Tree, folder: str) -> None:
-    east, west = (f"{folder}/{name}/terraform.tfvars" for name in ("east", "west"))
+@pytest.mark.parametrize("directory", ["stacks/msk/env", "stacks/vars", "environments"])
+def test_each_variable_file_is_a_unit_that_can_be_checked_alone(tree: Tree, directory: str) -> None:
+    east, west = (f"{directory}/{name}/terraform.tfvars" for name in ("east", "west"))
     tree(
         {
             "stacks/msk/main.tf": MODULE,
@@ -59,7 +59,7 @@ def test_each_variable_file_is_a_unit_that_can_be_checked_alone(tree: Tree, fold
     git("init", "-q")
 
     assert [(unit.path, unit.environment) for unit in units()] == [(east, "dev"), (west, "prod")]
-    assert units(west) == units(f"{folder}/west") == units("stacks/msk")[1:]
+    assert units(west) == units(f"{directory}/west") == units("stacks/msk")[1:]
 
 
 def test_only_an_unused_module_uses_defaults(tree: Tree) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from terraform_folders import Read
+from terraform_directories import Read
 
 from kafkalint import audit
 from kafkalint.engine.findings import AUTO, Report
@@ -127,7 +127,7 @@ def unit(inputs: str) -> str:
 
 
 def open_clusters(report: Report) -> dict[str, str]:
-    """The environments of those that take clients without TLS, by their folders."""
+    """The environments of those that take clients without TLS, by their directories."""
     found = [each for each in report.findings if each.rule.id == RULE]
     clusters = [cluster for each in found for cluster in each.clusters]
     return {each.path: report.environment_of(each).name for each in clusters}
@@ -152,13 +152,13 @@ def test_each_unit_is_a_cluster_with_its_own_inputs_and_environment(check: Check
     assert open_clusters(report).keys() - {"dev/msk"} == {"prod/logs"}
 
 
-@pytest.mark.parametrize("folder", ["prod/msk", "modules/msk"])
-def test_variable_file_overrides_inputs(check: Check, folder: str) -> None:
+@pytest.mark.parametrize("directory", ["prod/msk", "modules/msk"])
+def test_variable_file_overrides_inputs(check: Check, directory: str) -> None:
     report = check(
         {
             "modules/msk/main.tf": MODULE,
             "prod/msk/terragrunt.hcl": unit('encryption = "TLS"'),
-            f"{folder}/terraform.tfvars": 'encryption = "PLAINTEXT"\n',
+            f"{directory}/terraform.tfvars": 'encryption = "PLAINTEXT"\n',
         }
     )
 

@@ -17,7 +17,7 @@ PLAN = Path(__file__).parent.parent / "deployments" / "public" / "plan" / "plan.
 
 @pytest.fixture
 def large(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder with a plan of 12 MB, nearly all of it other people's instances."""
+    """A directory with a plan of 12 MB, nearly all of it other people's instances."""
     monkeypatch.chdir(tmp_path)
     plan = json.loads(PLAN.read_text())
     values = {f"attribute_{number}": "value" * 5 for number in range(40)}

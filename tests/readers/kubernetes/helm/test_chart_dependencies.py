@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
-from folders import all_files, write
+from directories import all_files, write
 from tools import require
 
 from kafkalint.audit import Options, audit_paths

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 from solved_reports import audit_with_edits
 
 from kafkalint.audit import Options
@@ -333,9 +333,9 @@ def test_existing_claim_is_shared_by_all_brokers(check: Check) -> None:
     assert finding.locations[0].line == 3
 
 
-@pytest.mark.parametrize(("folder", "expected"), [("/bitnami/kafka/logs", 0), ("/srv/kafka", 1)])
-def test_data_outside_the_volume_is_lost(check: Check, folder: str, expected: int) -> None:
-    values = f"kafka: {{overrideConfiguration: {{log.dirs: {folder}}}}}\n"
+@pytest.mark.parametrize(("directory", "expected"), [("/bitnami/kafka/logs", 0), ("/srv/kafka", 1)])
+def test_data_outside_the_volume_is_lost(check: Check, directory: str, expected: int) -> None:
+    values = f"kafka: {{overrideConfiguration: {{log.dirs: {directory}}}}}\n"
     files = {"Chart.yaml": chart("32.4.3"), "values.yaml": values}
     assert len(check(files, "data-not-persistent").findings) == expected
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 import yaml
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, audit_paths
 

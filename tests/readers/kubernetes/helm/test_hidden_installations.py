@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
+from directories import write
 from effort import effort
-from folders import write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
@@ -22,8 +22,8 @@ RELEASE = f"apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: {{source:
 INSTALL = "helm install kafka bitnami/kafka --version 32.4.3 -f values.yaml\n"
 
 
-def check(folder: Path, files: Mapping[str, str]) -> Report:
-    write(folder, files)
+def check(directory: Path, files: Mapping[str, str]) -> Report:
+    write(directory, files)
     return audit_paths(["."], Options())
 
 

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
+from directories import write
 from effort import effort
-from folders import write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES
@@ -36,7 +36,7 @@ COMMAND = "helm install k bitnami/kafka --version $V --set a=b -f other.yaml\n"
         (
             {f"values-{number}.yaml": VALUES for number in range(90)}
             | {f"{number}.sh": COMMAND * 3_000 for number in range(9)},
-            "scripts of this folder are too long",
+            "scripts of this directory are too long",
         ),
         ({"values.yaml": VALUES, "a.sh": f"helm install {'bitnami' * 15_000}"}, ""),
     ],

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from directories import write
 from effort import effort
-from folders import write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report

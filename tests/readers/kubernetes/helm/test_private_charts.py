@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
@@ -27,9 +27,9 @@ persistence: {enabled: false}
 """
 
 
-def check(folder: Path, monkeypatch: pytest.MonkeyPatch, **values: str) -> Report:
-    monkeypatch.chdir(folder)
-    write(folder, {f"{name}.yaml": f"# kafka\n{text}" for name, text in values.items()})
+def check(directory: Path, monkeypatch: pytest.MonkeyPatch, **values: str) -> Report:
+    monkeypatch.chdir(directory)
+    write(directory, {f"{name}.yaml": f"# kafka\n{text}" for name, text in values.items()})
     return audit_paths(["."], Options())
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.core.limits import Budget
@@ -28,11 +28,11 @@ spec:
 RULE = "client-listener-plaintext"
 
 
-def verdict(folder: Path, tls: str, others: dict[str, str] | None = None) -> bool | None:
+def verdict(directory: Path, tls: str, others: dict[str, str] | None = None) -> bool | None:
     """Whether the rule holds for the listener of a chart; None where that is open."""
     files = {"Chart.yaml": "name: orders\nversion: 1.0.0\n", "templates/kafka.yaml": KAFKA % tls}
-    write(folder, {**files, **(others or {})})
-    report = audit_paths([str(folder)], Options())
+    write(directory, {**files, **(others or {})})
+    report = audit_paths([str(directory)], Options())
     if RULE in {each.rule.id for each in report.findings}:
         return False
     return True if RULE in {each.rule.id for each in report.passed} else None

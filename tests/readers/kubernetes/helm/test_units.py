@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 from solved_reports import audit_with_edits
 
 from kafkalint.audit import Inputs, Options, audit_paths
@@ -76,9 +76,9 @@ def _in_repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(params=CHARTS)
 def chart(request: pytest.FixtureRequest, tmp_path: Path) -> Path:
-    folder = tmp_path / "charts/events"
-    write(folder, {**CHARTS[request.param], "values.yaml": f"{size(1)}web: {{}}\n"})
-    return folder
+    directory = tmp_path / "charts/events"
+    write(directory, {**CHARTS[request.param], "values.yaml": f"{size(1)}web: {{}}\n"})
+    return directory
 
 
 def size(count: object) -> str:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from folders import write
+from directories import write
 from overlay_files import PODS, STRIMZI, json_patch
 from tools import require
 
@@ -159,16 +159,16 @@ def by_identity(roots: list[Node]) -> dict[str, Any]:
     }
 
 
-def built_by_kustomize(folder: str) -> dict[str, Any] | None:
+def built_by_kustomize(directory: str) -> dict[str, Any] | None:
     done = subprocess.run(
-        ["kustomize", "build", folder], capture_output=True, text=True, check=False
+        ["kustomize", "build", directory], capture_output=True, text=True, check=False
     )
     return None if done.returncode else by_identity(yaml.roots(Text("", HASH.sub("", done.stdout))))
 
 
-def built_by_kafkalint(folder: str) -> dict[str, Any] | None:
+def built_by_kafkalint(directory: str) -> dict[str, Any] | None:
     loader, build = Loader(Files()), Build(Budget())
-    top = loader.kustomization(folder)
+    top = loader.kustomization(directory)
     assert top is not None
     try:
         building.run(top, loader, build)

@@ -7,7 +7,7 @@ from pathlib import Path
 from textwrap import indent
 
 import pytest
-from folders import write
+from directories import write
 from overlay_files import KAFKA, PODS, STRIMZI, json_patch
 from solved_reports import audit_with_edits
 

@@ -192,11 +192,11 @@ VERDICTS: dict[str, tuple[Any, ...]] = {
 }
 
 
-def rules(folder: Path, text: str) -> set[str]:
+def rules(directory: Path, text: str) -> set[str]:
     """Return the rule and the rule/code of every finding on a manifest."""
-    (folder / "kafka.yaml").write_text(text)
+    (directory / "kafka.yaml").write_text(text)
     report = audit.audit_paths(
-        [str(folder)], audit.Options(environment="production", pedantic=True)
+        [str(directory)], audit.Options(environment="production", pedantic=True)
     )
     return {name for finding in report.findings for name in (finding.rule.id, finding.name)}
 

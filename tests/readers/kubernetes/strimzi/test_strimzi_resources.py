@@ -55,11 +55,11 @@ spec:
 """
 
 
-def check(folder: Path, files: dict[str, str], *paths: str) -> Report:
+def check(directory: Path, files: dict[str, str], *paths: str) -> Report:
     for name, text in files.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text(text)
-    named = [str(folder / path) for path in paths] or [str(folder)]
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(text)
+    named = [str(directory / path) for path in paths] or [str(directory)]
     return audit.audit_paths(named, audit.Options(environment="production"))
 
 

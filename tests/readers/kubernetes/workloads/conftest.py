@@ -1,4 +1,4 @@
-"""Folders of manifests, read as an audit reads them."""
+"""Directories of manifests, read as an audit reads them."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from pathlib import Path
 from textwrap import dedent
 
 import pytest
-from folders import claimed, write
+from directories import claimed, write
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report

@@ -7,8 +7,8 @@ import re
 from pathlib import Path
 
 import pytest
+from directories import write
 from effort import effort
-from folders import write
 from pod_manifests import VARIABLES, stateful_set
 
 from kafkalint.audit import Options, audit_paths

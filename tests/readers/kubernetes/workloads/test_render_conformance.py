@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import write
+from directories import write
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, VARIABLES, stateful_set
 from tools import require
 
@@ -72,17 +72,17 @@ def test_overlays_are_read_as_kustomize_does(
     service = HEADLESS
     if "nameSuffix" in changes:  # Kubernetes sets KAFKA_PORT only for a Service called kafka
         service = HEADLESS.replace("clusterIP: None, ", "")
-    folder = "overlays/live"
+    directory = "overlays/live"
     files = {
         "base/kafka.yaml": stateful_set(replicas=1) + service,
         "base/kustomization.yaml": "resources: [kafka.yaml]\n",
-        f"{folder}/kustomization.yaml": f"resources: [../../base]\n{changes}",
+        f"{directory}/kustomization.yaml": f"resources: [../../base]\n{changes}",
     }
     if "patches/kafka.yaml" in changes:
-        files[f"{folder}/patches/kafka.yaml"] = MERGE
+        files[f"{directory}/patches/kafka.yaml"] = MERGE
     written = check(files)
 
-    assert rules(written) == rules(check(put_out(tmp_path, "kustomize", "build", folder)))
+    assert rules(written) == rules(check(put_out(tmp_path, "kustomize", "build", directory)))
 
 
 def test_fixed_id_and_address_are_reported_where_an_overlay_adds_pods(
@@ -151,8 +151,8 @@ def test_templated_values_produce_no_findings(
         "    exec /etc/confluent/docker/run\nvolumeMounts: [{name: data, mountPath: /srv}]"
     )
     claims = "volumeClaimTemplates: [{metadata: {name: data}, spec: {}}]"
-    folder = '{{- if .Values.logs }}\n- {name: KAFKA_LOG_DIRS, value: "{{ .Values.logs }}"}\n'
-    variables = f"{VARIABLES}{POD_INDEX}{folder}{{{{- end }}}}\n"
+    directory = '{{- if .Values.logs }}\n- {name: KAFKA_LOG_DIRS, value: "{{ .Values.logs }}"}\n'
+    variables = f"{VARIABLES}{POD_INDEX}{directory}{{{{- end }}}}\n"
     report = check({"chart/templates/kafka.yaml": stateful_set(variables, command, spec=claims)})
 
     assert len(rules(report)) > 2

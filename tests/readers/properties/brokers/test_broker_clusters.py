@@ -79,11 +79,11 @@ class TestOneCluster:
         files = {f"server-{n}.properties": in_zookeeper(n, "localhost:2181") for n in range(3)}
         assert clusters(read(files)) == [sorted(files)]
 
-    def test_numbered_folders_with_one_zookeeper(self, read):
+    def test_numbered_directories_with_one_zookeeper(self, read):
         files = {f"node{n}/server.properties": in_zookeeper(n, "zk:2181") for n in range(3)}
         assert clusters(read(files)) == [sorted(files)]
 
-    def test_sibling_folders_with_an_ensemble_of_their_own(self, read):
+    def test_sibling_directories_with_an_ensemble_of_their_own(self, read):
         files = {
             "alpha/server.properties": in_zookeeper(1, ENSEMBLE),
             "beta/server.properties": in_zookeeper(2, ENSEMBLE),
@@ -160,7 +160,7 @@ class TestAlternatives:
             for place in ("production", "staging")
         ]
 
-    def test_files_in_unrelated_folders_with_localhost(self, read):
+    def test_files_in_unrelated_directories_with_localhost(self, read):
         files = {
             "examples/a/server.properties": combined(1, LOCAL),
             "examples/b/server.properties": combined(2, LOCAL),

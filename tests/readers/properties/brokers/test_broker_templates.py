@@ -274,7 +274,7 @@ class TestVariables:
         )
         assert found.data == "6"
 
-    def test_defaults_may_be_a_folder(self, read):
+    def test_defaults_may_be_a_directory(self, read):
         assert self.value(read, roles__kafka__defaults__main__10="partitions: 12\n").data == "12"
 
     @pytest.mark.parametrize(

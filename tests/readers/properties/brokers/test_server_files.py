@@ -117,8 +117,8 @@ def test_crlf_and_missing_final_newline(read):
 
 def test_archive_directory_determines_version(read):
     text = "broker.id=1\nlog.dirs=/a\n"
-    for folder, version in (("kafka_2.13-3.9.1", "3.9"), ("confluent-5.5.0", "2.5")):
-        node = only_node(read({f"opt/{folder}/config/server.properties": text}))
+    for directory, version in (("kafka_2.13-3.9.1", "3.9"), ("confluent-5.5.0", "2.5")):
+        node = only_node(read({f"opt/{directory}/config/server.properties": text}))
         assert node.version.data == version
 
 

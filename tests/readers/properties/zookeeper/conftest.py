@@ -1,4 +1,4 @@
-"""Folders of ZooKeeper's files, read as an audit reads them."""
+"""Directories of ZooKeeper's files, read as an audit reads them."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from folders import claimed, write
+from directories import claimed, write
 
 from kafkalint.readers.interface import Reading
 from kafkalint.readers.properties import zookeeper
@@ -15,7 +15,7 @@ from kafkalint.workspace.workspace import Files
 
 @pytest.fixture
 def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Reading]:
-    """`read({path: content})`: what the source makes of the files it claims of that folder."""
+    """`read({path: content})`: what the source makes of the files it claims of that directory."""
     monkeypatch.chdir(tmp_path)
 
     def reader(files: Mapping[str, str]) -> Reading:

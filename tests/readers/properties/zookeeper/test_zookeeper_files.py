@@ -138,7 +138,7 @@ class TestEnsembles:
         }
         assert clusters(read(files)) == [sorted(files)]
 
-    def test_copies_in_unrelated_folders_are_alternatives(self, read):
+    def test_copies_in_unrelated_directories_are_alternatives(self, read):
         files = {"docs/zoo.cfg": TIMED + SERVERS, "test/resources/zoo.cfg": TIMED + SERVERS}
         assert clusters(read(files)) == [[path] for path in sorted(files)]
 

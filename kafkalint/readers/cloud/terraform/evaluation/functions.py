@@ -51,7 +51,7 @@ _MIN_ZONES_PER_REGION = 3
 TextPart = tuple[Value[Any], str]
 """A value and the placeholder to use if it is unknown; "" for literal text."""
 
-_UNAVAILABLE = "does not exist or is outside the checked folder"
+_UNAVAILABLE = "does not exist or is outside the checked directory"
 _GROUP = regex(r"\$(?:(\w+)|\{(\w+)\}|(\$))")
 _LINE = regex(r"^[^\r\n]*", re.MULTILINE)
 _VERB = regex(r"%(?:%|([-+# 0]*)(?:\[(\d{1,3})\])?(\d{0,4})((?:\.\d{0,4})?)([a-zA-Z]))")
@@ -402,14 +402,16 @@ def _file(scope: Scope, path: Value[Any]) -> Value[Any]:
     return Value(LocatedText(text.content, tuple(places)), (Origin(text.path),))
 
 
-def _fileset(scope: Scope, folder: Value[Any], pattern: Value[Any]) -> Value[Any]:
-    tf.require_known(folder, pattern)
-    wanted = tf.to_text(pattern.data).removeprefix("**/")  # of files directly in the folder
-    files = scope.world.files(tf.to_text(folder.data))
+def _fileset(scope: Scope, directory: Value[Any], pattern: Value[Any]) -> Value[Any]:
+    tf.require_known(directory, pattern)
+    wanted = tf.to_text(pattern.data).removeprefix("**/")  # of files directly in the directory
+    files = scope.world.files(tf.to_text(directory.data))
     if files is None or "{" in wanted:
-        return tf.unknown_from(f"{folder.data} {_UNAVAILABLE}", folder, pattern)
+        return tf.unknown_from(f"{directory.data} {_UNAVAILABLE}", directory, pattern)
     matching = sorted(name for name in files if fnmatchcase(name, wanted))
-    return tf.known_from(tf.Set(tf.known_from(name, folder) for name in matching), folder, pattern)
+    return tf.known_from(
+        tf.Set(tf.known_from(name, directory) for name in matching), directory, pattern
+    )
 
 
 _DATA = {

@@ -55,11 +55,11 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         read = read_file(file.text, workspace, reading.notices)
         if read is not None:
             outputs.append(read._replace(named=file.named))
-    planned = {(_folder(read), read.named) for read in outputs if read.kind == "plan"}
+    planned = {(_directory(read), read.named) for read in outputs if read.kind == "plan"}
     for read in outputs:
-        same = (_folder(read), True) in planned or (_folder(read), read.named) in planned
+        same = (_directory(read), True) in planned or (_directory(read), read.named) in planned
         if read.kind == "state" and same:
-            message = "the plan in the same folder is checked instead"
+            message = "the plan in the same directory is checked instead"
             reading.notices.append(Notice("skipped", read.stack.files[0], 0, message))
             continue
         described = platforms.clusters(read.stack)
@@ -71,7 +71,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     return reading
 
 
-def _folder(read: TerraformOutput) -> str:
+def _directory(read: TerraformOutput) -> str:
     return posixpath.dirname(read.stack.files[0])
 
 
@@ -218,21 +218,21 @@ def _guards(block: Block | None) -> Iterator[tuple[str, Value[bool]]]:
 class SourceLines:
     """The lazily loaded Terraform configuration in and below a directory."""
 
-    def __init__(self, workspace: Workspace, folder: str) -> None:
+    def __init__(self, workspace: Workspace, directory: str) -> None:
         self.loader = ModuleLoader(workspace)
-        self.folder = folder
+        self.directory = directory
         self.files: set[str] = set()
         """The files of the modules in which a resource was found."""
 
     def block(self, of: ResourceInstance) -> Block | None:
         """Return the block that declares a resource, None where it is not here."""
-        module = self.loader.load(self.folder)
+        module = self.loader.load(self.directory)
         for name in calls_of(of.module):
             call = module.calls.get(name)
             source = module_files.call_source(call) if call is not None else ""
             if not module_files.is_local_source(source):
                 return None
-            module = self.loader.load(module_files.resolve_folder(module.folder, source))
+            module = self.loader.load(module_files.resolve_directory(module.directory, source))
         table = module.data if of.mode == "data" else module.resources
         block = table.get((of.type, of.name))
         if block is not None:

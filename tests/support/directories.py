@@ -1,4 +1,4 @@
-"""Folders of files that tests write, and what a source claims of them."""
+"""Directories of files that tests write, and what a source claims of them."""
 
 from __future__ import annotations
 
@@ -12,27 +12,27 @@ from kafkalint.syntax.escapes import unescaped
 from kafkalint.workspace.workspace import Files
 
 
-def write(folder: Path, files: Mapping[str, str]) -> None:
-    """Write `files`, paths below `folder` to what they hold."""
+def write(directory: Path, files: Mapping[str, str]) -> None:
+    """Write `files`, paths below `directory` to what they hold."""
     for path, content in files.items():
-        target = folder / path
+        target = directory / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(content)
 
 
-def git(*words: str, folder: Path | str = ".") -> str:
-    """What a command of Git prints in `folder`; it has to succeed."""
+def git(*words: str, directory: Path | str = ".") -> str:
+    """What a command of Git prints in `directory`; it has to succeed."""
     return subprocess.check_output(
-        ["git", *words], cwd=folder, stderr=subprocess.DEVNULL, text=True
+        ["git", *words], cwd=directory, stderr=subprocess.DEVNULL, text=True
     ).strip()
 
 
-def commit(folder: Path | str = ".") -> str:
-    """The hash of a new commit with all that is in `folder`, a repository if it was none."""
-    git("init", "-qb", "main", folder=folder)
-    git("add", "-A", folder=folder)
-    git("commit", "-q", "--allow-empty", "-m", "Add a broker", folder=folder)
-    return git("rev-parse", "HEAD", folder=folder)
+def commit(directory: Path | str = ".") -> str:
+    """The hash of a new commit with all that is in `directory`, a repository if it was none."""
+    git("init", "-qb", "main", directory=directory)
+    git("add", "-A", directory=directory)
+    git("commit", "-q", "--allow-empty", "-m", "Add a broker", directory=directory)
+    return git("rev-parse", "HEAD", directory=directory)
 
 
 def claimed(

@@ -1,4 +1,4 @@
-"""Folders of Terraform files, and what is read out of them."""
+"""Directories of Terraform files, and what is read out of them."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from kafkalint.readers.interface import SourceFile
 from kafkalint.workspace.workspace import Files
 
 
-class Folders:
-    """The root modules of a folder of files, and their resources."""
+class Directories:
+    """The root modules of a directory of files, and their resources."""
 
     def __init__(self, read: list[tuple[RootModule, Stack | None]]) -> None:
         self.roots = [root for root, _ in read]
@@ -57,15 +57,15 @@ class Folders:
         return plain(value)
 
 
-def read_folder(
-    folder: Path,
+def read_directory(
+    directory: Path,
     files: Mapping[str, str],
     variables: Mapping[str, str] | None = None,
     var_files: Sequence[str] = (),
-) -> Folders:
-    """Write `files` into `folder`, the working directory, and read them."""
+) -> Directories:
+    """Write `files` into `directory`, the working directory, and read them."""
     for path, content in files.items():
-        target = folder / path
+        target = directory / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(content)
     workspace = Files(variables, var_files=var_files, mask=without_secret)
@@ -76,8 +76,8 @@ def read_folder(
             assert text is not None
             claimed.append(SourceFile(path, text))
     with _raised_recursion_limit():
-        return Folders(list(read_stacks(claimed, workspace)))
+        return Directories(list(read_stacks(claimed, workspace)))
 
 
-Read = Callable[..., Folders]
+Read = Callable[..., Directories]
 Evaluate = Callable[..., Value[Any]]
