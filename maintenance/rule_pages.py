@@ -37,8 +37,8 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
     """Point links to files beside docs/ at this site, and append the requirements to their page."""
     for name in BESIDE:
-        markdown = markdown.replace(f"](../{name})", f"]({name})")
-    if page.file.src_uri == "requirements.md":
+        markdown = markdown.replace(f"../{name})", f"{name})")
+    if page.file.src_uri == "reference/requirements.md":
         return "\n\n".join([markdown, *_requirements()])
     return markdown
 
@@ -47,7 +47,7 @@ def _requirements() -> Iterator[str]:
     yield "## The nine requirements"
     for requirement in requirements.load().values():
         sections = ", ".join(f"§{section}" for section in requirement.guide)
-        rules = ", ".join(f"[{rule}](rules/{rule}.md)" for rule in requirement.rules)
+        rules = ", ".join(f"[{rule}](../rules/{rule}.md)" for rule in requirement.rules)
         yield f"### {requirement.title}"
         yield f"`{requirement.id}` · guide {sections}"
         yield requirement.why
@@ -79,7 +79,7 @@ def _page(rule: Rule) -> Iterator[str]:
         problem, (message, fix) = rule.problem(code), example_texts(rule, code)
         yield f"## {problem.title}\n\n`{rule.id}/{code}`" if len(rule.codes) > 1 else "## Fix"
         if problem.is_pedantic and not rule.is_pedantic:
-            yield "This problem is [pedantic](../configuration.md#pedantic-rules)."
+            yield "This problem is [pedantic](../reference/configuration.md#pedantic-rules)."
         if problem.why != rule.why:
             yield markdown(problem.why)
         if message:

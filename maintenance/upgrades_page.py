@@ -1,4 +1,4 @@
-"""Print docs/upgrades.md from the table of version boundaries."""
+"""Print docs/reference/upgrades.md from the table of version boundaries."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalint.engine import catalogue
 from kafkalint.knowledge.version_boundaries import artifacts
 
 _INTRODUCTION = """\
-<!-- Generated: python maintenance/upgrades_page.py > docs/upgrades.md -->
+<!-- Generated: python maintenance/upgrades_page.py > docs/reference/upgrades.md -->
 
 # Upgrades
 

@@ -57,7 +57,7 @@ def test_schema_is_valid() -> None:
 
 
 def test_documented_example_has_every_key(checkout: Path) -> None:
-    document = (checkout / "docs/configuration.md").read_text(encoding="utf-8")
+    document = (checkout / "docs/reference/configuration.md").read_text(encoding="utf-8")
     example = document.partition("```yaml\n")[2].partition("```")[0]
     values = checked_yaml.validate("", example, "config")
     assert [*values] == [*checked_yaml.schema("config")["properties"]]

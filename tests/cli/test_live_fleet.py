@@ -201,7 +201,9 @@ def test_metrics_are_valid_and_agree_with_json() -> None:
 
 
 def test_documented_cron_job_runs_from_a_mounted_secret(checkout: Path) -> None:
-    job = yaml.safe_load((checkout / "docs/nightly.md").read_text().split("```yaml")[-1][:-4])
+    job = yaml.safe_load(
+        (checkout / "docs/guides/nightly.md").read_text().split("```yaml")[-1][:-4]
+    )
     (container,) = job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"]
     for name in ("snapshots", "metrics", "..2026"):
         Path(name).mkdir()

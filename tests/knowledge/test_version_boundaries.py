@@ -48,4 +48,4 @@ def test_rows_agree_with_the_rule() -> None:
 
 def test_upgrades_page_is_up_to_date(checkout: Path, capsys: pytest.CaptureFixture[str]) -> None:
     runpy.run_path(str(checkout / "maintenance/upgrades_page.py"), run_name="__main__")
-    assert capsys.readouterr().out == (checkout / "docs/upgrades.md").read_text()
+    assert capsys.readouterr().out == (checkout / "docs/reference/upgrades.md").read_text()

@@ -29,4 +29,4 @@ def test_the_documentation_has_a_page_for_each_rule(checkout: Path, tmp_path: Pa
     assert pages == {rule.id for rule in catalogue.load()}
     page = (tmp_path / "site/rules/min-isr-too-low/index.html").read_text(encoding="utf-8")
     assert "One replica is enough to acknowledge a write" in page
-    assert "prowler" in (tmp_path / "site/peers/index.html").read_text(encoding="utf-8")
+    assert "prowler" in (tmp_path / "site/index.html").read_text(encoding="utf-8")

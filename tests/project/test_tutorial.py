@@ -26,7 +26,7 @@ def test_tutorial_reaches_ready(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     statuses = []
-    for file, text in BLOCK.findall((checkout / "docs/index.md").read_text(encoding="utf-8")):
+    for file, text in BLOCK.findall((checkout / "docs/tutorial.md").read_text(encoding="utf-8")):
         if file:
             write(tmp_path, {file: text})
             continue
