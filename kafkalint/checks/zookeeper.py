@@ -348,7 +348,7 @@ def publishes_admin_server(node: Node) -> Value[bool]:
     )
     number = zookeeper_setting(node, "admin.serverPort", "8080").or_else("")
     for port in node.container.ports if node.container else ():
-        if str(port.target.or_else("")) == number and not is_loopback(port.host_ip.or_else("")):
+        if port.target.map(str).or_else("") == number and not is_loopback(port.host_ip.or_else("")):
             return enabled.at((port.origin, *enabled.origins))
     if admin_port_of_host(node):
         near = node.container.network_mode if node.container else text_of(node, "clientPort")

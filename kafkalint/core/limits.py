@@ -51,7 +51,7 @@ class Budget:
         if self.characters < 0:
             raise BudgetExceeded("expands to too much text")
 
-    def weigh(self, value: Value[Any]) -> int:
+    def weigh(self, value: Value[object]) -> int:
         """Count the values nested in `value`, counting shared ones at every occurrence.
 
         A few locals that refer to each other can grow too large to traverse. Raises BudgetExceeded
@@ -79,7 +79,7 @@ class Budget:
 
 @contextmanager
 def limited_memory(tasks: int = 1) -> Iterator[None]:
-    """Raise MemoryError above MAX_BYTES per task, if the operating system supports the limit."""
+    """Raise MemoryError above MAX_PROCESS_BYTES per task, if the system supports the limit."""
     try:
         import resource
 
@@ -96,7 +96,7 @@ def limited_memory(tasks: int = 1) -> Iterator[None]:
 
 
 def limit_processor_time() -> None:
-    """Exit with status 3 after MAX_SECONDS of processor time, if the system supports the limit."""
+    """Exit with status 3 after MAX_PROCESS_SECONDS of CPU time, if the system supports that."""
     with suppress(ImportError, ValueError, OSError):
         import resource
 

@@ -1,30 +1,39 @@
-"""Values that remember where they were written and how they came about.
+"""Values with their locations and provenance, and three-valued logic on them.
 
-Three things are never confused: a *known* value, an *absent* one (it is not set and
-nothing defaults it) and an *unknown* one (it is set, but to something that the files at
-hand cannot resolve, or it may be set where we cannot look).
+A value is in one of three states:
+
+* known: it has data, which a file, a running cluster or a default supplies;
+* absent: it is not set and has no default;
+* unknown: it refers to something that the inputs do not resolve, or it may be set in a file that
+  is not among them.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from enum import Enum
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, Generic, NamedTuple, Never, TypeVar, overload
 
 from kafkalint.core.phrases import joined, phrase
 
 T_co = TypeVar("T_co", covariant=True)
+T = TypeVar("T")
+T1 = TypeVar("T1")
+T2 = TypeVar("T2")
+T3 = TypeVar("T3")
 
 HIDDEN = "‹hidden›"
 """The text that replaces a secret."""
 MASK = "\ue000"
 """Replaces each character of a secret where columns must be preserved."""
-_MOST_QUOTED = 60
+_MAX_QUOTED_LENGTH = 60
 
 
 def quotable(text: str, otherwise: str) -> str:
     """Return `text` if it is short, else `otherwise`: a truncated secret escapes redaction."""
-    return text if len(text) <= _MOST_QUOTED else otherwise
+    if len(text) > _MAX_QUOTED_LENGTH:
+        return otherwise
+    return text
 
 
 class Span(NamedTuple):
@@ -62,10 +71,11 @@ class Origin(NamedTuple):
     @property
     def is_generated(self) -> bool:
         """Whether it is in piped output or one-line JSON, where reports omit the position."""
-        span = self.span
-        return is_piped(self.path) or bool(
-            span and span.line == 1 and span.column >= _MINIFIED_COLUMN
-        )
+        if is_piped(self.path):
+            return True
+        if self.span is None:
+            return False
+        return self.span.line == 1 and self.span.column >= _MINIFIED_COLUMN
 
     @property
     def line(self) -> int:
@@ -86,9 +96,14 @@ class Provenance(Enum):
     UNKNOWN = "unknown"
 
 
-_ABSENT, _UNKNOWN = Provenance.ABSENT, Provenance.UNKNOWN  # enum member lookup is slow
-_IMAGE, _PLATFORM, _KAFKA = Provenance.IMAGE, Provenance.PLATFORM, Provenance.KAFKA
-_DERIVED = Provenance.DERIVED
+# Looking up a member of an enum is slow, and these are needed for every access to a value.
+_ABSENT = Provenance.ABSENT
+_UNKNOWN = Provenance.UNKNOWN
+_DEFAULTS = (Provenance.KAFKA, Provenance.IMAGE, Provenance.PLATFORM)
+
+# The data of an absent or unknown value. `Value.data` is not optional, because a type checker
+# cannot narrow it by `is_known`.
+_NO_DATA: Any = None
 
 
 class Undecided(Exception):
@@ -100,10 +115,14 @@ class Undecided(Exception):
 
 
 class Value(Generic[T_co]):
-    """Data, the places it was read from (the first one is the primary), and its provenance.
+    """Data with its locations and provenance. Values are shared, so never modify one.
 
-    `reason` says in a few words why it is unknown, or where a default comes from
-    ("Kafka 4.1 defaults to 1"). `sensitive` data is shown as ‹hidden› everywhere.
+    Attributes:
+        data: Valid only if `is_known`. `or_else`, `get` and `need` check that.
+        origins: The locations that determine the value. The first one is the primary location.
+        provenance: The source of the data, or the state of a value without data.
+        reason: Why the value is unknown, or the source of a default.
+        sensitive: Whether reports show `HIDDEN` instead of the data.
     """
 
     __slots__ = ("data", "origins", "provenance", "reason", "sensitive")
@@ -140,18 +159,35 @@ class Value(Generic[T_co]):
     @property
     def is_default(self) -> bool:
         """Whether it is a default: an image, a platform or Kafka itself supplies it."""
-        provenance = self.provenance
-        return provenance is _KAFKA or provenance is _IMAGE or provenance is _PLATFORM
+        return self.provenance in _DEFAULTS
 
-    def is_replaced_by(self, other: Value[Any]) -> bool:
+    @property
+    def is_true(self: Value[bool]) -> bool:
+        """Whether it is known to be true."""
+        return self.is_known and self.data is True
+
+    @property
+    def is_false(self: Value[bool]) -> bool:
+        """Whether it is known to be false."""
+        return self.is_known and self.data is False
+
+    def is_replaced_by(self, other: Value[object]) -> bool:
         """Return whether both values are explicit and their data differs."""
-        both = self.provenance, other.provenance
-        return both == (Provenance.EXPLICIT, Provenance.EXPLICIT) and self.data != other.data
+        return (
+            self.provenance is Provenance.EXPLICIT
+            and other.provenance is Provenance.EXPLICIT
+            and self.data != other.data
+        )
 
-    def or_else(self, data: Any) -> Any:
-        """Return the data if it is known, otherwise `data`."""
-        provenance = self.provenance
-        return data if provenance is _UNKNOWN or provenance is _ABSENT else self.data
+    @overload
+    def or_else(self, default: None) -> T_co | None: ...
+    @overload
+    def or_else(self: Value[T], default: T) -> T: ...
+    def or_else(self, default: object) -> object:
+        """Return the data, or `default` if the value is absent or unknown."""
+        if self.provenance is _UNKNOWN or self.provenance is _ABSENT:
+            return default
+        return self.data
 
     def need(self) -> T_co:
         """Return the data. Raises Undecided if it is absent or unknown."""
@@ -159,79 +195,107 @@ class Value(Generic[T_co]):
             raise Undecided(self.reason or phrase("unknown.not-set"), *self.origins)
         return self.data
 
-    def get(self) -> Any:
+    def get(self) -> T_co | None:
         """Return the data, or None if it is absent. Raises Undecided if it is unknown."""
-        return None if self.is_absent else self.need()
+        if self.is_absent:
+            return None
+        return self.need()
 
     def at(self, origins: tuple[Origin, ...]) -> Value[T_co]:
         """Return a copy with other origins."""
         return Value(self.data, origins, self.provenance, self.reason, self.sensitive)
 
-    def with_data(self, data: Any) -> Value[Any]:
+    def with_data(self, data: T) -> Value[T]:
         """Return a copy with other data."""
         return Value(data, self.origins, self.provenance, self.reason, self.sensitive)
+
+    def propagate(self: Value[Any]) -> Value[Never]:
+        """Return an absent or unknown value as a value of any type, to pass it on as a result."""
+        return self
 
     def as_secret(self) -> Value[T_co]:
         """Return a copy that is marked as sensitive."""
         return Value(self.data, self.origins, self.provenance, self.reason, sensitive=True)
 
-    def map(self, function: Callable[[T_co], Any]) -> Value[Any]:
-        """Apply `function` to known data; return an absent or unknown value unchanged."""
-        provenance = self.provenance
-        if provenance is _UNKNOWN or provenance is _ABSENT:
-            return self
+    def map(self, function: Callable[[T_co], T]) -> Value[T]:
+        """Apply `function` to known data. An absent or unknown value stays absent or unknown."""
+        if not self.is_known:
+            return self.propagate()
         return self.with_data(function(self.data))
 
     def __repr__(self) -> str:
-        shown = HIDDEN if self.sensitive and self.is_known else repr(self.data)
-        what = self.provenance.value if not self.is_known else f"{shown} ({self.provenance.value})"
-        where = ", ".join(f"{o.path}:{o.line}" for o in self.origins)
-        return f"<{what}{': ' + self.reason if self.reason else ''} @ {where}>"
+        description = self.provenance.value
+        if self.is_known:
+            data = HIDDEN if self.sensitive else repr(self.data)
+            description = f"{data} ({description})"
+        if self.reason:
+            description += f": {self.reason}"
+        locations = ", ".join(f"{origin.path}:{origin.line}" for origin in self.origins)
+        return f"<{description} @ {locations}>"
 
 
 def known(
-    data: Any, *origins: Origin, provenance: Provenance = Provenance.DERIVED, reason: str = ""
-) -> Value[Any]:
+    data: T, *origins: Origin, provenance: Provenance = Provenance.DERIVED, reason: str = ""
+) -> Value[T]:
     """Return a known value that is derived from the text at `origins`."""
     return Value(data, origins, provenance, reason)
 
 
-def absent(*origins: Origin) -> Value[Any]:
+def absent(*origins: Origin) -> Value[Never]:
     """Return a value that is not set and has no default, located at its closest parent."""
-    return Value(None, origins, Provenance.ABSENT)
+    return Value(_NO_DATA, origins, Provenance.ABSENT)
 
 
-def unknown(reason: str, *origins: Origin) -> Value[Any]:
+def unknown(reason: str, *origins: Origin) -> Value[Never]:
     """Return a value that the inputs do not determine.
 
     Reports show `reason` to the user, so it must not contain a secret.
     """
-    return Value(None, origins, Provenance.UNKNOWN, reason)
+    return Value(_NO_DATA, origins, Provenance.UNKNOWN, reason)
 
 
-def derive(function: Callable[..., Any], *values: Value[Any]) -> Value[Any]:
+@overload
+def derive(function: Callable[[T1], T], first: Value[T1], /) -> Value[T]: ...
+@overload
+def derive(function: Callable[[T1, T2], T], first: Value[T1], second: Value[T2], /) -> Value[T]: ...
+@overload
+def derive(
+    function: Callable[[T1, T2, T3], T], first: Value[T1], second: Value[T2], third: Value[T3], /
+) -> Value[T]: ...
+def derive(function: Callable[..., T], *values: Value[object]) -> Value[T]:
     """Apply `function` to the data of `values`, and keep all their origins.
 
     The result is unknown if any value is absent or unknown. A single default stays a default, so
     that messages can state its source.
     """
-    for value in values:
-        provenance = value.provenance
-        if provenance is _UNKNOWN:
-            return value
-        if provenance is _ABSENT:
+    return collect(values).map(lambda arguments: function(*arguments))
+
+
+def collect(values: Iterable[Value[T]]) -> Value[list[T]]:
+    """Return the data of any number of values as one value, in the same way as `derive`."""
+    operands = list(values)
+    for value in operands:
+        if value.is_unknown:
+            return value.propagate()
+        if value.is_absent:
             return unknown(phrase("unknown.not-set"), *value.origins)
-    data = function(*[value.data for value in values])
-    reasons = [value.reason for value in values if value.reason]
+
+    provenance = Provenance.DERIVED
+    if len(operands) == 1:
+        provenance = operands[0].provenance
+    data = [value.data for value in operands]
+    reasons = [value.reason for value in operands if value.reason]
     if len(reasons) > 1:
         reasons = [joined("; ", dict.fromkeys(reasons))]
-    provenance = values[0].provenance if len(values) == 1 else _DERIVED
-    return Value(data, all_origins(values), provenance, reasons[0] if reasons else "")
+    return Value(data, all_origins(operands), provenance, reasons[0] if reasons else "")
 
 
-def all_origins(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:
+def all_origins(values: Iterable[Value[object]]) -> tuple[Origin, ...]:
     """Return the distinct origins of `values`, in order."""
-    return tuple(dict.fromkeys([origin for value in values for origin in value.origins]))
+    origins: list[Origin] = []
+    for value in values:
+        origins.extend(value.origins)
+    return tuple(dict.fromkeys(origins))
 
 
 def all_of(values: Iterable[Value[bool]]) -> Value[bool]:

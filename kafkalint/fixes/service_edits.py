@@ -38,7 +38,7 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Ca
         return
     if change.key == "ports" and change.old:
         for port in container.ports:
-            if str(port.published.or_else("")) == change.old:
+            if port.published.map(str).or_else("") == change.old:
                 for place in text_ranges([port.origin], source):
                     yield from _edit_port(port, place, new)
     elif change.key in LISTS:
@@ -57,7 +57,7 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Ca
 
 def _edit_port(port: Port, place: TextRange, new: str) -> Iterator[CandidateEdit]:
     """Yield edits that set a port's host address (if `new` is one) or its container port."""
-    text, target = place.text, str(port.target.or_else("?"))
+    text, target = place.text, port.target.map(str).or_else("?")
     match = None if port.long_syntax else _SHORT_PORT.match(place.content)
     if match and "." in new:
         yield (place.replacement(f"{new}:", match.end("quote"), len(match["ip"] or "")),)
@@ -136,7 +136,7 @@ def _edit_list(
         for place in text_ranges([member.origin], source):
             text = place.text
             if change.old:
-                if str(member.target.or_else("")) == change.old:
+                if member.target.map(str).or_else("") == change.old:
                     yield from place.with_value(change.old, new)
             elif _is_mounted_at(member, new):
                 if _SHORT_MOUNT.fullmatch(place.content):

@@ -233,8 +233,11 @@ def _peer_changes(old: Node, new: Node) -> Iterator[Problem]:
         ):
             key = INTER_BROKER_MECHANISM if is_inter_broker else CONTROLLER_MECHANISM
             used = effective(new, key)
-            if differs(effective(old, key), used) and used.data not in mechanisms(previous).or_else(
-                [used.data]
+            enabled_before = mechanisms(previous)
+            if (
+                differs(effective(old, key), used)
+                and enabled_before.is_known
+                and used.data not in enabled_before.data
             ):
                 yield Problem("peers-not-ready", used.origins, listener.name, needed=used)
 

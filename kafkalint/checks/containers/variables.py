@@ -205,7 +205,9 @@ def own_vote(node: Node) -> str:
 @fact
 def listeners_with_controller(node: Node) -> str:
     """Return `listeners` with a controller listener added; "" unless `is_missing_all`."""
-    own = [f"{listener.name}://:{listener.port.or_else('')}" for listener in listeners(node)]
+    own = [
+        f"{listener.name}://:{listener.port.map(str).or_else('')}" for listener in listeners(node)
+    ]
     return ",".join([*own, f"{_CONTROLLER}://:{_port(node)}"]) if is_missing_all(node) else ""
 
 

@@ -187,7 +187,7 @@ def _connection(client: StrimziClient, cluster: DescribedKafka) -> Problems:
         )
     # The bootstrap Service only has the ports of internal listeners.
     by_port = {
-        str(listener.port.or_else("")): listener
+        listener.port.map(str).or_else(""): listener
         for listener in cluster.listeners
         if listener.kind.or_else("internal") == "internal"
     }

@@ -196,7 +196,7 @@ def _loopback_in_container(listener: Listener) -> Problems:
 def _unreachable_address(listener: Listener) -> Problems:
     node, host, port = listener.node, listener.advertised_host, listener.advertised_port
     if node.pod is not None:
-        address = Address(str(host.or_else("")).lower(), str(port.or_else("")))
+        address = Address(str(host.or_else("")).lower(), port.map(str).or_else(""))
         if (defect := service_defect(address, node.container)).is_known:
             yield Problem(
                 "service-unreachable",
@@ -301,7 +301,7 @@ def _repaired_listeners(node: Node, new_advertised: str) -> str:
     written = written_text(node, "listeners")
     if not written and new_advertised and node.container is not None:
         # The image would derive new ports from advertised.listeners.
-        return ",".join(f"{own.name}://:{own.port.or_else('')}" for own in listeners(node))
+        return ",".join(f"{own.name}://:{own.port.map(str).or_else('')}" for own in listeners(node))
     is_advertised = "://0.0.0.0:" in written and not written_text(node, ADVERTISED)
     return written.replace("://0.0.0.0:", "://:") if is_advertised else ""
 

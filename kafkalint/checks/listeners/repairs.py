@@ -298,7 +298,7 @@ def split_listeners(node: Node) -> str:
     written = node.settings.get("listeners")
     present = (written.or_else("") or "") if written is not None else ""
     own = present or ",".join(
-        f"{listener.name}://:{listener.port.or_else('')}" for listener in listeners(node)
+        f"{listener.name}://:{listener.port.map(str).or_else('')}" for listener in listeners(node)
     )
     return f"{own},{parts.name}://:{parts.port}"
 

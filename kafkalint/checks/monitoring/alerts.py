@@ -112,7 +112,8 @@ def _prometheus_metric(alert: Alert) -> Problems:
         if exposed.is_unknown and any(map(unread_metrics_input, brokers(alert.cluster))):
             yield exposed
     yield from metric_delivery(alert, exporter)
-    if exporter not in (scraped := scraped_exporters(alert.cluster)).or_else({exporter}):
+    scraped = scraped_exporters(alert.cluster)
+    if scraped.is_known and exporter not in scraped.data:
         yield Problem("exporter-not-scraped", (*origins, *scraped.origins), exporter=exporter)
 
 

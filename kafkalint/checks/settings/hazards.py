@@ -53,7 +53,10 @@ class Hazard(NamedTuple):
 
         Of two settings that do not fit, the one that is written is the hazard, else the first.
         """
-        value, bound = effective(node, self.key), self.above if self.below is None else self.below
+        bound = self.above if self.below is None else self.below
+        if bound is None:
+            return known(False)
+        value = effective(node, self.key)
         if node.software == "zookeeper":  # which has no types
             value = value.map(lambda text: whole_number(text) or 0)
         limit = effective(node, bound) if isinstance(bound, str) else known(bound)

@@ -249,8 +249,10 @@ def _record_version(release: str) -> int:
 
 def _check_cordoned(node: Node, wanted: tuple[str, ...] | None) -> Conflict | None:
     """Check that cordoned.log.dirs (Kafka 4.3) is `*` or a subset of log.dirs."""
+    if not wanted:
+        return None
     own = effective(node, "log.dirs" if "log.dirs" in node.settings else "log.dir").or_else(wanted)
-    if wanted == ("*",) or all(entry in own for entry in wanted or ()):
+    if wanted == ("*",) or all(entry in own for entry in wanted):
         return None
     directories = (own,) if isinstance(own, str) else own
     return Conflict("not-allowed", "cordoned.log.dirs", wanted, ("*", *directories))

@@ -297,7 +297,7 @@ class NodePlan:
             return tuple(point for point in bound if point.name not in controllers)
         return tuple(  # from advertised.host.name, before Kafka 3.0
             Endpoint(
-                listener.name, _host(listener), str(listener.advertised_port.or_else("<port>"))
+                listener.name, _host(listener), listener.advertised_port.map(str).or_else("<port>")
             )
             for listener in listeners(self.node)
             if (listener.advertised_host.data, listener.advertised_port.data)

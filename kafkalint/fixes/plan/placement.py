@@ -94,7 +94,8 @@ def _free_bytes(node: Node) -> float:
     if not node.explicit_directories:
         return math.inf
     spaces: list[float] = [
-        disk.usable.or_else(math.inf) - disk.total.or_else(0) * RESERVED_DISK_PERCENT // 100
+        disk.usable.map(float).or_else(math.inf)
+        - disk.total.or_else(0) * RESERVED_DISK_PERCENT // 100
         for disk in node.explicit_directories
         if not disk.is_offline.or_else(False)
     ]
@@ -110,7 +111,10 @@ class _Brokers:
             n: _free_bytes(node) for n, node in nodes.items() if broker_status(node) in _SERVING
         }
         # An unknown rack counts as a separate one, so that no replica is moved on a guess.
-        self._rack: dict[int, str | int] = {n: zone(node).or_else(n) for n, node in nodes.items()}
+        self._rack: dict[int, str | int] = {}
+        for number, node in nodes.items():
+            rack = zone(node)
+            self._rack[number] = rack.data if rack.is_known else number
         self._with_rack = [n for n in self.space if zone(nodes[n]).is_known]
         self._rack_count = len({self._rack[n] for n in self._with_rack})
         self._load = {n: broker_load(cluster).replicas[n] for n in nodes}

@@ -83,9 +83,11 @@ def login_modules(listener: Listener, mechanism: str) -> Value[tuple[LoginModule
         return unknown(phrase("unknown.no-value", name="a part of the JAAS file"), *file.origins)
     sections = jaas.sections(file.or_else(""))
     section = sections.get(f"{listener.name.lower()}.KafkaServer") or sections.get("KafkaServer")
-    return (
-        absent(*file.origins) if file.is_known and section is None else file.map(lambda _: section)
-    )
+    if not file.is_known:
+        return file.propagate()
+    if section is None:
+        return absent(*file.origins)
+    return file.with_data(section)
 
 
 def jaas_file(node: Node) -> Value[str]:

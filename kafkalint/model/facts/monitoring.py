@@ -122,8 +122,8 @@ def unscraped_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
     watched = any_of([exposes_metrics(node) for node in brokers(cluster)])
     if not watched.or_else(False):
         return known((), cluster.anchor)
-    reached = _scraped_members(cluster).or_else(None)
-    are_brokers_reached = reached and any(node.name in reached for node in brokers(cluster))
+    reached = _scraped_members(cluster).or_else(frozenset())
+    are_brokers_reached = any(node.name in reached for node in brokers(cluster))
     missing = []
     for node in controllers(cluster):
         if is_broker(node).or_else(True):

@@ -5,7 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.values import Value, absent, all_origins, any_of, derive, known, negate, unknown
+from kafkalint.core.values import (
+    Value,
+    absent,
+    all_origins,
+    any_of,
+    collect,
+    known,
+    negate,
+    unknown,
+)
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.charts import Chart
 from kafkalint.knowledge.images import distribution
@@ -169,7 +178,7 @@ def copies(node: Node) -> Value[int]:
 
 def process_count(nodes: Sequence[Node]) -> Value[int]:
     """Return the number of processes that run from the descriptions of some nodes."""
-    return derive(lambda *numbers: sum(numbers), *map(copies, nodes))
+    return collect(map(copies, nodes)).map(sum)
 
 
 @once

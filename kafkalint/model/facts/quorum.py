@@ -94,7 +94,7 @@ def _kraft(cluster: Cluster) -> Quorum | None:
                 return _static(cluster, value, node.settings.get(key, value), place)
             if value.is_known and value.data:
                 reason = "controller.quorum.bootstrap.servers names addresses, not the voters"
-                size = unknown(reason, *value.origins)
+                size: Value[int] = unknown(reason, *value.origins)
                 if members and (
                     not cluster.gaps.unknown_nodes_reason or is_fully_described(cluster)
                 ):
@@ -145,7 +145,7 @@ def _described_ensemble(cluster: Cluster, members: tuple[Node, ...]) -> Quorum:
     only = next(iter(lines.values()))
     text = str(only.or_else(""))
     if len(lines) == 1 and only.is_unknown:
-        size = only.with_data(None)
+        size = only.propagate()
     elif len(lines) == 1 and text and placeholder(text) == text.strip():
         size = unknown(f"{text} may stand for several servers", *size.origins)
     return _quorum(cluster, "zookeeper", size, voters)

@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from kafkalint.core.prefixes import common_prefix
-from kafkalint.core.values import Value, derive, unknown
+from kafkalint.core.values import Value, collect, unknown
 from kafkalint.knowledge.strimzi_operator import Operator
 from kafkalint.model import DeclaredResource
 from kafkalint.model.inputs import Unit
@@ -229,7 +229,7 @@ class StrimziListener(NamedTuple):
     @property
     def identifier(self) -> str:
         """The operator's name for the listener, such as "external-9094"."""
-        return f"{self.name.data}-{self.port.or_else('?')}" if self.name.is_known else "?"
+        return f"{self.name.data}-{self.port.map(str).or_else('?')}" if self.name.is_known else "?"
 
 
 class Pool(NamedTuple):
@@ -291,7 +291,7 @@ class DescribedKafka(NamedTuple):
         counts = [pool.replicas for pool in self.pools if "broker" in pool.roles.or_else(())]
         if not counts:
             return unknown("no brokers are described here", self.spec.place)
-        return derive(lambda *numbers: sum(numbers), *counts)
+        return collect(counts).map(sum)
 
 
 class OperatedResource(KubernetesResource):

@@ -16,6 +16,7 @@ from kafkalint.core.values import (
     absent,
     all_origins,
     any_of,
+    collect,
     derive,
     known,
     unknown,
@@ -137,7 +138,7 @@ def protocol(tls: bool, sasl: bool) -> str:
 
 def comma_separated(texts: Iterable[Value[str]]) -> Value[str]:
     """Join text values with commas."""
-    return derive(lambda *parts: ",".join(parts), *texts)
+    return collect(texts).map(",".join)
 
 
 def join_pairs(colon: str, values: Iterable[tuple[str, Value[Any]]]) -> Value[str]:
@@ -192,7 +193,7 @@ def probe_commands(probes: Iterable[Field]) -> tuple[Value[str], ...]:
     """Return the command of each exec probe as one line."""
     commands = (probe.get("exec", "command") for probe in probes)
     return tuple(
-        derive(lambda *texts: " ".join(texts), *words).at((command.place,))
+        collect(words).map(" ".join).at((command.place,))
         for command in commands
         if (words := [word.text() for word in command.items()])
     )
@@ -255,9 +256,7 @@ def separation(pod: Field, labels: Mapping[str, str]) -> Value[str]:
     for strength in ("required", "preferred"):
         if strength in by_strength:
             selects = any_of(by_strength[strength])
-            return (
-                known(strength, selects.origins[0]) if selects.is_known else selects.with_data(None)
-            )
+            return known(strength, selects.origins[0]) if selects.is_known else selects.propagate()
     for part in (pod.get("affinity", "podAntiAffinity"), pod.get("topologySpreadConstraints")):
         if part.reason:
             return unknown(part.reason, part.place)
@@ -321,7 +320,7 @@ def _allowed_zones(pod: Field) -> Value[tuple[str, ...]]:
     alternatives = [_zones_of_term(term) for term in terms.items()]
     if not alternatives or any(zones.is_absent for zones in alternatives):
         return absent(pod.place)
-    union = derive(lambda *lists: tuple(sorted(set().union(*lists))), *alternatives)
+    union = collect(alternatives).map(lambda lists: tuple(sorted(set().union(*lists))))
     return union.at(all_origins(alternatives))
 
 
@@ -331,7 +330,7 @@ def _zones_of_term(term: Field) -> Value[tuple[str, ...]]:
             values = expression.get("values")
             if values.is_open or not values.items():
                 return unknown(values.reason or "the list of zones is not known", values.place)
-            return derive(lambda *zones: zones, *(item.text() for item in values.items()))
+            return collect(item.text() for item in values.items()).map(tuple)
     return absent(term.place)
 
 

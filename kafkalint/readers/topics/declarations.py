@@ -135,7 +135,7 @@ def _topicctl(document: Field) -> tuple[_Target, Topic]:
     meta, spec = document.get("meta"), document.get("spec")
     settings = _settings(spec.get("settings"))
     retention = _milliseconds(spec.get("retentionMinutes"), _MINUTE_MS)
-    if retention.is_unknown or int(retention.or_else(0)) > 0:
+    if retention.is_unknown or retention.map(int).or_else(0) > 0:
         settings["retention.ms"] = retention
     target = _Target("topicctl", *(meta.get(k).word for k in ("cluster", "environment", "region")))
     return target, _topic(

@@ -15,9 +15,18 @@ and refuse to listen in the clear unless ALLOW_PLAINTEXT_LISTENER says so.
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Provenance, Value, all_origins, derive, known, unknown
+from kafkalint.core.values import (
+    Origin,
+    Provenance,
+    Value,
+    all_origins,
+    collect,
+    known,
+    unknown,
+)
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import distribution, jvm
@@ -483,8 +492,8 @@ def _credential(draft: ImageConfiguration, name: str) -> Value[str]:
     return draft.own(_USERS[name], f"{draft.family.title} has a default for {name}")
 
 
-def _jaas(draft: ImageConfiguration, line: object, *values: Value[str]) -> Value[str]:
-    login: Value[str] = derive(line, *values)  # type: ignore[arg-type]
+def _jaas(draft: ImageConfiguration, line: Callable[..., str], *values: Value[str]) -> Value[str]:
+    login = collect(values).map(lambda texts: line(*texts))
     if not login.is_known:
         return login
     written = [value for value in values if not value.is_default]

@@ -36,7 +36,7 @@ def offline_partitions(topic: Topic) -> Value[tuple[int, ...]]:
 def refusing_partitions(topic: Topic) -> Value[tuple[int, ...]]:
     """Return the partitions with a leader but too few in-sync replicas for acks=all."""
     least = min_isr(topic)
-    if not least.is_known and doubtful_partitions(topic).or_else((None,)):
+    if not least.is_known and doubtful_partitions(topic).map(bool).or_else(True):
         return unknown(least.reason, *least.origins)
     return _ids(topic, lambda partition: is_refusing(partition, least.data))
 
@@ -149,7 +149,7 @@ def worst_rack(topic: Topic) -> Value[tuple[ZoneSpread, ...]]:
     spreads = dict.fromkeys(_spreads(topic))
     if None in spreads:
         return unknown("the rack of a broker that is down is not known", topic.anchor)
-    return known(tuple(spreads), *placement.origins)
+    return known(tuple(filter(None, spreads)), *placement.origins)
 
 
 @fact

@@ -162,9 +162,9 @@ def broker_on_host_port(port: str, cluster: Cluster) -> tuple[Node | None, int |
     for node in cluster.nodes:
         if has_own_network(node.container) and is_broker(node).or_else(False):
             for mapping in _ports(node):
-                if str(mapping.published.or_else("")) == port:
+                if mapping.published.map(str).or_else("") == port:
                     return node, mapping.target.or_else(None)
-            if any(str(listener.port.or_else("")) == port for listener in listeners(node)):
+            if any(listener.port.map(str).or_else("") == port for listener in listeners(node)):
                 meant = meant or node
     return meant, None
 

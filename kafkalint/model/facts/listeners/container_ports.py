@@ -111,7 +111,7 @@ def _ports(
         return
     for port in container.ports:
         number = port.published if port.published.is_known else port.target
-        name = str(number.or_else("unknown"))
+        name = number.map(str).or_else("unknown")
         if port.protocol == "tcp":
             yield PublishedPort(name, port.origin, service, port, container, node, related_service)
 
@@ -490,5 +490,5 @@ def binds_foreign_address(node: Node, point: Endpoint) -> bool:
         others = (other.container for other in node.cluster.nodes if other is not node)
         return any(host in map(str.lower, container.names) for container in others if container)
     ports = node.container.ports if node.container else ()
-    is_published = point.port in {str(port.target.or_else("")) for port in ports}
+    is_published = point.port in {port.target.map(str).or_else("") for port in ports}
     return is_published and not _DOCKER_ADDRESS.match(host)  # the host's address is for clients

@@ -325,7 +325,7 @@ def _is_published_for_clients(
         if known_as not in inside and not is_loopback(known_as):
             return None
     for port in container.ports:
-        if port.protocol == "tcp" and str(port.target.or_else("")) == point.port:
+        if port.protocol == "tcp" and port.target.map(str).or_else("") == point.port:
             return known(True, port.origin)
     return None
 

@@ -7,7 +7,7 @@ from operator import mul
 from typing import Any, NamedTuple
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Origin, Value, absent, derive, known, unknown
+from kafkalint.core.values import Origin, Value, absent, collect, derive, known, unknown
 from kafkalint.model import Cluster, Directory, Node, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.partition_state import broker_id
@@ -79,7 +79,7 @@ def needed_bytes(node: Node) -> Value[int]:
     retained, kept = retained_bytes(node), longest_retention(node)
     if not kept.is_known:
         return retained
-    partitions = (_equal_share(x).or_else(0) or 0 for x in topics(node.cluster) if x.partitions)
+    partitions = (_equal_share(topic).or_else(0) for topic in topics(node.cluster))
     slow = _MIN_WRITE_RATE if sum(partitions) < _BUSY_PARTITION_COUNT else 2 * _MIN_WRITE_RATE
     streamed = kept.map(
         lambda age: max(slow * min(age // 1000, _WEEK), _LONG_TERM_WRITE_RATE * (age // 1000))
@@ -116,7 +116,7 @@ def disk_bytes(node: Node) -> Value[int]:
     disks = [_disk(directory) for directory in directories(node) if directory.purpose == "log"]
     if not disks or any(size.is_absent for size in disks):
         return absent(node.anchor)
-    return derive(lambda *sizes: sum(sizes), *disks)
+    return collect(disks).map(sum)
 
 
 def _disk(directory: Directory) -> Value[int]:

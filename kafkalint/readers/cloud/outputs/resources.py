@@ -88,7 +88,7 @@ def _type(cluster: Identified, arguments: Members) -> str:
 
 
 def _resource(kind: str, anchor: Origin, arguments: Members) -> Resource:
-    guards = {"prevent_destroy": unknown(OMITTED, anchor)}
+    guards: dict[str, Value[bool]] = {"prevent_destroy": unknown(OMITTED, anchor)}
     return Resource(kind, anchor.logical, anchor, arguments, OMITTED, guards=guards)
 
 

@@ -140,7 +140,7 @@ def _volume(
     kind = options.get("type") if options else None
     named_driver = declared.get("driver")
     driver = project.plain(named_driver) or "local"
-    server = absent()
+    server: Value[str] = absent()
     if isinstance(kind, Scalar) and _is_network(texts):
         server = project.value(kind)
     elif isinstance(named_driver, Scalar):

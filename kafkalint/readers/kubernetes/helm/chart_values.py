@@ -8,7 +8,16 @@ from typing import Any, NamedTuple
 from kafkalint.core.package_data import json_table
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import input_defaults_to
-from kafkalint.core.values import Origin, Provenance, Span, Value, absent, derive, known, unknown
+from kafkalint.core.values import (
+    Origin,
+    Provenance,
+    Span,
+    Value,
+    absent,
+    collect,
+    known,
+    unknown,
+)
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import Image, Unit
@@ -128,7 +137,7 @@ class ChartValues(NamedTuple):
     def image(self, repository: str, tag: str) -> Image:
         """Return the image defined by the values at the paths `repository` and `tag`."""
         parts = self.text(repository), self.text(tag)
-        return parse_image(derive(lambda *texts: ":".join(texts), *parts))
+        return parse_image(collect(parts).map(":".join))
 
     def elsewhere(self, *paths: str) -> tuple[UnreadInput, ...]:
         """Return the ConfigMaps and Secrets with settings that the values at `paths` name."""
@@ -145,7 +154,8 @@ class ChartValues(NamedTuple):
         volume, place = self.field(f"{role}persistence"), self.field(enabled).place
         size, kind = volume.get("size").quantity(), volume.get("storageClass").text()
         if size.is_absent:
-            size = self.text(f"{role}persistence.size").map(in_bytes)
+            default_size = self.text(f"{role}persistence.size")
+            size = default_size.map(lambda quantity: in_bytes(quantity) or 0)
         claim = volume.get("existingClaim").text()
         claim = claim if claim.or_else("") else absent(claim.origins[0])
         if kept_by.data == "pod" or not claim.is_absent:

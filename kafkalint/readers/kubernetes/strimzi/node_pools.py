@@ -6,7 +6,6 @@ import json
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from ipaddress import IPv4Network
-from typing import Any
 
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Origin, Provenance, Value, absent, derive, known, unknown
@@ -214,15 +213,16 @@ def _directories(software: str, storage: Field) -> Iterator[DirectorySpec]:
     """Yield one data directory for each volume."""
     if not storage.is_known:
         reason = storage.reason or "the storage is not described in these files"
-        what: Value[Any] = unknown(reason, storage.place)
+        what = unknown(reason, storage.place)
         yield DirectorySpec("the data directory", storage.place, what, path=what)
         return
     for volume in volumes(storage):
         number = "" if volume is storage else f"-{volume.get('id').text().or_else('0')}"
         directory = "/kafka-log" if software == "kafka" else ""
         kind, is_deleted = volume.get("type").text(), volume.get("deleteClaim").boolean()
-        kept_by = kind.map(KEPT_BY.get)
-        if kind.is_known and kept_by.data is None:
+        if not kind.is_known or kind.data in KEPT_BY:
+            kept_by = kind.map(lambda name: KEPT_BY[name])
+        else:
             kept_by = unknown(f"Strimzi has no storage of type {kind.data}", *kind.origins)
         if is_deleted.is_absent:
             is_deleted = supplied(False, volume.place, defaults_to("Strimzi", "deleteClaim: false"))

@@ -98,7 +98,7 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
     for item in container.get("volumeMounts").items():
         name, inside = item.get("name").word, item.get("subPath").word
         target, volume = item.get("mountPath").text(), volumes.get(name)
-        size = absent()
+        size: Value[int] = absent()
         is_fixed = item.get("readOnly").boolean().or_else(False) or False
         if name in claimed and pod.workload.is_stateful:
             claim = claimed[name].get("spec")

@@ -217,7 +217,7 @@ def _listener(
 ) -> Iterator[Listener]:
     """Yield the listener, unless `on` is known to be false."""
     if on.or_else(True):
-        value = on.with_data(None if on.is_unknown else protocol)
+        value = on.propagate() if on.is_unknown else on.with_data(protocol)
         if (
             on.is_unknown and protocol == "SSL"
         ):  # no traffic is unencrypted, whether or not it is on
