@@ -5,14 +5,14 @@ They share a module because a cluster holds its parts, and each part refers back
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from collections.abc import Container as Keys
 from copy import copy
 from typing import NamedTuple, Self
 
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.startup import StartupError
@@ -34,7 +34,7 @@ REFERENCE = "ref:"
 """The prefix of an item that is the address of another resource."""
 _INSTANCE_KEY = regex(r'\[(?:"[^"]*"|[^\[\]]*)\]')
 
-_FLOW = regex(r"(.+)->(.+)\.enabled")
+_FLOW = regex(r"(?P<source>.+)->(?P<target>.+)\.enabled")
 
 TOPIC_ATTRIBUTES = ("partitions", "replicas", "settings")
 HOST_BROKER_REASON = "Kafka runs on the machine itself, beside these containers"
@@ -83,19 +83,22 @@ class ZonePlacement(Record):
 
 
 class Node(Part):
-    """One Kafka or ZooKeeper process and everything that was written about it.
+    """A Kafka or ZooKeeper process with its configuration and runtime environment.
 
-    `settings` holds, by Kafka's own key (zoo.cfg's for ZooKeeper), the text of every value
-    that is written somewhere or that the image writes by itself (provenance IMAGE). A key
-    that is not in it takes Kafka's default, unless `partial` says why that cannot be known
-    ("an overlay whose base is not here"). Texts are as Kafka would read them: trimmed, with
-    placeholders that could not be resolved making the value unknown.
+    Use `facts.settings.effective` to get the typed value of a setting, including its default.
+
+    Attributes:
+        settings: The trimmed text of each setting that the user, the image or the platform sets, by
+            its key in server.properties or zoo.cfg. An unresolved placeholder makes it unknown.
+        partial: Why other settings may be set as well, such as an overlay whose base is missing.
+            Without such a reason, a key that is not in `settings` has Kafka's default.
+        open_keys: The keys to which `partial` applies, or None if it applies to all of them.
     """
 
     software: str = "kafka"  # or "zookeeper"
     settings: dict[str, Value[str]] = field(default_factory=dict)
     partial: str = ""
-    open_keys: Keys[str] | None = None  # what `partial` is about; None: any key at all
+    open_keys: Keys[str] | None = None
     unread: tuple[UnreadInput, ...] = ()  # each makes all its defaults unknown
     supplied: frozenset[str] = frozenset()  # keys that a platform sets, possibly to unknown values
     scripted_keys: frozenset[str] = frozenset()  # set by its start command, over any variable
@@ -108,8 +111,8 @@ class Node(Part):
     separation: Value[str] = absent()
     """How Kubernetes keeps the replicas on different machines: "required", "preferred", "none"."""
     zone_placement: ZonePlacement = ZonePlacement()
-    pod: Pod | None = None  # where a plain manifest of Kubernetes describes it
-    memory_limit: Value[int] = absent()  # of its pod, where an operator makes the container
+    pod: Pod | None = None  # set if a plain Kubernetes manifest describes it
+    memory_limit: Value[int] = absent()  # in bytes, if an operator creates the container
     restart: Value[str] = absent()  # when systemd restarts it: "on-failure"
     reserves_memory: Value[bool] = absent()  # whether Kubernetes keeps memory free for its pod
     settings_anchor: Origin | None = None  # where a missing setting would be added
@@ -138,24 +141,36 @@ class Node(Part):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        endless = {
-            key: unknown(f"longer than {MAX_VALUE_LENGTH:,} characters", *value.origins)
-            for key, value in self.settings.items()
-            if type(value.data) is str
-            and len(value.data) > MAX_VALUE_LENGTH
-            and not value.sensitive
-        }
-        if endless:
-            object.__setattr__(self, "settings", {**self.settings, **endless})
+        self._discard_oversized_settings()
+        self._apply_unread_inputs()
+        self._adopt_explicit_parts()
+
+    def _discard_oversized_settings(self) -> None:
+        replacements: dict[str, Value[str]] = {}
+        for key, value in self.settings.items():
+            if value.sensitive or type(value.data) is not str:
+                continue
+            if len(value.data) > MAX_VALUE_LENGTH:
+                reason = f"longer than {MAX_VALUE_LENGTH:,} characters"
+                replacements[key] = unknown(reason, *value.origins)
+        if replacements:
+            object.__setattr__(self, "settings", {**self.settings, **replacements})
+
+    def _apply_unread_inputs(self) -> None:
         for unread in self.unread:
             if not self.partial or self.open_keys is not None:
                 object.__setattr__(self, "partial", unread.reason)
                 object.__setattr__(self, "open_keys", None)
             object.__setattr__(self, "settings", unread.applied_to(self.settings))
-        # A copy of a node gets its own listeners and directories, which refer back to it.
-        for name in ("explicit_listeners", "explicit_directories"):
-            if parts := getattr(self, name):
-                object.__setattr__(self, name, tuple(replace(part, node=self) for part in parts))
+
+    def _adopt_explicit_parts(self) -> None:
+        # A copy of a node needs its own listeners and directories, because they refer back to it.
+        if self.explicit_listeners:
+            listeners = tuple(replace(part, node=self) for part in self.explicit_listeners)
+            object.__setattr__(self, "explicit_listeners", listeners)
+        if self.explicit_directories:
+            directories = tuple(replace(part, node=self) for part in self.explicit_directories)
+            object.__setattr__(self, "explicit_directories", directories)
 
 
 class Directory(Entity):
@@ -175,8 +190,8 @@ class Directory(Entity):
     is_deleted_with_cluster: Value[bool] = absent()  # its volume is; known on Kubernetes alone
     total: Value[int] = absent()  # the size of its disk in bytes
     is_offline: Value[bool] = absent()  # this and the following fields: live nodes only
-    usable: Value[int] = absent()
-    sizes: dict[str, int] = field(default_factory=dict)  # of its largest replicas, by directory
+    usable: Value[int] = absent()  # the free space of its disk in bytes
+    sizes: dict[str, int] = field(default_factory=dict)  # bytes of its largest replicas, by name
     mean_unlisted_size: int | None = None  # of the replicas that are not in `sizes`
 
 
@@ -408,14 +423,14 @@ class ScrapeTarget(Observer):
     @property
     def host(self) -> str:
         """The host of the address, "" if that is not known."""
-        text: str = self.address.or_else("")
-        return text.rpartition(":")[0]
+        host, _, _ = self.address.or_else("").rpartition(":")
+        return host
 
     @property
     def port(self) -> int:
         """The port of the address, 0 if that is not known."""
-        text: str = self.address.or_else("").rpartition(":")[2]
-        return int(text) if text.isdigit() else 0
+        _, _, port = self.address.or_else("").rpartition(":")
+        return int(port) if port.isdigit() else 0
 
 
 def without_keys(address: str) -> str:
@@ -462,20 +477,28 @@ class StackState(Record):
         Terraform itself moves a resource to and from that index when `count` is added or removed.
         """
         pending = list(self.moves)
-        while move := next((move for move in pending if _applies(address, *move)), None):
+        while move := _first_applicable_move(address, pending):
             pending.remove(move)
-            address = move[1] + address.removeprefix(move[0])
+            source, target = move
+            address = target + address.removeprefix(source)
         return address.removesuffix("[0]")
 
     def releases(self, address: str) -> bool:
         """Return whether a deployed resource outlives the removal of its declaration."""
-        forms = address, without_keys(address)
-        return any(is_within(form, parent) for parent in self.released for form in forms)
+        resource = without_keys(address)
+        for parent in self.released:
+            if is_within(address, parent) or is_within(resource, parent):
+                return True
+        return False
 
 
-def _applies(address: str, source: str, target: str) -> bool:
-    is_other_instance = target.endswith("]") and address.startswith(f"{source}[")
-    return is_within(address, source) and not is_other_instance and not is_within(address, target)
+def _first_applicable_move(address: str, moves: list[tuple[str, str]]) -> tuple[str, str] | None:
+    for source, target in moves:
+        is_other_instance = target.endswith("]") and address.startswith(f"{source}[")
+        is_already_moved = is_within(address, target)
+        if is_within(address, source) and not is_other_instance and not is_already_moved:
+            return source, target
+    return None
 
 
 class ModuleRelease(Record):
@@ -556,8 +579,12 @@ class RelatedService(Part):
     @property
     def flows(self) -> list[tuple[str, str]]:
         """The source and target aliases of each enabled flow of MirrorMaker 2."""
-        matches = ((_FLOW.fullmatch(key), value) for key, value in self.settings.items())
-        return [(match[1], match[2]) for match, value in matches if match and value.data == "true"]
+        flows = []
+        for key, value in self.settings.items():
+            match = _FLOW.fullmatch(key)
+            if match and value.data == "true":
+                flows.append((match["source"], match["target"]))
+        return flows
 
 
 class Mirror(Entity):
@@ -568,7 +595,7 @@ class Mirror(Entity):
 
 
 class Acl(Part):
-    """One ACL; `name` is a sentence of it ("allow User:app read topic orders").
+    """An ACL binding, with a `name` such as "allow User:app read topic orders".
 
     Words are Kafka's own in lower case: `permission` "allow" or "deny"; `operation` "read",
     "write", "all", "cluster_action"…; `resource_type` "topic", "group", "cluster",
@@ -737,38 +764,53 @@ class Cluster(Entity):
         if self.configured.declaration:
             return self.id
         lists_members = "," in self.name and self.name.startswith(self.source_id.removeprefix("#"))
-        return self.path if lists_members and self.running is None else self.name
+        if lists_members and self.running is None:
+            return self.path
+        return self.name
 
     @property
     def path(self) -> str:
         """The describing file, or the directory if there are several; "" if there is none."""
-        place = self.source_id.partition("#")[0]
-        is_there = any(file == place or file.startswith(f"{place}/") for file in self.files)
-        return place if is_there else self.anchor.path
+        path, _, _ = self.source_id.partition("#")
+        for file in self.files:
+            if file == path or file.startswith(f"{path}/"):
+                return path
+        return self.anchor.path
 
     @property
     def entry_point(self) -> str:
         """The root module, overlay, chart, inventory or file that `path` in a declaration names."""
-        return (self.unit.entry or self.unit.path) if self.unit else self.path
+        if self.unit is None:
+            return self.path
+        return self.unit.entry or self.unit.path
 
     @property
     def own_files(self) -> list[str]:
         """The files directly at `path`, excluding modules and includes."""
         path = self.path
-        direct = [file for file in self.files if path in (file, file.rpartition("/")[0] or ".")]
-        return direct or [*self.files[:1]]
+        direct = []
+        for file in self.files:
+            directory, _, _ = file.rpartition("/")
+            if path in (file, directory or "."):
+                direct.append(file)
+        return direct or list(self.files[:1])
 
     @property
     def used_files(self) -> set[str]:
-        """Its files, and those that give its nodes settings: mounted ones, and env files."""
-        values = (value for node in self.nodes for value in node.settings.values())
-        origins = (origin.path for value in values for origin in value.origins)
-        return {*self.files, *origins}
+        """Its files, and the mounted files and env files that configure its nodes."""
+        files = set(self.files)
+        for node in self.nodes:
+            for origin in all_origins(node.settings.values()):
+                files.add(origin.path)
+        return files
 
     @property
     def unread_values(self) -> UnreadInput | None:
         """An input that can replace any part of the cluster, such as a missing values file."""
-        return next((unread for unread in self.gaps.unread if unread.default_files), None)
+        for unread in self.gaps.unread:
+            if unread.default_files:
+                return unread
+        return None
 
     def with_defaults_of(self, broker: Node) -> Cluster:
         """Return a view in which topics inherit their settings from one broker alone."""
@@ -787,26 +829,28 @@ class Cluster(Entity):
         """Return the node or service with this container host name, or None."""
         members: tuple[Node | RelatedService, ...] = (*self.nodes, *self.related_services)
         for member in members:
-            if member.container and host.lower() in [
-                name.lower() for name in member.container.names
-            ]:
+            if member.container is None:
+                continue
+            if host.lower() in map(str.lower, member.container.names):
                 return member
         return None
 
     def __post_init__(self) -> None:
-        for member in (
-            *self.nodes,
-            *self.related_services,
-            *self.declared_topics,
-            *self.acls,
-            *self.monitoring.alerts,
-            *self.monitoring.scrape_targets,
-            *self.consumer_groups,
-        ):
-            member.attach(self)
+        for part in self._parts():
+            part.attach(self)
+
+    def _parts(self) -> Iterator[Part]:
+        yield from self.nodes
+        yield from self.related_services
+        yield from self.declared_topics
+        yield from self.acls
+        yield from self.monitoring.alerts
+        yield from self.monitoring.scrape_targets
+        yield from self.consumer_groups
         if self.running is not None:
-            for seen in (*self.running.members, *self.running.endpoints, *self.running.ports):
-                seen.attach(self)
+            yield from self.running.members
+            yield from self.running.endpoints
+            yield from self.running.ports
 
 
 def platform_of(cluster: Cluster) -> platforms.Platform:
