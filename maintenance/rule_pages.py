@@ -11,8 +11,8 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from kafkalint.cli.pages.rule_page import example_texts
+from kafkalint.core.environments import ENVIRONMENTS
 from kafkalint.engine import catalogue, requirements
-from kafkalint.engine.problem_type import ENVIRONMENTS
 from kafkalint.engine.rule import Rule
 from kafkalint.reporters._prose import markdown
 

@@ -13,6 +13,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from kafkalint.core.closed_sets import find_member, parse_member
+from kafkalint.core.environments import ENVIRONMENTS, EnvironmentName
 from kafkalint.core.errors import FileError, InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
@@ -76,9 +78,10 @@ class Configuration(Record):
         _ = self.environments, self.clusters, self.excluded, self.suppressions, self.alerts
 
     @cached_property
-    def environments(self) -> Mapping[str, PathPatterns]:
+    def environments(self) -> Mapping[EnvironmentName, PathPatterns]:
         """The files of each environment."""
-        return self._patterns_by_name("environments")
+        by_name = self._patterns_by_name("environments")
+        return {parse_member(name, ENVIRONMENTS): paths for name, paths in by_name.items()}
 
     @cached_property
     def clusters(self) -> Mapping[str, Declaration]:
@@ -100,7 +103,7 @@ class Configuration(Record):
         """
         taken = [path for entry in base.clusters.values() for path in entry.paths]
         return {
-            name: replace(entry, environment="", declared={})
+            name: replace(entry, environment=None, declared={})
             for name, entry in self.clusters.items()
             if base.discovers and name not in base.clusters and not entry.patterns
             if (entry.variables or entry.input_files) and all(map(disk.exists, entry.files))
@@ -191,7 +194,7 @@ class Configuration(Record):
             tuple(paths),
             patterns,
             is_list or bool(patterns),
-            entry.get("environment", ""),
+            find_member(entry.get("environment", ""), ENVIRONMENTS),
             files("var-files"),
             files("values"),
             _typed(entry.get("variables", {})),
@@ -322,10 +325,10 @@ class Configuration(Record):
                 )
         return None
 
-    def environment_name(self, path: str) -> str:
-        """Return the environment configured for a path, or ""."""
+    def environment_name(self, path: str) -> EnvironmentName | None:
+        """Return the environment configured for a path, or None."""
         return next(
-            (name for name, patterns in self.environments.items() if patterns.match(path)), ""
+            (name for name, patterns in self.environments.items() if patterns.match(path)), None
         )
 
     def is_for_production(self, path: str) -> bool:
@@ -516,7 +519,7 @@ class Declaration(Record):
     paths: tuple[str, ...] = ()
     patterns: Mapping[str, PathPatterns] = field(default_factory=dict)
     is_list: bool = False
-    environment: str = ""
+    environment: EnvironmentName | None = None
     var_files: tuple[str, ...] = ()
     values: tuple[str, ...] = ()
     variables: Mapping[str, Any] = field(default_factory=dict)

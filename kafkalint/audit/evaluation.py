@@ -151,7 +151,9 @@ def _decided(
     options: Options,
 ) -> frozenset[str]:
     """Return the rules, groups and requirements for which no result is unknown."""
-    in_use = {env.name for env in results.environments.values()} or {options.environment}
+    in_use = {env.name for env in results.environments.values()}
+    if not in_use and options.environment != AUTO:
+        in_use = {options.environment}
     open_rules = {undecided.rule.id for undecided in results.undecided}
     complete = {rule.id for rule in rules if all(map(rule.reports, rule.codes))}
     left_out = set()

@@ -6,6 +6,7 @@ import os
 from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from kafkalint.audit.configuration import Configuration
+from kafkalint.core.environments import EnvironmentChoice
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.record import Record, field, replace
 from kafkalint.engine.findings import Environment
@@ -59,7 +60,7 @@ class Options(Record):
         progress: Receives a description of each step.
     """
 
-    environment: str = "production"
+    environment: EnvironmentChoice = "production"
     environment_chosen_by: str = "default"
     compose_default: Environment | None = None
     select: tuple[str, ...] = ()

@@ -25,7 +25,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine import acceptance, baseline, effects
 from kafkalint.engine.comparison import Comparison
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import AUTO, Finding, Report
 from kafkalint.engine.rule import Rule
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk, git
@@ -35,7 +35,7 @@ from kafkalint.workspace.workspace import as_utf8, report_path
 _COMMIT_ID = regex(r"[0-9a-f]{40}")
 _MAX_UNRELATED_FILES = 100
 """Each costs a Git process, so beyond this number it is cheaper to audit the base."""
-_EMPTY_REPORT = Report("", "")
+_EMPTY_REPORT = Report(AUTO, "")
 
 
 class PullRequest:

@@ -29,6 +29,7 @@ from kafkalint.core.values import (
 )
 from kafkalint.knowledge import jaas, versions
 from kafkalint.knowledge.jaas import LoginModule
+from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Cluster, Listener, Node, RelatedService, Secret
 from kafkalint.model.facts import fact, subject
@@ -81,7 +82,11 @@ _IN_OPTIONS = regex(r"-D[\w.]*(?i:password|secret)=(\"[^\"]*\"|'[^']*'|\S+)")
 _IN_COMMAND = regex(r"\bpassword\s?=\s?\\?[\"']?([^\s\"'\\;,\])}$`<]+)")
 # A service's other secrets, such as its database password, are out of scope.
 _FOR_KAFKA = regex(r"(?:^|_)KAFKA_")
-_BY_NAME = ("init", "client", "rest-proxy")  # roles whose variables are matched by name
+_BY_NAME: tuple[ServiceRole, ...] = (
+    "init",
+    "client",
+    "rest-proxy",
+)  # roles whose variables are matched by name
 _JAAS_FILE = "the JAAS file"
 _STORE = regex(r"(?i)keystore|truststore|(?:key|certificate).password")
 _DATABASE = regex(r"(?i)database|datasource|jdbc|postgres|mysql|mongo|(?:^|[._])db[._]")

@@ -9,10 +9,11 @@ from typing import Any, NamedTuple, TypeVar
 import click
 
 from kafkalint import reporters
+from kafkalint.core.environments import ENVIRONMENT_CHOICES
 from kafkalint.core.errors import did_you_mean
 from kafkalint.engine import catalogue
 from kafkalint.engine.findings import AUTO
-from kafkalint.engine.problem_type import ENVIRONMENTS, Severity
+from kafkalint.engine.problem_type import Severity
 from kafkalint.knowledge import versions
 from kafkalint.reporters import _language
 
@@ -130,7 +131,7 @@ environment_option = click.option(
     "--env",
     "environment",
     cls=_EnvironmentOption,
-    type=click.Choice([AUTO, *ENVIRONMENTS]),
+    type=click.Choice(ENVIRONMENT_CHOICES),
     default=AUTO,
     show_default=True,
     envvar="KAFKALINT_ENV",

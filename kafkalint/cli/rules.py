@@ -14,10 +14,9 @@ from kafkalint.cli import options
 from kafkalint.cli.configured import Command, config_options, configuration_of
 from kafkalint.cli.outcome import Arguments
 from kafkalint.cli.terminal import prepare_stdout, show, stdout_style, write_stdout
+from kafkalint.core.environments import ENVIRONMENTS, EnvironmentName, without_detection
 from kafkalint.core.visible import visible
 from kafkalint.engine import catalogue
-from kafkalint.engine.findings import AUTO
-from kafkalint.engine.problem_type import ENVIRONMENTS
 from kafkalint.engine.rule import Rule
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import environment_name, say
@@ -65,8 +64,7 @@ def command(ctx: click.Context, /, **params: Any) -> None:
     rules = catalogue.load(
         args.rules_dirs, args.select, args.ignore, configuration_of(ctx).configure_rules
     )
-    # There is no cluster here to choose an environment for.
-    environment = "production" if args.environment == AUTO else args.environment
+    environment = without_detection(args.environment)
     if args.format_ == "text":
         show(lines(rules, environment, Paint(stdout_style(args.color, ()))))
     else:
@@ -74,7 +72,7 @@ def command(ctx: click.Context, /, **params: Any) -> None:
         write_stdout(lambda: _write_json(rules))
 
 
-def lines(rules: Sequence[Rule], environment: str, paint: Paint) -> Iterator[str]:
+def lines(rules: Sequence[Rule], environment: EnvironmentName, paint: Paint) -> Iterator[str]:
     """Yield one line for each rule, below the name of its group."""
     width = max((len(rule.id) for rule in rules), default=0)
     for group, members in groupby(rules, lambda rule: rule.group):

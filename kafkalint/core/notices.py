@@ -1,6 +1,6 @@
 """Notices: the information in a report that is not a finding."""
 
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafkalint.core.visible import visible
 
@@ -9,18 +9,24 @@ NO_CLUSTER = "creates no cluster"
 MISSING_PATH = "of cluster '{}' does not exist"
 """Ends the notice for a path in the entry of a declared cluster that does not exist."""
 
+NoticeKind = Literal[
+    "unreadable",  # an input could not be read, so the audit is incomplete
+    "permission",  # a request was denied, so the audit is incomplete
+    "skipped",  # an input is excluded on purpose
+    "unresolved",  # a value or reference could not be resolved
+    "compared",  # the result of a comparison
+    "suppression",  # a suppression has no effect
+    "base",  # the base revision is missing
+    "bug",  # a crash
+    "hint",  # what to do if no cluster was found
+]
+"""What a notice is about."""
+
 
 class Notice(NamedTuple):
-    """A remark about the audit itself.
+    """A remark about the audit itself."""
 
-    Attributes:
-        kind: "unreadable" or "permission" (both make the audit incomplete), "skipped" (excluded on
-            purpose), "unresolved", "compared" (the result of a comparison), "suppression" (one
-            that has no effect), "base" (the base revision is missing), "bug" (a crash) or "hint"
-            (what to do if no cluster was found).
-    """
-
-    kind: str
+    kind: NoticeKind
     path: str
     line: int
     message: str

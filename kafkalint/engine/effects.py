@@ -6,6 +6,7 @@ import glob
 import json
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
+from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Effect
 from kafkalint.core.record import replace
@@ -20,7 +21,7 @@ def analyze(
     transition: Transition,
     rules: Sequence[Rule],
     notices: list[Notice],
-    environment: str = "production",
+    environment: EnvironmentName = "production",
 ) -> list[Finding]:
     """Return the effects of a transition, the most serious first and not yet redacted.
 

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from ipaddress import ip_address
 
+from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.engine.findings import Environment
@@ -16,7 +17,7 @@ from kafkalint.model.facts.listeners.container_ports import advertised_listeners
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.workspace.environment_files import environment_of, environment_word, is_for_ci
 
-_STRICTEST_FIRST = ("production", "test", "development")
+_STRICTEST_FIRST: tuple[EnvironmentName, ...] = ("production", "test", "development")
 _DOCKER_BRIDGE_GATEWAY = "172.17.0.1"
 _LOCAL_HOSTS = frozenset({"", *DOCKER_HOST, DOCKER_MACHINE, _DOCKER_BRIDGE_GATEWAY})
 _LOCAL_DOMAINS = (".localhost", ".docker.internal", ".containers.internal")
@@ -81,8 +82,8 @@ def detect(cluster: Cluster, env_files: Sequence[str] = ()) -> Environment | Non
     if not platform_of(cluster).is_single_host:
         return Environment("production", phrase("detection.default"))
     for word in map(environment_word, env_files):
-        if word:
-            return Environment(environment_of(word), phrase("detection.var-file", word=word))
+        if name := environment_of(word):
+            return Environment(name, phrase("detection.var-file", word=word))
     return None
 
 
@@ -105,13 +106,15 @@ def of_workflow(cluster: Cluster) -> Environment | None:
 def _named_environments(cluster: Cluster) -> Iterator[Environment]:
     """Yield the environments that the cluster's unit declares or that its paths contain."""
     unit = cluster.unit
-    if unit and (word := environment_word(unit.environment)):
-        name = "test" if word.lower() == "test" else environment_of(word)
+    word = environment_word(unit.environment) if unit else ""
+    if name := environment_of(word):
+        name = "test" if word.lower() == "test" else name
         yield Environment(name, phrase("detection.unit", word=word))
-    if word := environment_word(unit.path if unit else "") or environment_word(cluster.path):
+    word = environment_word(unit.path if unit else "") or environment_word(cluster.path)
+    if name := environment_of(word):
         # An overlay or inventory called "test" is a shared environment, not a test fixture.
         is_shared = unit and not unit.uses_defaults and not platform_of(cluster).is_single_host
-        name = "test" if is_shared and word.lower() == "test" else environment_of(word)
+        name = "test" if is_shared and word.lower() == "test" else name
         yield Environment(name, phrase("detection.path", word=word))
     if _is_ci_deployment(cluster):
         yield Environment("development", phrase("detection.path", word="ci"))

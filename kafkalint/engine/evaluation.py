@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from kafkalint.core import crashes
 from kafkalint.core.enumerations import enumeration, is_plural, plural_of
+from kafkalint.core.environments import EnvironmentChoice, EnvironmentName, without_detection
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
@@ -20,7 +21,7 @@ from kafkalint.engine.expression.expression import Evidence, Expression, environ
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.expression.tree import ExpressionError
 from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Undecided, merge
-from kafkalint.engine.problem_type import SEVERITIES, Severity
+from kafkalint.engine.problem_type import SEVERITIES, Impact, Severity
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.selection import Selectors
 from kafkalint.engine.suppression import Suppressions
@@ -109,12 +110,12 @@ class _Outcome(NamedTuple):
         return self.is_selected and not self.is_off
 
     @property
-    def impact(self) -> str:
+    def impact(self) -> Impact:
         """The impact of a failure."""
         problem = self.rule.problem(self.code)
         return problem.impact_on(self.scope) if self.escalates else problem.impact
 
-    def severity_in(self, environment_name: str) -> Severity | None:
+    def severity_in(self, environment_name: EnvironmentName) -> Severity | None:
         """Return the severity of a failure, or None if it is off in the environment."""
         problem = self.rule.problem(self.code)
         if self.escalates:
@@ -125,7 +126,7 @@ class _Outcome(NamedTuple):
 def evaluate(
     clusters: Sequence[Cluster],
     rules: Sequence[Rule],
-    environment_name: str,
+    environment_name: EnvironmentChoice,
     suppressions: Suppressions | None = None,
     is_shown: IsShown = lambda cluster, locations: True,
     detected: Mapping[Cluster, Environment] | None = None,
@@ -147,7 +148,9 @@ def evaluate(
         if detected:
             chosen = detected[cluster]
         else:
-            chosen = environments.of_workflow(cluster) or Environment(environment_name, "")
+            chosen = environments.of_workflow(cluster) or Environment(
+                without_detection(environment_name), ""
+            )
         if is_auto:
             results.environments[id(cluster)] = chosen
         with crashes.contained(results.notices, "checking it", cluster.anchor.path):
@@ -170,7 +173,10 @@ def evaluate(
 
 
 def evaluate_transition(
-    transition: Transition, rules: Sequence[Rule], environment_name: str, notices: list[Notice]
+    transition: Transition,
+    rules: Sequence[Rule],
+    environment_name: EnvironmentName,
+    notices: list[Notice],
 ) -> list[Finding]:
     """Evaluate the rules for the kind of a transition. Crashes are added to `notices`."""
     chosen = Environment(environment_name, "")

@@ -8,25 +8,26 @@ from collections.abc import Callable, Container, Hashable, Iterable, Mapping, Se
 from dataclasses import dataclass
 from functools import cached_property
 from hashlib import sha256
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from kafkalint.core import shell_words
 from kafkalint.core.comparison import History
+from kafkalint.core.environments import EnvironmentChoice, EnvironmentName, without_detection
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.problems import Effect
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import HIDDEN, Origin
 from kafkalint.engine.fix_template import FixTemplate
-from kafkalint.engine.problem_type import ProblemType, Severity
+from kafkalint.engine.problem_type import Impact, ProblemType, Severity
 from kafkalint.engine.requirements import Checklist, Status, Verdict, in_order
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.selection import Selectors
 from kafkalint.model import Cluster
 
-FOR_PRODUCTION = frozenset({"production", "large-scale"})
+FOR_PRODUCTION: frozenset[EnvironmentName] = frozenset({"production", "large-scale"})
 
-AUTO = "auto"
+AUTO: Final = "auto"
 """Selects the environment of each cluster by detection."""
 
 
@@ -168,7 +169,7 @@ class Finding(NamedTuple):
     marks: tuple[str, ...] = ()  # what identifies its subjects across runs, sorted
     members: tuple[Finding, ...] = ()
     requirements: tuple[str, ...] = ()
-    impact: str = "upkeep"
+    impact: Impact = "upkeep"
     is_default: bool = False  # something is missing, and nothing written is wrong
     code: str = ""  # of the check's `Problem`; "" for a rule with `require`
     item: str = ""  # of the check's `Problem`
@@ -348,7 +349,7 @@ class Passed(NamedTuple):
 class Environment(NamedTuple):
     """The environment of a cluster and the reason for it."""
 
-    name: str
+    name: EnvironmentName
     reason: str
     origin: Origin | None = None
     is_assumed: bool = False  # detected rather than chosen by the user
@@ -403,7 +404,7 @@ class Report(Record):
     `environment` is the user's choice. If it is AUTO, `environments` has one per `id(cluster)`.
     """
 
-    environment: str
+    environment: EnvironmentChoice
     chosen_by: str  # "--env", "KAFKALINT_ENV", "default"
     clusters: tuple[Cluster, ...] = ()
     findings: tuple[Finding, ...] = ()  # ordered by `ordering.sort_key`; suppressed ones included
@@ -450,7 +451,9 @@ class Report(Record):
 
     def environment_of(self, cluster: Cluster) -> Environment:
         """Return the environment of a cluster of the report."""
-        return self.environments.get(id(cluster)) or Environment(self.environment, self.chosen_by)
+        if detected := self.environments.get(id(cluster)):
+            return detected
+        return Environment(without_detection(self.environment), self.chosen_by)
 
     def checklist_of(self, cluster: Cluster) -> Checklist:
         """Return the status of each readiness requirement for a cluster of the report."""

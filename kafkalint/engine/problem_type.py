@@ -6,7 +6,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from enum import IntEnum
 from functools import cached_property
+from typing import Literal, get_args
 
+from kafkalint.core.closed_sets import find_member
+from kafkalint.core.environments import ENVIRONMENTS, EnvironmentName
 from kafkalint.core.problems import Effect
 from kafkalint.core.sentences import normalize_message
 from kafkalint.engine import fix_template
@@ -16,8 +19,6 @@ from kafkalint.engine.expression.tree import Environment
 from kafkalint.engine.fix_template import FixTemplate
 from kafkalint.engine.rule_file import Field
 from kafkalint.model import Cluster
-
-ENVIRONMENTS = ("production", "test", "development", "large-scale")
 
 _WORDS = ("", "low", "medium", "high", "critical")
 
@@ -36,10 +37,18 @@ class Severity(IntEnum):
         return _WORDS[self]
 
 
-IMPACTS = ("broken", "data-loss", "exposure", "outage", "upkeep")
-"""The consequences that a problem can have, in the order in which findings are reported."""
+Impact = Literal[
+    "broken",  # something does not work
+    "data-loss",  # records can be lost
+    "exposure",  # data, secrets or control are open to others
+    "outage",  # the cluster can become unavailable
+    "upkeep",  # everything else
+]
+"""The consequence of a problem, in the order in which findings are reported."""
 
-Severities = dict[str, Severity | None]
+IMPACTS: tuple[Impact, ...] = get_args(Impact)
+
+Severities = dict[EnvironmentName, Severity | None]
 """The severity in each environment; None if the problem is not reported there."""
 
 SEVERITIES: dict[str, Severity | None] = {
@@ -54,12 +63,15 @@ class Escalation:
 
     when: Expression
     severity: Severities
-    impact: str = ""
+    impact: Impact | None = None
 
 
 def severities(field: Field) -> Severities:
     """Parse a `severity` mapping. `large-scale` defaults to the severity in production."""
-    by_environment = {name: SEVERITIES.get(word.text) for name, word in field.items()}
+    by_environment: Severities = {}
+    for name, word in field.items():
+        if environment := find_member(name, ENVIRONMENTS):
+            by_environment[environment] = SEVERITIES.get(word.text)
     if "production" in by_environment:
         by_environment.setdefault("large-scale", by_environment["production"])
     return by_environment
@@ -97,9 +109,9 @@ class ProblemType:
         return self._field("message").template(is_message=True, language=self.language)
 
     @cached_property
-    def impact(self) -> str:
-        """One of `IMPACTS`, before escalations."""
-        return self._field("impact").text or IMPACTS[-1]
+    def impact(self) -> Impact:
+        """The impact before escalations."""
+        return find_member(self._field("impact").text, IMPACTS) or "upkeep"
 
     @cached_property
     def is_ineffective(self) -> bool:
@@ -139,18 +151,20 @@ class ProblemType:
         """The conditional severities; the first that holds applies."""
         return tuple(
             Escalation(
-                entry["when"].expression(), severities(entry["severity"]), entry["impact"].text
+                entry["when"].expression(),
+                severities(entry["severity"]),
+                find_member(entry["impact"].text, IMPACTS),
             )
             for entry in self._field("escalate")
         )
 
-    def severity_on(self, scope: Environment, environment: str) -> Severity | None:
+    def severity_on(self, scope: Environment, environment: EnvironmentName) -> Severity | None:
         """Return the severity for the subject in `scope`, or None if it is not reported."""
         severity = self.severity.get(environment)
         escalation = next(self._escalations_on(scope), None)
         return escalation.severity.get(environment, severity) if escalation else severity
 
-    def impact_on(self, scope: Environment) -> str:
+    def impact_on(self, scope: Environment) -> Impact:
         """Return the impact on the subject in `scope`."""
         impacts = (escalation.impact for escalation in self._escalations_on(scope))
         return next(filter(None, impacts), self.impact)

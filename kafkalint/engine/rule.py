@@ -12,15 +12,20 @@ from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
 from kafkalint import __version__, checks
+from kafkalint.core.closed_sets import find_member
+from kafkalint.core.environments import (
+    ENVIRONMENTS,
+    EnvironmentName,
+)
 from kafkalint.core.errors import FileError
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements, rule_file, vocabulary
 from kafkalint.engine.expression import Expression, ExpressionError, checker
 from kafkalint.engine.fix_template import ASSIGNMENT
 from kafkalint.engine.problem_type import (
-    ENVIRONMENTS,
     IMPACTS,
     SEVERITIES,
+    Impact,
     ProblemType,
     Severities,
     severities,
@@ -45,7 +50,7 @@ class Example(NamedTuple):
     verdict: str
     files: dict[str, str]
     check: str = ""
-    environment: str = "production"
+    environment: EnvironmentName = "production"
     kafka_version: str = ""
     name: str = ""
     finds: tuple[str, ...] = ()
@@ -85,9 +90,9 @@ class Rule:
         return rule_file.text(self._head, "for")
 
     @cached_property
-    def impact(self) -> str:
+    def impact(self) -> Impact:
         """The default impact of its problems."""
-        return rule_file.text(self._head, "impact") or IMPACTS[-1]
+        return find_member(rule_file.text(self._head, "impact"), IMPACTS) or "upkeep"
 
     @cached_property
     def severity(self) -> Severities:
@@ -359,7 +364,7 @@ def _example(entry: checked_yaml.Mapping) -> Example:
         verdict,
         texts,
         rule_file.text(entry, "check"),
-        rule_file.text(entry, "environment") or "production",
+        find_member(rule_file.text(entry, "environment"), ENVIRONMENTS) or "production",
         rule_file.text(entry, "kafka-version"),
         rule_file.text(entry, "name"),
         rule_file.texts(entry, "finds"),

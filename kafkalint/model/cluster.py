@@ -15,12 +15,22 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.certificates import PemCertificate
+from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.addresses import BootstrapService
 from kafkalint.model.container import Container, Definition, Pod
 from kafkalint.model.entity import Entity, FieldGroup
 from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.inputs import GitOps, Unit, UnreadInput
+from kafkalint.model.kinds import (
+    AlertSystem,
+    BrokerStatus,
+    DirectoryPurpose,
+    Guard,
+    QuorumKind,
+    Software,
+    TopicKind,
+)
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.managed import Ingress, Managed, Outputs
 from kafkalint.model.running import Canary, Certificate, Feature, Metrics, Partition
@@ -95,7 +105,7 @@ class Node(Part):
         open_keys: The keys to which `partial` applies, or None if it applies to all of them.
     """
 
-    software: str = "kafka"  # or "zookeeper"
+    software: Software = "kafka"
     settings: dict[str, Value[str]] = field(default_factory=dict)
     partial: str = ""
     open_keys: Keys[str] | None = None
@@ -174,14 +184,14 @@ class Node(Part):
 
 
 class Directory(Entity):
-    """One of a node's data directories; `purpose` is "log", "metadata", "snapshot" or "journal".
+    """One of a node's data directories.
 
     `path` is unknown where it is a placeholder, or where an image that we do not know
     chooses it.
     """
 
     node: Node = field(kw_only=True)
-    purpose: str = "log"
+    purpose: DirectoryPurpose = "log"
     path: Value[str] = absent()
     parent: str = ""  # the parent directory, if only the end of `path` is unknown
     kept_by: Value[str] = absent()  # "volume", "pod" or "container", if Kubernetes provides it
@@ -326,7 +336,7 @@ class Running(Record):
     unfenced_down: frozenset[int] = frozenset()
     is_metadata_stale: bool = False
     moving: Value[int] = absent()
-    unresponsive: dict[int, str] = field(default_factory=dict)
+    unresponsive: dict[int, BrokerStatus] = field(default_factory=dict)
     unknown_groups_reason: str = ""
     failures: frozenset[str] = frozenset()
     members: tuple[Member, ...] = ()
@@ -380,7 +390,7 @@ class Alert(Observer):
         duration: How many seconds the condition must hold.
     """
 
-    system: str = "prometheus"  # or "grafana", "datadog", "cloudwatch"
+    system: AlertSystem = "prometheus"
     metric: Value[str] = absent()
     reported_as: Value[str] = absent()  # the exporter's name for the metric, if different
     namespace: Value[str] = absent()
@@ -513,8 +523,6 @@ class Provisioned(Record):
 
     Attributes:
         arguments: The sorted items of the arguments that have an update behaviour, by path.
-        guards: The enabled protections: "prevent_destroy", "protect", "retain", "retain_replaced",
-            and "service" for the deletion protection of the service itself.
         ignored: The argument paths whose changes the tool ignores, or "all".
         module: The remote module that declares it.
     """
@@ -523,7 +531,7 @@ class Provisioned(Record):
     type: str
     address: str
     arguments: Mapping[str, Value[tuple[str, ...]]] = field(default_factory=dict)
-    guards: frozenset[str] = frozenset()
+    guards: frozenset[Guard] = frozenset()
     ignored: tuple[str, ...] = ()
     module: ModuleRelease | None = None
 
@@ -543,7 +551,7 @@ class Topic(Part):
     replicas: Value[int] = absent()  # as declared; -1 means the default
     settings: dict[str, Value[str]] = field(default_factory=dict)
     partial: str = ""  # why other keys may be set as well
-    kind: str = "declared"  # "declared", "default" (a topic without overrides), "internal"
+    kind: TopicKind = "declared"
     placement: Value[tuple[Partition, ...]] = absent()  # live clusters only
     newest: Value[float] = absent()  # the latest timestamp of its records, in seconds since 1970
     defaults: Mapping[str, Value[str]] | None = None  # reported by a live broker for unset keys
@@ -558,15 +566,11 @@ class Topic(Part):
 class RelatedService(Part):
     """A service related to the cluster, such as an exporter, a UI or Connect.
 
-    `role`: "exporter", "ui", "connect", "schema-registry", "rest-proxy", "ksqldb", "init",
-    "cruise-control", "operator", "client" (a known tool such as kcat, never an application),
-    "host" (a file beside the brokers' own),
-    "collector" (an agent with a built-in exporter, which needs no scraping).
     `settings` are its Kafka-related keys as text, by the key of that program
     ("config.storage.replication.factor").
     """
 
-    role: str = "client"
+    role: ServiceRole = "client"
     settings: dict[str, Value[str]] = field(default_factory=dict)
     container: Container | None = None
     host_setup: HostSetup = field(default_factory=HostSetup)
@@ -625,13 +629,12 @@ class Quorum(Entity):
     """The ZooKeeper ensemble or KRaft quorum of a cluster.
 
     Attributes:
-        kind: "zookeeper", "kraft-static" (listed voters) or "kraft-dynamic" (bootstrap servers).
         size: The number of voters; unknown if the configuration does not determine it.
         voters: The listed voters, whose hosts and zones determine fault tolerance.
     """
 
     cluster: Cluster = field(kw_only=True)
-    kind: str = ""
+    kind: QuorumKind = field(kw_only=True)
     size: Value[int] = absent()
     voters: tuple[Voter, ...] = ()
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from kafkalint.core.record import Record, field
 from kafkalint.core.values import Origin, Value, absent
+from kafkalint.model.kinds import MountKind
 from kafkalint.syntax import tree_node
 
 
@@ -31,15 +32,13 @@ class Mount(Record):
     """A container mount.
 
     Attributes:
-        kind: "volume" (named), "bind", "anonymous", "tmpfs", "secret", "config" or "pod" (deleted
-            with the pod).
         source: The volume name with its project scope resolved, the host path, or "".
         shared_storage: Whether all hosts see the same data (NFS, a cluster driver).
         file_server: The network file system, such as "nfs".
         size: The size of a dedicated volume in bytes.
     """
 
-    kind: str
+    kind: MountKind
     source: Value[str]
     target: Value[str]
     origin: Origin

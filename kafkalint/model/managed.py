@@ -5,6 +5,7 @@ from __future__ import annotations
 from kafkalint.core.record import Record, field
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.entity import Entity
+from kafkalint.model.kinds import CredentialKind, GrantKind
 
 # Our choice: MSK does not document where it truncates, and "orders" is not "orders-archive".
 _SHORTEST_TRUNCATED_LABEL = 12
@@ -26,13 +27,12 @@ class Ingress(Entity):
 class Grant(Entity):
     """One statement of an access policy, or a role binding.
 
-    `kind`: "iam-policy" (of principals elsewhere), "cluster-policy" (of the cluster, with
-    principals), "role-binding". `actions` and `resources` are as they are written, with their
-    wildcards; a role binding's only action is its role, its resource the CRN pattern.
+    `actions` and `resources` are as they are written, with their wildcards; a role binding's only
+    action is its role, its resource the CRN pattern.
     `has_condition` where something may narrow down who gets it.
     """
 
-    kind: str = "iam-policy"
+    kind: GrantKind = "iam-policy"
     principals: Value[tuple[str, ...]] = absent()
     actions: Value[tuple[str, ...]] = absent()
     resources: Value[tuple[str, ...]] = absent()
@@ -42,11 +42,10 @@ class Grant(Entity):
 class Credential(Entity):
     """A SCRAM secret, an API key or inline credentials.
 
-    `kind`: "scram-secret", "api-key", "inline".
     `encryption_key` is the customer's own key that keeps it, absent where it is the platform's.
     """
 
-    kind: str = "scram-secret"
+    kind: CredentialKind = "scram-secret"
     label: Value[str] = absent()  # the secret's name
     owner: Value[str] = absent()
     encryption_key: Value[str] = absent()

@@ -11,6 +11,7 @@ from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.model.cluster import Cluster, Configured, Source, Topic
 from kafkalint.model.entity import Entity
+from kafkalint.model.kinds import TransitionKind
 from kafkalint.syntax import tree_node
 
 _SOURCES = frozenset(
@@ -42,7 +43,6 @@ class Transition(Entity):
         must_keep_storage: False if another cluster took over the storage of the base, or if only
             a name links the two versions.
         adopted_topics: The topics that other clusters of its environment newly declare.
-        kind: "removal" if the new version no longer has the cluster; otherwise "transition".
     """
 
     base: Cluster = field(kw_only=True)
@@ -50,7 +50,7 @@ class Transition(Entity):
     others: tuple[Cluster, ...] = ()
     must_keep_storage: bool = True
     adopted_topics: tuple[Topic, ...] = ()
-    kind: str = "transition"
+    kind: TransitionKind = "transition"
 
     @classmethod
     def between(
@@ -63,7 +63,7 @@ class Transition(Entity):
         if head and base.provisioned and head.source.stacks and not head.nodes:
             head = None  # the stack still has topics or a `removed` block, but not the cluster
         others = tuple(cluster for cluster in clusters if cluster is not head)
-        kind = "removal" if head is None else "transition"
+        kind: TransitionKind = "removal" if head is None else "transition"
         head = head or Cluster(
             base.name,
             base.anchor._replace(span=None),

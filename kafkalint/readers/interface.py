@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple, Protocol
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.record import Record
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.model.cluster import Observer
@@ -160,7 +160,10 @@ class Traits(Record):
     """
 
     group: Callable[[SourceFile], Hashable] = lambda file: file.unit
-    binary_notice: Callable[[str, bytes], tuple[str, str]] = lambda path, content: ("", "")
+    binary_notice: Callable[[str, bytes], tuple[NoticeKind | None, str]] = lambda path, content: (
+        None,
+        "",
+    )
     revise_notices: Callable[[Iterable[Notice], Sequence[Cluster]], Iterable[Notice]] = (
         lambda notices, audited: notices
     )

@@ -10,7 +10,7 @@ from functools import cache, cached_property
 from pathlib import PurePosixPath
 
 from kafkalint.core import render_commands
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
 from kafkalint.readers.interface import Reading, SourceFile, Traits, Workspace, read_or_none
@@ -47,7 +47,7 @@ class _Format:
     command: str = ""
     project: str = ""
     way_out: str = "use `kafkalint live`"
-    kind: str = "unreadable"
+    kind: NoticeKind = "unreadable"
     outputs: tuple[tuple[str, str], ...] = ()
     action: str = "runs Kafka"
     unless: str = ""

@@ -6,6 +6,7 @@ from collections import defaultdict
 from typing import TextIO
 from xml.etree import ElementTree
 
+from kafkalint.core.notices import NoticeKind
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
@@ -14,7 +15,7 @@ from kafkalint.model import Cluster
 from kafkalint.reporters import PLAIN, Style, _changes, _readiness
 from kafkalint.reporters._locations import address
 
-_NOT_READ = ("bug", "unreadable", "permission")
+_NOT_READ: tuple[NoticeKind, ...] = ("bug", "unreadable", "permission")
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:

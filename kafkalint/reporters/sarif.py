@@ -17,6 +17,7 @@ import sarif_om as om
 
 from kafkalint import __version__
 from kafkalint.core.crashes import contained
+from kafkalint.core.environments import EnvironmentName, without_detection
 from kafkalint.core.notices import Notice
 from kafkalint.core.package_data import json_table
 from kafkalint.core.regex import regex
@@ -289,14 +290,17 @@ class Rules:
         self.index = {name: number for number, name in enumerate(names)}
         self.descriptors = [
             _rule_descriptor(
-                rules[name], worst.get(name), report.environment, [*examples[name].values()]
+                rules[name],
+                worst.get(name),
+                without_detection(report.environment),
+                [*examples[name].values()],
             )
             for name in names
         ]
 
 
 def _rule_descriptor(
-    rule: Rule, worst: Severity | None, environment: str, examples: list[Finding]
+    rule: Rule, worst: Severity | None, environment: EnvironmentName, examples: list[Finding]
 ) -> om.ReportingDescriptor:
     severity = worst or rule.severity.get(environment, rule.severity["production"]) or Severity.LOW
     properties = {"tags": _rule_tags(rule), "precision": "very-high"}

@@ -13,7 +13,7 @@ from functools import partial
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError, LimitExceeded, UsageError
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.syntax.text import MAX_BYTES
@@ -338,7 +338,8 @@ class _Search:
         packed = (path for path in walk.packed_charts if not self.excluded.ignores(path))
         self.packed_charts += map(visible, packed)
         for path, error in walk.closed:
-            kind = "unreadable" if path == directory or looks_like_kafka(path) else "skipped"
+            is_needed = path == directory or looks_like_kafka(path)
+            kind: NoticeKind = "unreadable" if is_needed else "skipped"
             self._notify(kind, path, f"directory cannot be read: {error_message(error)}")
 
     def _add_programs(self, walk: Walk) -> None:
@@ -379,5 +380,5 @@ class _Search:
             pass  # gone since its directory was listed
         return False
 
-    def _notify(self, kind: str, path: str, message: str) -> None:
+    def _notify(self, kind: NoticeKind, path: str, message: str) -> None:
         self.notices.append(Notice(kind, visible(path), 0, message))

@@ -10,7 +10,9 @@ import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from typing import Literal
 
+from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.regex import regex
 
 PRODUCTION_NAMES = ("prod", "production")
@@ -24,7 +26,7 @@ DEVELOPMENT = frozenset(
     "demo demos sandbox minikube poc playground quickstart tutorial tutorials "
     "e2e benchmark benchmarks".split()
 )
-_ENVIRONMENTS = {
+_ENVIRONMENTS: dict[str, EnvironmentName] = {
     **dict.fromkeys(PRODUCTION, "production"),
     **dict.fromkeys(STAGING, "test"),
     **dict.fromkeys(DEVELOPMENT, "development"),
@@ -74,11 +76,11 @@ def environment_word(path: str) -> str:
     return max(words, key=lambda word: word.lower() in PRODUCTION, default="")
 
 
-def environment_of(word: str) -> str:
-    """Return "production", "test" or "development" for a name of an environment, otherwise ""."""
+def environment_of(word: str) -> Literal[EnvironmentName, ""]:
+    """Return the environment that a word such as "staging" names, otherwise ""."""
     name = word.lower()
     letters = "".join(filter(str.isalpha, name))
-    return _ENVIRONMENTS.get(name) or _ENVIRONMENTS.get(letters, "")
+    return _ENVIRONMENTS.get(name) or _ENVIRONMENTS.get(letters) or ""
 
 
 def is_for_ci(path: str, chart: str | None = None) -> bool:

@@ -14,13 +14,13 @@ import yaml
 from jinja2 import nodes
 
 import kafkalint
+from kafkalint.core.environments import ENVIRONMENTS
 from kafkalint.core.package_data import read_data
 from kafkalint.core.phrases import phrase, render, templates
 from kafkalint.core.problems import Effect
 from kafkalint.engine import requirements
 from kafkalint.engine.expression.expression import Expression
 from kafkalint.engine.findings import AUTO
-from kafkalint.engine.problem_type import ENVIRONMENTS
 from kafkalint.engine.requirements import Status, Verdict
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS
 from kafkalint.reporters._entries import NOTICE_KINDS

@@ -8,12 +8,13 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.audit import examples
 from kafkalint.cli import fixing
+from kafkalint.core.environments import ENVIRONMENTS
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements, runbook, vocabulary
 from kafkalint.engine.expression import checker, field_access
 from kafkalint.engine.expression.checker import Type
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import ENVIRONMENTS, ProblemType
+from kafkalint.engine.problem_type import ProblemType
 from kafkalint.engine.rule import Rule
 from kafkalint.fixes.changes import changes
 from kafkalint.fixes.rounds import Outcome

@@ -18,6 +18,7 @@ from kafkalint.knowledge.images import defaults as image_defaults
 from kafkalint.knowledge.images.defaults import ImageDefault
 from kafkalint.knowledge.images.family import Family
 from kafkalint.knowledge.platforms import Platform
+from kafkalint.knowledge.roles import SERVER_ROLES, ServerRole
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.reporters.text.paint import Paint, columns
 
@@ -37,7 +38,6 @@ _UNITS = {"ms": 0.001, "seconds": 1, "secs": 1, "minutes": 60, "hours": 3600}
 _LARGEST = {str((1 << bits) - 1) for bits in (31, 63)}
 
 _VARIABLE = regex("[A-Z][A-Z0-9]*(_[A-Za-z0-9]+|_)*_[A-Za-z0-9_]*")
-_ROLES = ("broker", "zookeeper")
 
 
 class Aspect(NamedTuple):
@@ -552,7 +552,7 @@ def _variable_keys(name: str, version: str) -> list[str]:
 
 
 def _families() -> list[Family]:
-    return [family for role in _ROLES for family in defaults.known_families(role)]
+    return [family for role in SERVER_ROLES for family in defaults.known_families(role)]
 
 
 def _mapped_key(family: Family, name: str, version: str) -> str:
@@ -570,7 +570,7 @@ def variable_lines(name: str, version: str, rules: Sequence[Rule], paint: Paint)
     yield paint("environment variable of container images", "dim")
     rows: dict[str, list[str]] = {key: [] for key in setting_keys}
     if setting_keys:
-        role = "zookeeper" if setting_keys[0] in zookeeper.known_keys() else "broker"
+        role: ServerRole = "zookeeper" if setting_keys[0] in zookeeper.known_keys() else "broker"
         for family in defaults.known_families(role):
             setting = _mapped_key(family, name, version) or _alternative(
                 family, name, setting_keys[0], version

@@ -11,7 +11,7 @@ import sys
 from collections.abc import Callable, Container, Iterable, Mapping
 from functools import cache
 from types import UnionType
-from typing import Any, NamedTuple, Union, get_args, get_origin
+from typing import Any, Literal, NamedTuple, Union, get_args, get_origin
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.values import Value
@@ -115,10 +115,12 @@ class _Names(dict[str, Any]):
 
 def _read(annotation: Any) -> Type:
     kind = get_origin(annotation) or annotation
+    if kind is Literal:
+        return _read(type(get_args(annotation)[0]))
     inner = [_read(argument) for argument in get_args(annotation) if argument is not ...]
     if kind in (Union, UnionType):
-        some = [choice for choice in inner if choice is not NULL]
-        return some[0] if len(some) == 1 else ANY
+        some = {choice for choice in inner if choice is not NULL}
+        return some.pop() if len(some) == 1 else ANY
     if kind in _PLAIN or kind is Any or not isinstance(kind, type):
         return _PLAIN.get(kind, ANY)
     if kind is Value and inner:

@@ -18,12 +18,16 @@ from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import broker_load, broker_status
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.retention import LEGAL_NAME
+from kafkalint.model.kinds import BrokerStatus
 
 REPLICATION_FACTOR = 3
 # Our margin for the records that are written while the replicas move.
 RESERVED_DISK_PERCENT = 10
 _BALANCING_PASSES = 3
-_SERVING = ("up", "unreachable")  # a broker that only kafkalint cannot reach still replicates
+_SERVING: tuple[BrokerStatus, ...] = (
+    "up",
+    "unreachable",
+)  # a broker that only kafkalint cannot reach still replicates
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,6 +28,7 @@ from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.data_directories import directories
 from kafkalint.model.facts.storage.disk_capacity import needed_bytes
 from kafkalint.model.facts.storage.volumes import is_ephemeral
+from kafkalint.model.kinds import Software
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, in_bytes, root
 from kafkalint.model.kubernetes.strimzi import (
     Pool,
@@ -171,7 +172,7 @@ def _is_pinned(node: Node) -> bool:
     return not allowed.is_absent and len(allowed.or_else(())) < 3
 
 
-def _spread(deployment: _Deployment, pool: Pool, software: str, fragments: list[str]) -> None:
+def _spread(deployment: _Deployment, pool: Pool, software: Software, fragments: list[str]) -> None:
     """Add spread constraints to the pod template that applies to a pool."""
     shared, operator = deployment.spec.get(software), deployment.described.operator
     owner = shared if pool.field.get("template").is_absent else pool.field

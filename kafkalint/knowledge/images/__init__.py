@@ -25,6 +25,7 @@ from kafkalint.knowledge.images.family import (
     recognise,
     release_tag,
 )
+from kafkalint.knowledge.roles import ServerRole
 from kafkalint.syntax.properties import Property
 
 __all__ = [
@@ -53,7 +54,7 @@ def property_of(family: Family, variable: str, version: Value[str] | None = None
     return key
 
 
-def identify(role: str, environment: Iterable[str], targets: Iterable[str]) -> Family | None:
+def identify(role: ServerRole, environment: Iterable[str], targets: Iterable[str]) -> Family | None:
     """Infer an image's family from its variables and mount targets.
 
     Return None if a Kafka variable does not fit that family. The result has no `repository`.

@@ -11,6 +11,7 @@ from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.images import family as families
 from kafkalint.knowledge.images import naming
 from kafkalint.knowledge.images.family import Family
+from kafkalint.knowledge.roles import ServerRole
 
 _HERE = Origin("")
 _HOST = "${HOSTNAME}"
@@ -35,14 +36,14 @@ class ImageDefault(NamedTuple):
     until_configured: bool = False
 
 
-def known_families(role: str = "broker") -> list[Family]:
+def known_families(role: ServerRole = "broker") -> list[Family]:
     """Return the image families of a role whose start scripts are simulated."""
     families_ = (families.family(name) for name in families.names())
     return [family for family in families_ if family.role == role and family.behaviour]
 
 
 def image_defaults(
-    key: str, version: str, exactly: bool = False, role: str = "broker"
+    key: str, version: str, exactly: bool = False, role: ServerRole = "broker"
 ) -> list[ImageDefault]:
     """Return each image's default for a key, in its newest Kafka up to `version`.
 

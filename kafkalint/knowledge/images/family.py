@@ -18,6 +18,7 @@ from kafkalint.core.package_data import json_table, load_record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import versions
+from kafkalint.knowledge.roles import SERVER_ROLES, ImageRole, ServerRole
 
 # "${REGISTRY}confluentinc/cp-kafka": a variable before a name is the registry with its slash
 _PREFIX = regex(r"(?:^|(?<=/))(?:\$\{[^}]{0,300}\}|\$\w{1,300}\b)(?=[\w-])")
@@ -30,13 +31,10 @@ _CONFLUENT_TAG = regex(r"^cp-?(\d+\.\d+)")
 
 
 class Family(NamedTuple):
-    """A group of images with the same behaviour.
-
-    `role` is "broker", "zookeeper", "redpanda" or a `model.RelatedService.role`.
-    """
+    """A group of images with the same behaviour."""
 
     name: str
-    role: str
+    role: ImageRole
     title: str = ""  # "the bitnami image", for messages
     repository: str = ""  # as it was recognised: "bitnamilegacy/kafka"
     short_name: str = ""  # of a described family, from which its title is made
@@ -136,13 +134,15 @@ def _lookup(pair: str, last: str, tag: str) -> Family | None:
     role = index["companions"].get(pair) or index["companions"].get(last)
     if role:
         return Family(last, role, f"the {last} image", pair)
-    for role in ("broker", "zookeeper"):
+    for role in SERVER_ROLES:
         if last in index[role]:
             return Family("", role, f"the image {pair.removeprefix('library/')}", pair)
     return None
 
 
-def family_by_markers(role: str, variables: Iterable[str], targets: Iterable[str]) -> Family | None:
+def family_by_markers(
+    role: ServerRole, variables: Iterable[str], targets: Iterable[str]
+) -> Family | None:
     """Return the family that one of the variables or mount targets identifies, or None."""
     variables, targets = tuple(variables), tuple(targets)
     for name, marks in _index()["marks"].items():

@@ -30,6 +30,7 @@ from kafkalint.model.facts.nodes import (
     zookeepers,
 )
 from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.kinds import QuorumKind
 from kafkalint.syntax.placeholders import no_value, placeholder, split_list
 
 VOTER = regex(r"^\s*(\d{1,10})@(\[[^\]]+\]|[^:@\s]+):(\d+)\s*$")
@@ -61,7 +62,7 @@ def quorum(cluster: Cluster) -> Quorum | None:
 
 def _quorum(
     cluster: Cluster,
-    kind: str,
+    kind: QuorumKind,
     size: Value[int],
     voters: Iterable[Voter] = (),
     anchor: Origin | None = None,
@@ -76,7 +77,8 @@ def _operated(cluster: Cluster) -> Quorum | None:
     members = zookeepers(cluster) or controllers(cluster)
     if not members:
         return None
-    kind, place = ("zookeeper" if zookeepers(cluster) else "kraft-static"), members[0].anchor
+    kind: QuorumKind = "zookeeper" if zookeepers(cluster) else "kraft-static"
+    place = members[0].anchor
     size = process_count(members)
     if cluster.gaps.unknown_nodes_reason and kind != "zookeeper":
         size = unknown(cluster.gaps.unknown_nodes_reason, place)

@@ -25,6 +25,7 @@ from kafkalint.model.facts.nodes import (
     serving_brokers,
 )
 from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.kinds import TopicKind
 
 INTERNAL = {
     "__consumer_offsets": ("offsets.topic.replication.factor", "min.insync.replicas"),
@@ -122,7 +123,7 @@ def _defining_brokers(cluster: Cluster) -> tuple[Node, ...]:
     return (cluster.defaults_from,) if cluster.defaults_from else serving_brokers(cluster)
 
 
-def _implicit_topic(cluster: Cluster, name: str, kind: str) -> Topic:
+def _implicit_topic(cluster: Cluster, name: str, kind: TopicKind) -> Topic:
     topic = Topic(name, brokers(cluster)[0].anchor, kind=kind)
     object.__setattr__(topic, "cluster", cluster)
     return topic

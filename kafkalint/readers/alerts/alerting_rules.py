@@ -12,13 +12,14 @@ from typing import NamedTuple, TypeVar
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.errors import InputError, SyntaxProblem
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Alert
 from kafkalint.model.cluster import MonitoringResource, Observer
+from kafkalint.model.kinds import AlertSystem
 from kafkalint.readers.alerts import metric_sources, operator_resources
 from kafkalint.readers.alerts.metric_alerts import by_metric
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
@@ -41,7 +42,7 @@ _COMPARISONS = ("gt", "lt", "eq", "ne", "gte", "lte")
 class _Routes(NamedTuple):
     """The routes of one configuration, and its receivers by their names."""
 
-    system: str
+    system: AlertSystem
     path: str
     root: Node
     receivers: dict[str, tree_node.Mapping]
@@ -74,7 +75,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 routes += [] if own_routes and _is_template(file, workspace) else own_routes
         except InputError as problem:
             if "kafka" in file.text.plain.lower():
-                kind = "skipped" if placeholders.placeholder(file.text.content) else "unreadable"
+                kind: NoticeKind = (
+                    "skipped" if placeholders.placeholder(file.text.content) else "unreadable"
+                )
                 message = f"its monitoring is not checked: {problem.message}"
                 reading.notices.append(Notice(kind, file.path, problem.line, message))
         reading.add(_observers(nodes, file, workspace))
@@ -164,7 +167,7 @@ def _is_template(file: SourceFile, workspace: Workspace) -> bool:
 class _Rule(NamedTuple):
     """One expression of a rule; `condition` is what Grafana compares its result with."""
 
-    system: str
+    system: AlertSystem
     name: Scalar
     expression: Scalar
     root: tree_node.Mapping

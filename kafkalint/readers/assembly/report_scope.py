@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
+from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import Cluster
 from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import brokers, is_sample
@@ -15,7 +16,7 @@ from kafkalint.workspace.exclusion import TEST_DATA
 
 UNATTACHED = "{} without a Kafka cluster; pass the files by name to check them"
 _SAMPLE = "an unchanged sample of a Kafka release; pass the file by name to check it"
-_OBSERVERS = frozenset({"ui", "exporter", "collector", "host"})
+_OBSERVERS: frozenset[ServiceRole] = frozenset({"ui", "exporter", "collector", "host"})
 """The roles of services that are not Kafka's own resources."""
 
 

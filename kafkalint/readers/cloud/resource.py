@@ -18,6 +18,7 @@ from kafkalint.core.record import Record, field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model.cluster import ModuleRelease, StackState
+from kafkalint.model.kinds import Guard
 
 _BREAK = regex(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
 
@@ -67,7 +68,7 @@ class Resource(Record):
     partial: str = ""
     related: tuple[Origin, ...] = ()
     identities: tuple[str, ...] = ()
-    guards: dict[str, Value[bool]] = field(default_factory=dict)
+    guards: dict[Guard, Value[bool]] = field(default_factory=dict)
     """Protections against accidental deletion: "prevent_destroy", "retain"."""
     ignored_changes: str | None = None
     """The paths in `ignore_changes`, as text; None if the tool has no such list."""

@@ -8,11 +8,13 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, unknown
 from kafkalint.knowledge.images import Family
+from kafkalint.knowledge.roles import ServiceRole
+from kafkalint.model.kinds import Software
 from kafkalint.syntax import shell
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND, split_list
 
@@ -24,7 +26,7 @@ _IMAGE_START = regex(_OWN)
 _LIBRARIES = ("/etc/confluent/docker/", "/etc/kafka/docker/", "/opt/bitnami/scripts/")
 _SERVER = regex(r"kafka-server-start|kafka\.Kafka\b")
 _ZOOKEEPER = regex(r"zookeeper-server-start|zkServer\.sh|QuorumPeerMain")
-_PROGRAMS = (
+_PROGRAMS: tuple[tuple[str, ServiceRole], ...] = (
     (r"connect-(?:distributed|standalone)", "connect"),
     (r"mirror-maker|replicator(?!-)", "client"),
     (r"schema-registry-start", "schema-registry"),
@@ -96,19 +98,27 @@ MAX_LINE, MAX_TEXT = 10_000, 200_000
 MAX_SCRIPTS = 20
 """The maximum number of scripts loaded for one container."""
 
+Program = Literal[
+    Software,  # started without the image's script
+    ServiceRole,
+    "image",  # the image's start script, which turns variables into settings
+    "tool",  # one of Kafka's command-line tools
+    "one_off",  # starts no server
+    "nothing",  # disabled by an override file
+    "unknown",
+]
+"""What a start command runs."""
+
 
 class Start(NamedTuple):
     """The classified start command of a container.
 
     Attributes:
-        runs: "image" (the image's start script, which turns variables into settings), "kafka" or
-            "zookeeper" (started manually), a related service's role, "tool" (a Kafka CLI tool),
-            "one_off" (starts no server), "nothing" (disabled by an override file) or "unknown".
         text: The command line followed by the scripts that it calls.
         script: The missing script that makes `runs` unknown.
     """
 
-    runs: str
+    runs: Program
     text: Value[str]
     script: str = ""
 
@@ -182,7 +192,7 @@ def _reads_variables(script: str | None) -> bool:
     )
 
 
-def _program(text: str) -> str:
+def _program(text: str) -> Program | None:
     if _SERVER.search(text):
         return "kafka"
     if _ZOOKEEPER.search(text):
@@ -190,15 +200,15 @@ def _program(text: str) -> str:
     for pattern, role in _PROGRAMS:
         if re.search(pattern, text):
             return role
-    return ""
+    return None
 
 
-def _one_off(line: str, text: str) -> str:
+def _one_off(line: str, text: str) -> Program | None:
     if _TOOL.search(text):
         return "tool"
     if _SHELL.match(line) or _ONE_OFF.search(text) or _ONE_OFF_SCRIPT.search(line):
         return "one_off"
-    return ""
+    return None
 
 
 def starts_no_server(start: Start) -> bool:

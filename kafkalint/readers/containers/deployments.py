@@ -11,6 +11,7 @@ from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value
+from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Topic
 from kafkalint.model.addresses import QUORUM_KEYS, find_addresses, servers
 from kafkalint.model.clients import client_settings
@@ -27,9 +28,9 @@ from kafkalint.readers.containers.members import (
 )
 
 NO_BROKERS_REASON = "no broker is described here"
-_CONSOLES = ("ui", "connect")
+_CONSOLES: tuple[ServiceRole, ...] = ("ui", "connect")
 
-_KAFKA_ROLES = frozenset(
+_KAFKA_ROLES: frozenset[ServiceRole] = frozenset(
     ("connect", "schema-registry", "ksqldb", "rest-proxy", "cruise-control", "init")
 )
 

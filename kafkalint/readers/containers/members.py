@@ -14,12 +14,12 @@ from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, Node, Topic, Variable
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
+from kafkalint.model.kinds import SOFTWARE
 from kafkalint.readers.assembly.identity import external_ensemble_reason
 from kafkalint.readers.containers import nodes, topic_jobs
 from kafkalint.readers.containers.roles import DescribedContainer
 from kafkalint.readers.containers.topic_jobs import CreatedTopic
 
-SERVERS = ("kafka", "zookeeper")
 MAX_SERVERS = 200
 """The maximum number of servers per deployment; the rules take milliseconds for each."""
 _PORT = regex(r":(\d{2,5})(?!\d)")
@@ -76,7 +76,7 @@ def member(
     `files` define its deployment, and `host` is the machine that it runs on.
     """
     created = tuple(topic_jobs.read(described))
-    if described.role not in SERVERS:
+    if described.role not in SOFTWARE:
         written = tuple(Variable(*item) for item in described.environment.items())
         container = replace(container, variables=written)
         return ContainerMember(

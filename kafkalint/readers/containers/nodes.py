@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from posixpath import dirname
 
+from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import invalid_value
 from kafkalint.core.phrases import phrase
@@ -15,9 +16,11 @@ from kafkalint.knowledge import certificates, images, jaas, versions
 from kafkalint.knowledge.definitions.validation import rejection_of
 from kafkalint.knowledge.images import Family, ImageConfiguration, distribution, jvm
 from kafkalint.knowledge.images.configuration import RANDOM_ID, conceal
+from kafkalint.knowledge.roles import ServerRole
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import Container, Image, Node, Variable
 from kafkalint.model.inputs import UnreadInput
+from kafkalint.model.kinds import SOFTWARE, MountKind
 from kafkalint.readers.containers import command_lines, startup_errors
 from kafkalint.readers.containers import files as container_files
 from kafkalint.readers.containers.command_lines import Start
@@ -32,7 +35,7 @@ _CONFIG = {
     "broker": r"/(?:server|kafka|broker|controller)\.properties\Z",
     "zookeeper": r"/(?:zoo\.cfg|zookeeper\.properties)\Z",
 }
-_PERSISTENT_MOUNTS = ("volume", "bind")
+_PERSISTENT_MOUNTS: tuple[MountKind, ...] = ("volume", "bind")
 """Kinds of mounts that outlive the container."""
 # A volume with such a name suggests that the image keeps its data there, not in the assumed
 # default.
@@ -87,7 +90,7 @@ def build(
     node = Node(
         described.name,
         described.anchor,
-        software=described.role,
+        software=parse_member(described.role, SOFTWARE),
         settings=settings,
         settings_anchor=_start_of_only_file(applied),
         command_line_keys=frozenset(key for key, _ in command_lines.overrides(described.start)),
@@ -206,7 +209,7 @@ def _identified(described: DescribedContainer) -> DescribedContainer:
     is_named = name not in ("", "kafka", "zookeeper") or bool(family and family.is_known)
     if is_named or _shows_dockerfile(described):
         return described
-    role = "broker" if described.role == "kafka" else "zookeeper"
+    role: ServerRole = "broker" if described.role == "kafka" else "zookeeper"
     targets = (mount.target.or_else("") or "" for mount in described.mounts)
     identified = images.identify(role, described.environment, targets)
     return described._replace(family=identified or family)
@@ -360,7 +363,7 @@ def _resolved(
 def _generic_family(described: DescribedContainer) -> Family:
     """Return a generic family for an unknown or unresolved image."""
     written = described.written_image
-    role = "broker" if described.role == "kafka" else "zookeeper"
+    role: ServerRole = "broker" if described.role == "kafka" else "zookeeper"
     return Family("", role, f"the image {written}" if written else "its image")
 
 
@@ -415,7 +418,8 @@ def _manual_configuration(
     described: DescribedContainer, environment: dict[str, Value[str]], version: Value[str]
 ) -> ImageConfiguration:
     """Load settings from the command's properties file instead of the environment variables."""
-    family = described.family or Family("", described.role.replace("kafka", "broker"), "its image")
+    role: ServerRole = "broker" if described.role == "kafka" else "zookeeper"
+    family = described.family or Family("", role, "its image")
     draft = ImageConfiguration(
         family, environment, version, {}, described.hostname, described.anchor
     )

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.values import Value
 from kafkalint.knowledge import certificates
 from kafkalint.knowledge.definitions.variable_names import confluent
+from kafkalint.knowledge.roles import SERVICE_ROLES
 from kafkalint.model import RelatedService
 from kafkalint.model.addresses import Address, find_addresses
 from kafkalint.model.clients import (
@@ -92,7 +94,7 @@ def read(member: ContainerMember) -> RelatedService:
     return RelatedService(
         member.name,
         member.described.anchor,
-        role=member.described.role,
+        role=parse_member(member.described.role, SERVICE_ROLES),
         settings=settings,
         container=member.container,
         certificates=certificates.load(

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Mapping
-from typing import NamedTuple
+from typing import Literal, NamedTuple, get_args
 
+from kafkalint.core.closed_sets import find_member, parse_member
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.images import Family, recognise
+from kafkalint.knowledge.roles import SERVER_ROLES, ServerRole, ServiceRole
 from kafkalint.model import Image, Mount
+from kafkalint.model.kinds import Software
 from kafkalint.readers.containers.command_lines import Start, starts_no_server
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.syntax.tree_node import Scalar
@@ -32,7 +35,7 @@ _ZOOKEEPER_ALONE = (
     "ZOO_SERVERS",
     "ZOOKEEPER_CLIENT_PORT",
 )
-_BY_VARIABLE = (
+_BY_VARIABLE: tuple[tuple[str, ServiceRole], ...] = (
     ("CONNECT_BOOTSTRAP_SERVERS", "connect"),
     ("CONNECT_GROUP_ID", "connect"),
     ("CONFIG_STORAGE_TOPIC", "connect"),
@@ -56,14 +59,15 @@ _ZOOKEEPER_NAME = regex(r"(?:^|[-_.])(?:zookeeper|zk)\d*\Z")
 UNRENDERED_VARIABLES = "a template adds variables"
 """A reason for `missing`. In Kubernetes, the last variable with a name overrides the others."""
 
+ContainerRole = Literal[Software, ServiceRole, "redpanda"]
+"""What a container runs."""
+_ROLES: tuple[ContainerRole, ...] = get_args(ContainerRole)
+
 
 class Role(NamedTuple):
-    """The classification of a container.
+    """The classification of a container; `name` is None if it is unrelated to Kafka."""
 
-    `name` is "kafka", "zookeeper", "redpanda", a related service's role, or "" if unrelated.
-    """
-
-    name: str
+    name: ContainerRole | None
     family: Family | None
     start: Start
 
@@ -72,7 +76,6 @@ class DescribedContainer(NamedTuple):
     """A container as its deployment files declare it.
 
     Attributes:
-        role: "kafka", "zookeeper" or the role of a related service.
         expand: Substitutes the container's variables in a part of its command line.
         command_line: The source scalars of the command, with their logical paths.
         written_image: The image reference, including unresolved variables.
@@ -85,7 +88,7 @@ class DescribedContainer(NamedTuple):
 
     name: str
     anchor: Origin
-    role: str
+    role: ContainerRole
     image: Image | None
     family: Family | None
     start: Start
@@ -120,7 +123,7 @@ def assign(
     `is_awaited` means that another service waits for it to complete.
     """
     if start.runs == "nothing":
-        return Role("", family, start)
+        return Role(None, family, start)
     is_job = start.runs in ("tool", "one_off") or (
         start.runs == "unknown"
         and family is None
@@ -138,7 +141,7 @@ def assign(
         return Role("init", family, start)
     if family.role == "client" and _is_server(environment, "broker"):
         return Role("kafka", None, start)
-    if not serves:
+    if family.role != "broker" and family.role != "zookeeper":
         return Role(family.role, family, start)
     related_service = _by_variable(environment)
     if (
@@ -155,7 +158,7 @@ def assign(
         return Role("init", family, start)
     if start.runs in ("image", "unknown"):
         return Role("kafka" if family.role == "broker" else "zookeeper", family, start)
-    return Role(start.runs, family, start)
+    return Role(parse_member(start.runs, _ROLES), family, start)
 
 
 def _without_shared_broker_variables(
@@ -197,7 +200,7 @@ def may_be_built(service: str, image: Image | None, environment: Mapping[str, Va
         return False
     name = f"{service} {image.repository if image else ''}"
     return bool(_SERVER_NAME.search(name)) or any(
-        _is_server(environment, role) for role in ("broker", "zookeeper")
+        _is_server(environment, role) for role in SERVER_ROLES
     )
 
 
@@ -206,7 +209,7 @@ def is_called_kafka(service: str) -> bool:
     return _KAFKA_SERVICE.match(service) is not None
 
 
-def _may_serve(service: str, environment: Mapping[str, Value[str]], role: str) -> bool:
+def _may_serve(service: str, environment: Mapping[str, Value[str]], role: ServerRole) -> bool:
     """Return whether the variables or name suggest that a missing script starts a server."""
     return (
         _is_server(environment, role)
@@ -224,11 +227,11 @@ def family_of(image: Image | None) -> Family | None:
 
 def _role_of_unknown_image(
     image: Image | None, environment: Mapping[str, Value[str]], start: Start, is_bare: bool
-) -> str:
+) -> ContainerRole | None:
     if start.runs == "tool":
         return "init"
-    if start.runs not in ("image", "unknown", "one_off"):
-        return start.runs
+    if role := find_member(start.runs, _ROLES):
+        return role
     if start.runs != "one_off" and _can_start_broker(environment):
         return "kafka"
     if related_service := _by_variable(environment):
@@ -242,15 +245,15 @@ def _role_of_unknown_image(
         return "zookeeper"
     if _is_server(environment, "zookeeper") and (not name or _ZOOKEEPER_NAME.search(name)):
         return "zookeeper"
-    return ""
+    return None
 
 
-def _by_variable(environment: Mapping[str, Value[str]]) -> str:
-    """Return the related service's role that the variables imply, or ""."""
-    return next((role for variable, role in _BY_VARIABLE if variable in environment), "")
+def _by_variable(environment: Mapping[str, Value[str]]) -> ServiceRole | None:
+    """Return the related service's role that the variables imply, or None."""
+    return next((role for variable, role in _BY_VARIABLE if variable in environment), None)
 
 
-def _is_server(environment: Mapping[str, Value[str]], role: str) -> bool:
+def _is_server(environment: Mapping[str, Value[str]], role: ServerRole) -> bool:
     """Return whether the environment has the conventional variables of a `role` server."""
     if role == "zookeeper":
         return any(name in environment for name in _ZOOKEEPER_ALONE)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
@@ -38,16 +38,15 @@ _NO_LABEL: Value[str] = absent()
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
+ListenerPurpose = Literal["client", "external", "inter-broker", "controller"]
+"""Who connects to a listener; "external" stands for clients outside Kubernetes."""
+
 
 class ListenerSpec(NamedTuple):
-    """A listener defined by an operator or chart.
-
-    `purpose` is "client", "external" (clients outside Kubernetes), "inter-broker" or
-    "controller".
-    """
+    """A listener defined by an operator or chart."""
 
     name: str
-    purpose: str
+    purpose: ListenerPurpose
     protocol: Value[str]
     port: Value[int]
     place: Origin

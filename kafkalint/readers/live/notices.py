@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from kafkalint.core import shell_words
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
@@ -17,7 +17,7 @@ from kafkalint.readers.live.snapshot import Refusal, Snapshot
 NAMED = 6  # subjects of one notice
 ADMIN = "admin.properties"
 """The placeholder for an administrator's properties file in suggested commands."""
-_KINDS = {"version": "skipped", "limit": "skipped"}
+_KINDS: dict[str, NoticeKind] = {"version": "skipped", "limit": "skipped"}
 _ADDRESS = regex(r"(?<!\S)\S+:\d+(:)?(?!\S) ?")
 
 
@@ -28,7 +28,7 @@ def snapshot_notices(snapshot: Snapshot) -> tuple[Notice, ...]:
         snapshot = model.without_kafka_assumptions(snapshot)
         result.append(_other_server(snapshot))
     forbidden = [refusal for refusal in snapshot.refusals if refusal.kind == "permission"]
-    others: dict[tuple[str, str], list[str]] = {}
+    others: dict[tuple[NoticeKind, str], list[str]] = {}
     for refusal in snapshot.refusals:
         if refusal.kind not in ("permission", "unsupported"):
             kind = _KINDS.get(refusal.kind, "unreadable")

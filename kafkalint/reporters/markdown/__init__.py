@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TextIO
 
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.render_commands import split_pipeline
 from kafkalint.engine.findings import Report
 from kafkalint.reporters import (
@@ -22,7 +22,13 @@ from kafkalint.reporters.markdown.escaping import escaped, escaped_notice
 ROOM = 60_000
 """Characters: GitHub refuses longer comments."""
 
-_SHOWN_NOTICES = ("bug", "unreadable", "permission", "suppression", "compared")
+_SHOWN_NOTICES: tuple[NoticeKind, ...] = (
+    "bug",
+    "unreadable",
+    "permission",
+    "suppression",
+    "compared",
+)
 _RESULTS = {0: "✅ kafkalint: passed", 1: "❌ kafkalint: failed"}
 _INCOMPLETE = "❌ kafkalint: failed, the check is incomplete"
 _NOT_FOUND = "No Kafka cluster was found in the checked paths, before or after this change."

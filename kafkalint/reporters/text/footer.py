@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from rich.text import Text
 
 from kafkalint.core import shell_words
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.render_commands import split_pipeline
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import AUTO, Report
@@ -18,7 +18,7 @@ from kafkalint.reporters._outline import Conclusion, Total
 from kafkalint.reporters.text.paint import Paint, columns
 
 _MAX_NOTICES = 5
-_SERIOUS_NOTICES = ("bug", "base", "unreadable", "permission")
+_SERIOUS_NOTICES: tuple[NoticeKind, ...] = ("bug", "base", "unreadable", "permission")
 
 
 def unknown_checks(report: Report, paint: Paint) -> Iterator[str]:

@@ -23,6 +23,7 @@ from kafkalint.model.facts.health.partition_state import (
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.retention import cleanup_policy, retention_bytes, retention_ms
 from kafkalint.model.facts.topics import min_isr, topics_by_name
+from kafkalint.model.kinds import BrokerStatus
 from kafkalint.model.running import Metrics
 
 SILENT_SECONDS = 10  # five times controller.quorum.fetch.timeout.ms
@@ -214,8 +215,8 @@ def leads_too_many(count: int, mean: float) -> bool:
     return count > 1.5 * mean and count >= mean + 10
 
 
-def broker_status(node: Node) -> str:
-    """Return "up", "hung", "unreachable", "fenced", "down" or "unknown"."""
+def broker_status(node: Node) -> BrokerStatus:
+    """Return the state of a broker, which is "unknown" unless its cluster was queried."""
     if node.cluster.running is None or not node.is_up.is_known:
         return "unknown"
     if node.is_up.data:
@@ -353,7 +354,7 @@ class BrokerState:
     """A broker, with the usage of its fullest disk."""
 
     id: int
-    status: str
+    status: BrokerStatus
     leaders: int | None
     disk_used_percent: int | None
     offline_disks: int | None

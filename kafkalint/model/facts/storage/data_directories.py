@@ -16,6 +16,7 @@ from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import copies
 from kafkalint.model.facts.settings import effective
+from kafkalint.model.kinds import DirectoryPurpose, MountKind
 from kafkalint.syntax.placeholders import placeholder
 
 TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
@@ -24,7 +25,7 @@ TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
 _CONFIGURATION_PATH = regex(
     r"(?:/(?:conf|configs?|secrets|certs|localtime)/?|\.(?:properties|conf|cfg|jks|sh|sock))\Z"
 )
-PERSISTENT_MOUNT_KINDS = frozenset({"volume", "bind"})
+PERSISTENT_MOUNT_KINDS: frozenset[MountKind] = frozenset({"volume", "bind"})
 _AUXILIARY = (
     "secret",
     "cert",
@@ -78,7 +79,7 @@ def _provenance_fields(value: Value[Any]) -> tuple[tuple[Origin, ...], Provenanc
     return value.origins, value.provenance, value.reason
 
 
-def _configured_directory(node: Node, key: str, purpose: str) -> tuple[Directory, ...]:
+def _configured_directory(node: Node, key: str, purpose: DirectoryPurpose) -> tuple[Directory, ...]:
     value = effective(node, key)
     if not value.is_known or not value.data:
         return ()

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget
 from kafkalint.core.missing_inputs import because
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
 from kafkalint.knowledge.secrets.detection import is_distinct
@@ -99,7 +99,7 @@ class StackContext:
         template = self.template
         return self.once("Parameters", name, lambda: template.parameter(name, self.supplied(name)))
 
-    def tell(self, message: str, origin: Origin, kind: str = "unresolved") -> None:
+    def tell(self, message: str, origin: Origin, kind: NoticeKind = "unresolved") -> None:
         """Add a notice unless it is a duplicate; use "unreadable" for an invalid template."""
         if all((message, origin.path) != (notice.message, notice.path) for notice in self.notices):
             self.notices.append(Notice(kind, origin.path, origin.line, message))

@@ -12,6 +12,7 @@ from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.model.cluster import StackState
+from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud import aws_shapes, platforms
 from kafkalint.readers.cloud.assembled_text import Encoded
 from kafkalint.readers.cloud.cloudformation.evaluation import (
@@ -33,7 +34,7 @@ _MAX_LISTED = 5
 # Our limit on the parameters to try, since each costs an evaluation of the stack.
 _MAX_SWITCHES = 4
 
-_GUARDS = {"DeletionPolicy": "retain", "UpdateReplacePolicy": "retain_replaced"}
+_GUARDS: dict[str, Guard] = {"DeletionPolicy": "retain", "UpdateReplacePolicy": "retain_replaced"}
 _CLUSTER_TYPES = ("AWS::MSK::Cluster", "AWS::MSK::ServerlessCluster")
 _PLAIN = ("configs", "properties_file_content")
 
@@ -161,7 +162,7 @@ def _resources(scope: StackContext) -> Iterator[Resource]:
         }
         wanted = body.word("Condition")
         decided = condition(wanted, scope) if wanted else known(True)
-        guards = {
+        guards: dict[Guard, Value[bool]] = {
             guard: _evaluate_attribute(scope, body, key, anchor).map(
                 lambda data: str(data).startswith("Retain")
             )

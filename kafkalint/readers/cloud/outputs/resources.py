@@ -14,6 +14,7 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud.outputs.document import (
     Document,
     KeyPath,
@@ -88,7 +89,7 @@ def _type(cluster: Identified, arguments: Members) -> str:
 
 
 def _resource(kind: str, anchor: Origin, arguments: Members) -> Resource:
-    guards: dict[str, Value[bool]] = {"prevent_destroy": unknown(OMITTED, anchor)}
+    guards: dict[Guard, Value[bool]] = {"prevent_destroy": unknown(OMITTED, anchor)}
     return Resource(kind, anchor.logical, anchor, arguments, OMITTED, guards=guards)
 
 

@@ -29,6 +29,7 @@ from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.cluster import StackState
+from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import concatenate, interpolate, located_text
 from kafkalint.readers.cloud.json_documents import as_list, get_path, load, object_sources
@@ -69,7 +70,7 @@ _REFERENCED_TYPES = {
 }
 """The types that an argument can refer to; Pulumi lists dependencies per top-level property."""
 
-_GUARDS = {"protect": "protect", "retainOnDelete": "retain"}
+_GUARDS: dict[str, Guard] = {"protect": "protect", "retainOnDelete": "retain"}
 """The keys of `Resource.guards`, by resource option."""
 
 
@@ -229,7 +230,7 @@ class Program:
         imported = tuple(key for key, body in bodies.items() if body.word("options", "import"))
         return StackState("pulumi", self.path, moves, imported=imported)
 
-    def _guards(self, body: Mapping) -> Iterator[tuple[str, Value[bool]]]:
+    def _guards(self, body: Mapping) -> Iterator[tuple[Guard, Value[bool]]]:
         for entry in body.mapping("options") or ():
             if entry.key.text in _GUARDS:
                 value = self.evaluate(entry.value, entry.origin)

@@ -12,6 +12,7 @@ from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
 from kafkalint.model.cluster import StackState, without_keys
+from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.readers.cloud.terraform import bodies, remote_modules
@@ -178,7 +179,7 @@ def _ignored_changes(block: Block) -> str:
     return " ".join(path.source for paths in lists for path in paths)
 
 
-def _guards(module: Module, block: Block, scope: Scope) -> dict[str, Value[bool]]:
+def _guards(module: Module, block: Block, scope: Scope) -> dict[Guard, Value[bool]]:
     """Return `prevent_destroy` from the lifecycle block; unknown if Terragrunt may set it."""
     for inner in block.body.of_type("lifecycle"):
         attribute = inner.body.attributes.get("prevent_destroy")

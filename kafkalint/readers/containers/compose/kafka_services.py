@@ -16,6 +16,7 @@ from kafkalint.model.cluster import Surroundings
 from kafkalint.model.container import Definition, flatten
 from kafkalint.model.facts.listeners.client_connections import mentions_broker
 from kafkalint.model.inputs import UnreadInput
+from kafkalint.model.kinds import SOFTWARE
 from kafkalint.readers.containers import command_lines, deployments, members, roles
 from kafkalint.readers.containers.compose import builds, grouping, service_environment, services
 from kafkalint.readers.containers.compose.documents import Documents
@@ -26,7 +27,7 @@ from kafkalint.readers.containers.compose.trees import boolean, dependencies, pa
 from kafkalint.readers.containers.compose.volumes import ProjectFiles
 from kafkalint.readers.containers.deployments import Deployment, Program
 from kafkalint.readers.containers.files import ContainerFiles
-from kafkalint.readers.containers.members import MAX_SERVERS, SERVERS, ContainerMember
+from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
 from kafkalint.readers.containers.roles import DescribedContainer
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import tree_node
@@ -174,7 +175,7 @@ def _read_members(project: Project) -> list[ContainerMember]:
             continue
         reader = Reader(project, service)
         container = _described(reader)
-        if container is None or container.role in SERVERS:
+        if container is None or container.role in SOFTWARE:
             _record_mounts(reader)
         if container is None and _may_be_broker(reader):
             project.documents.notices.append(_unknown_image(reader))
@@ -183,7 +184,7 @@ def _read_members(project: Project) -> list[ContainerMember]:
         if container.role == "redpanda":
             project.documents.notices.append(_redpanda(reader))
             continue
-        if container.role in SERVERS:
+        if container.role in SOFTWARE:
             if len(servers) == MAX_SERVERS:
                 project.partial = f"only the first {MAX_SERVERS} nodes are checked"
                 project.cut_short(project.partial, service.key)
@@ -278,7 +279,7 @@ def _described(reader: Reader) -> DescribedContainer | None:
         awaited,
         project.shares_env_file(reader.name),
     )
-    if is_collector and role.name in ("", "client"):
+    if is_collector and role.name in (None, "client"):
         role = role._replace(name="collector")
     if not role.name:
         return None

@@ -10,6 +10,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model import Mount
+from kafkalint.model.kinds import MountKind
 from kafkalint.readers.containers.compose.project import Project
 from kafkalint.readers.containers.compose.trees import boolean, scalars
 from kafkalint.syntax import properties
@@ -102,7 +103,7 @@ def _sourced(
     if source[:1] in ("/", ".", "~") or _WINDOWS.match(source):
         return _bind(project, source, target, origins, node, read_only)
     if placeholder(source):
-        kind = "bind" if "/" in source else "volume"
+        kind: MountKind = "bind" if "/" in source else "volume"
         return Mount(kind, literal(Value(source, origins)), target, origins[0], read_only)
     return _volume(project, source, target, origins, read_only)
 
@@ -205,7 +206,7 @@ def _long(project: Project, item: Mapping, logical: str) -> Mount:
     return _volume(project, source, target, origins, read_only)
 
 
-def _secret_or_config(project: Project, kind: str, item: Node) -> Iterator[Mount]:
+def _secret_or_config(project: Project, kind: MountKind, item: Node) -> Iterator[Mount]:
     """Yield the mount of a secret or config, with the file that holds it as the source."""
     if isinstance(item, Scalar):
         name, target = project.plain(item), ""

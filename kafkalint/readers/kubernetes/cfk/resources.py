@@ -17,7 +17,12 @@ from kafkalint.model.kubernetes.strimzi import share_namespace
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import node_parts, objects
-from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
+from kafkalint.readers.kubernetes.node_parts import (
+    DirectorySpec,
+    ListenerPurpose,
+    ListenerSpec,
+    supplied,
+)
 from kafkalint.syntax.placeholders import placeholder
 
 _GROUP = "platform.confluent.io"
@@ -32,7 +37,11 @@ _FIRST_ID = "platform.confluent.io/broker-id-offset"
 _WHY = "set by the operator"
 _MECHANISMS = {"plain": "PLAIN", "ldap": "PLAIN", "digest": "DIGEST-MD5", "oauth": "OAUTHBEARER"}
 _PORTS = {"internal": 9071, "external": 9092, "replication": 9072, "controller": 9074}
-_PURPOSES = {"replication": "inter-broker", "controller": "controller", "external": "external"}
+_PURPOSES: dict[str, ListenerPurpose] = {
+    "replication": "inter-broker",
+    "controller": "controller",
+    "external": "external",
+}
 _AUTHORIZERS = {
     "simple": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     "rbac": "io.confluent.kafka.security.authorizer.ConfluentServerAuthorizer",

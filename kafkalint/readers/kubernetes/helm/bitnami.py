@@ -22,13 +22,14 @@ from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, role_definition
 from kafkalint.readers.kubernetes.node_parts import (
     DirectorySpec,
+    ListenerPurpose,
     ListenerSpec,
     comma_separated,
     join_pairs,
     supplied,
 )
 
-_PURPOSES = {
+_PURPOSES: dict[str, ListenerPurpose] = {
     "client": "client",
     "interbroker": "inter-broker",
     "external": "external",
@@ -151,7 +152,7 @@ def _role_node(values: ChartValues, role: str, is_kraft: Value[bool]) -> Node:
     )
 
 
-def _roles_have_listener(purpose: str, roles: Value[str]) -> bool:
+def _roles_have_listener(purpose: ListenerPurpose, roles: Value[str]) -> bool:
     return ("controller" if purpose == "controller" else "broker") in roles.or_else("broker")
 
 
@@ -340,7 +341,9 @@ def _legacy_listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[Li
         yield _legacy_listener(values, "EXTERNAL", "external", path)
 
 
-def _legacy_listener(values: ChartValues, name: str, purpose: str, path: str) -> ListenerSpec:
+def _legacy_listener(
+    values: ChartValues, name: str, purpose: ListenerPurpose, path: str
+) -> ListenerSpec:
     place = values.field(path).place
     protocol = values.text(path).map(lambda text: _LEGACY_PROTOCOLS.get(text, text.upper()))
     if values.flag("auth.enabled").or_else(True):  # of charts before 11, with other values

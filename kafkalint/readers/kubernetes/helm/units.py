@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from kafkalint.core import crashes, render_commands
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import Reason
-from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
@@ -505,7 +505,7 @@ class Units:
         is_unknown = uses_defaults or any(map(self._unread_release, results))
         advice = self._known.advice(directory, [""])
         message = f"{_NO_BROKERS}; pass others with --values, or {advice}"
-        kind = "unreadable" if is_unknown else "skipped"
+        kind: NoticeKind = "unreadable" if is_unknown else "skipped"
         self._output.without_brokers[chart] = Notice(kind, source, 0, message)
 
     def _results(self, directory: str, declared: Sequence[Release]) -> Iterator[_Result]:

@@ -14,7 +14,12 @@ from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import node_parts, objects
-from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
+from kafkalint.readers.kubernetes.node_parts import (
+    DirectorySpec,
+    ListenerPurpose,
+    ListenerSpec,
+    supplied,
+)
 
 _GROUP = "kafka.banzaicloud.io"
 _WHY = "koperator sets it"
@@ -114,9 +119,13 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
     )
 
 
-def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, str]]:
+def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, ListenerPurpose]]:
     """Yield the field and purpose of each listener."""
-    for kind, purpose in (("internalListeners", "client"), ("externalListeners", "external")):
+    purposes: dict[str, ListenerPurpose] = {
+        "internalListeners": "client",
+        "externalListeners": "external",
+    }
+    for kind, purpose in purposes.items():
         for field in spec.get("listenersConfig", kind).items():
             if field.get("usedForControllerCommunication").boolean().or_else(False):
                 yield field, "controller" if is_kraft else "inter-broker"
@@ -126,7 +135,7 @@ def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, str]]:
                 yield field, purpose
 
 
-def _listener(field: Field, purpose: str) -> ListenerSpec:
+def _listener(field: Field, purpose: ListenerPurpose) -> ListenerSpec:
     protocol, port = field.get("type"), field.get("containerPort").integer()
     name = field.get("name").word or "?"
     return ListenerSpec(name, purpose, protocol.text().map(str.upper), port, protocol.place)

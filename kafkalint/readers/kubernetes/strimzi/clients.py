@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
+from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import Container, RelatedService, Variable
 from kafkalint.model.addresses import BootstrapService
 from kafkalint.model.clients import is_unsecured
@@ -22,7 +23,11 @@ from kafkalint.model.kubernetes.strimzi import (
 from kafkalint.readers.containers import roles
 from kafkalint.readers.containers.image_references import parse_image
 
-_ROLES = {"KafkaConnect": "connect", "KafkaMirrorMaker2": "connect", "KafkaBridge": "rest-proxy"}
+_ROLES: dict[str, ServiceRole] = {
+    "KafkaConnect": "connect",
+    "KafkaMirrorMaker2": "connect",
+    "KafkaBridge": "rest-proxy",
+}
 _HOST = regex(r"[a-z0-9.-]+?-kafka-bootstrap(?:\.[a-z0-9.-]+)?(?=:|$)")
 _CONNECTORS = ("sourceConnector", "checkpointConnector")
 _GROUPS = {"KafkaConnect": "connect-cluster", "KafkaMirrorMaker2": "mirrormaker2-cluster"}

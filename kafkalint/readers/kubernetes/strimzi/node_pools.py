@@ -12,6 +12,7 @@ from kafkalint.core.values import Origin, Provenance, Value, absent, derive, kno
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.model.container import Definition
+from kafkalint.model.kinds import Software
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
     KEPT_BY,
@@ -166,7 +167,7 @@ def zookeeper_node(cluster: DescribedKafka) -> Node:
 
 
 def _pod_labels(
-    pool: Pool, cluster: DescribedKafka, software: str, template: Field
+    pool: Pool, cluster: DescribedKafka, software: Software, template: Field
 ) -> dict[str, str]:
     name = cluster.resource.name
     roles = pool.roles.or_else(()) or ("broker",)
@@ -185,7 +186,9 @@ def _pod_labels(
     }
 
 
-def _zone_placement(pool: Pool, cluster: DescribedKafka, software: str = "kafka") -> ZonePlacement:
+def _zone_placement(
+    pool: Pool, cluster: DescribedKafka, software: Software = "kafka"
+) -> ZonePlacement:
     template = _inherited_field(pool, cluster.spec.get(software), "template").get("pod")
     labels = _pod_labels(pool, cluster, software, template)
     if pool.replicas.or_else(0) < 3:  # spread among themselves, they cannot fill three zones
@@ -194,7 +197,7 @@ def _zone_placement(pool: Pool, cluster: DescribedKafka, software: str = "kafka"
     return node_parts.zone_placement(template, labels, rack_label)
 
 
-def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") -> Value[str]:
+def _separation(pool: Pool, cluster: DescribedKafka, software: Software = "kafka") -> Value[str]:
     """Return the anti-affinity from the pool's pod template, or else that of the `Kafka`."""
     rack = cluster.kafka.get("rack")
     for owner in (pool.field, cluster.spec.get(software)):
@@ -209,7 +212,7 @@ def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") ->
     return known("none", pool.place.place)
 
 
-def _directories(software: str, storage: Field) -> Iterator[DirectorySpec]:
+def _directories(software: Software, storage: Field) -> Iterator[DirectorySpec]:
     """Yield one data directory for each volume."""
     if not storage.is_known:
         reason = storage.reason or "the storage is not described in these files"

@@ -12,11 +12,12 @@ from kafkalint.model import Container, Image, Node
 from kafkalint.model import Pod as NodePod
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.container import Definition, PortProbe
+from kafkalint.model.kinds import SOFTWARE
 from kafkalint.model.kubernetes.objects import Field, root
 from kafkalint.readers.containers import command_lines, members, roles
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.readers.containers.image_references import parse_image
-from kafkalint.readers.containers.members import SERVERS, ContainerMember
+from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.roles import DescribedContainer
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import machine_labels
@@ -69,7 +70,7 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
         resources.notices.append(Notice("unreadable", place.path, place.line, message))
         del listed[_MAX_CONTAINERS:]
     related = [entry for item in listed if (entry := _describe(item, pod, resources, len(listed)))]
-    servers = [container for container, *_ in related if container.role in SERVERS]
+    servers = [container for container, *_ in related if container.role in SOFTWARE]
     for described, item, environment in related:
         run = _container(described, item, pod, resources)
         if len(servers) > 1:  # they reach each other on localhost
@@ -142,7 +143,7 @@ def _describe(
     described = _started(item, pod, image, environment, pod_volumes.read(item, pod, resources))
     if described is None:
         return None
-    is_only = count == 1 or described.role in SERVERS
+    is_only = count == 1 or described.role in SOFTWARE
     _inject_ports(described, pod, resources)
     described = described._replace(
         name=pod.name if is_only else f"{pod.name}/{name}", written_image=reference.or_else("")
@@ -188,7 +189,7 @@ def _started(
         if start.runs == "one_off" and not command_lines.starts_no_server(start):
             start = start._replace(runs="unknown")  # setup.sh may do more than its name says
     role = roles.assign(name, image, variables, start, family, is_awaited=pod.workload.is_job)
-    if role.name in ("", "redpanda"):
+    if role.name is None or role.name == "redpanda":
         return None
     read_files = (start.text.or_else(""), *(role.family.config_files if role.family else ()))
     return DescribedContainer(
@@ -260,7 +261,7 @@ def _container(
     shares_machine = spec.get("hostNetwork").boolean()
     names = pod_network.names(pod, resources, described.environment.values())
     service_ports = pod_network.service_ports(pod, resources, described.environment)
-    if described.role not in SERVERS:
+    if described.role not in SOFTWARE:
         service_ports |= pod_network.closed_loopback_ports(pod)
     return Container(
         service=described.name,

@@ -15,6 +15,7 @@ from kafkalint.core.missing_inputs import missing_file
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Mount
+from kafkalint.model.kinds import MountKind
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.readers.containers.files import (
     copied_file,
@@ -31,7 +32,7 @@ from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
 
-_READ_ONLY_KINDS = ("config", "secret")
+_READ_ONLY_KINDS: tuple[MountKind, ...] = ("config", "secret")
 """Kinds of mounts that Kubernetes makes read-only."""
 _FILES = {"configMap": "ConfigMap", "secret": "Secret"}
 
@@ -102,7 +103,8 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
         is_fixed = item.get("readOnly").boolean().or_else(False) or False
         if name in claimed and pod.workload.is_stateful:
             claim = claimed[name].get("spec")
-            kind, source = "volume", known(f"{name}-{pod.name}", claimed[name].place)
+            kind: MountKind = "volume"
+            source = known(f"{name}-{pod.name}", claimed[name].place)
             storage_class = claim.get("storageClassName").text()
             server = resources.storage_file_server(storage_class)
             size = claim.get("resources", "requests", "storage").quantity()
@@ -193,7 +195,7 @@ def _literals(container: Field, pod: Pod) -> dict[str, str]:
     return texts
 
 
-def _kind(volume: Field, name: str, pod: Pod) -> tuple[str, Value[str], Value[str]]:
+def _kind(volume: Field, name: str, pod: Pod) -> tuple[MountKind, Value[str], Value[str]]:
     """Return a volume's mount kind, source and file server. The kind "pod" is ephemeral."""
     nothing, place = known("", volume.place), volume.place
     scratch, host = volume.get("emptyDir"), volume.get("hostPath", "path")

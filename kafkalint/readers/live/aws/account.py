@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from kafkalint.core.errors import InputError, UsageError
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
@@ -259,7 +259,7 @@ def _listed(
 
 
 def _notice(refused: Refused, consequence: str) -> Notice:
-    kind = "permission" if refused.is_permission else "unreadable"
+    kind: NoticeKind = "permission" if refused.is_permission else "unreadable"
     return Notice(kind, "", 0, visible(f"{refused}: {consequence}"))
 
 

@@ -12,6 +12,7 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.model import Certificate, Endpoint, Feature, Member, OpenPort, Running
 from kafkalint.model.facts.health.running_cluster import SILENT_SECONDS
+from kafkalint.model.kinds import BrokerStatus
 from kafkalint.model.running import Canary, CanaryBroker
 from kafkalint.readers.live.model.liveness import Liveness, listed_voters
 from kafkalint.readers.live.model.settings import logical_origin
@@ -52,9 +53,9 @@ def unreachable_brokers(snapshot: Snapshot) -> dict[int, str]:
     }
 
 
-def _unresponsive(snapshot: Snapshot) -> dict[int, str]:
+def _unresponsive(snapshot: Snapshot) -> dict[int, BrokerStatus]:
     """Classify silent brokers. Only one that accepts connections is known to hang."""
-    statuses = dict.fromkeys(unreachable_brokers(snapshot), "unreachable")
+    statuses: dict[int, BrokerStatus] = dict.fromkeys(unreachable_brokers(snapshot), "unreachable")
     responding = {b.id for b in snapshot.brokers or () if b.configs or b.log_dirs}
     for refused in snapshot.refusals:
         if refused.kind != "timeout" or not (broker := _BROKER.fullmatch(refused.scope)):

@@ -11,6 +11,7 @@ import re
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
+from kafkalint.core.notices import NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.readers.interface import Traits, reader
@@ -206,10 +207,10 @@ def is_fully_generated(file: PropertyFile, text: Text) -> bool:
 claims = may_be_broker
 
 
-def _refusal(path: str, content: bytes) -> tuple[str, str]:
+def _refusal(path: str, content: bytes) -> tuple[NoticeKind | None, str]:
     """Return the notice kind and message for a non-text file that Kafka may still load."""
     if not looks_like_broker(Text("", content.decode("latin-1"))):
-        return "", ""
+        return None, ""
     return "unreadable", "has broker settings, but is not text: remove its control characters"
 
 

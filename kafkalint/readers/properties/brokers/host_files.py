@@ -21,6 +21,7 @@ from kafkalint.knowledge import certificates, images
 from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.images.jvm import start_script_options
 from kafkalint.knowledge.jaas import logins_from_options
+from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import RelatedService, Topic
 from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.inputs import UnreadInput
@@ -44,7 +45,7 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
-ROLE = "host"
+ROLE: ServiceRole = "host"
 
 _INSTALLED_NAME = "server.properties"
 _NEAR = (

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from posixpath import basename
 
 from kafkalint.core.regex import regex
+from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.readers.interface import reader
 
 NAME = "client-files"
 
-_PROGRAMS = {
+_PROGRAMS: dict[ServiceRole, re.Pattern[str]] = {
     "connect": regex(
         r"(?:connect[\w-]*(?:distributed|standalone)|[\w-]*worker)[\w-]*\.properties\Z"
     ),
@@ -20,9 +22,9 @@ _PROGRAMS = {
 """The file name of each role."""
 
 
-def role_of(path: str) -> str:
-    """Return the role of the program that a file with this name configures, or ""."""
-    return next((role for role, name in _PROGRAMS.items() if name.match(basename(path))), "")
+def role_of(path: str) -> ServiceRole | None:
+    """Return the role of the program that a file with this name configures, or None."""
+    return next((role for role, name in _PROGRAMS.items() if name.match(basename(path))), None)
 
 
 def claims(path: str, content: bytes) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.core import render_commands
+from kafkalint.core.notices import NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.readers.interface import Traits, reader
@@ -35,7 +36,7 @@ def is_plan_file(content: bytes) -> bool:
     return content.startswith(_ARCHIVE) and content[30:36] == b"tfplan"
 
 
-def refusal(path: str, content: bytes) -> tuple[str, str]:
+def refusal(path: str, content: bytes) -> tuple[NoticeKind | None, str]:
     """Return the notice kind and message for a binary plan, or empty strings.
 
     The plan counts as skipped because it may be unrelated to Kafka.
@@ -44,7 +45,7 @@ def refusal(path: str, content: bytes) -> tuple[str, str]:
     plan_file = render_commands.word(name, "PLANFILE")
     command = f"terraform init >&2 && terraform show -json {plan_file}"
     message = f"a binary Terraform plan: {render_commands.run(command, directory)}"
-    return ("skipped", message) if is_plan_file(content) else ("", "")
+    return ("skipped", message) if is_plan_file(content) else (None, "")
 
 
 read = reader("kafkalint.readers.cloud.terraform.plans.stacks")

@@ -12,6 +12,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Span, Value, known, unknown
 from kafkalint.model.cluster import StackState, without_keys
+from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.json_documents import get_path, object_sources
@@ -204,7 +205,7 @@ def _locate_heredocs(
             yield name, value
 
 
-def _guards(block: Block | None) -> Iterator[tuple[str, Value[bool]]]:
+def _guards(block: Block | None) -> Iterator[tuple[Guard, Value[bool]]]:
     """Yield `prevent_destroy` from the source block, since plans and states omit it."""
     if block is None:
         yield "prevent_destroy", unknown("plans and states do not show it")

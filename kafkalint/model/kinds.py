@@ -1,0 +1,70 @@
+"""The closed sets of words in the model's entities. Rules read them as strings."""
+
+from typing import Literal, get_args
+
+Software = Literal["kafka", "zookeeper"]
+"""The program that a node runs."""
+
+SOFTWARE: tuple[Software, ...] = get_args(Software)
+
+TopicKind = Literal[
+    "declared",  # in the files, or in the running cluster
+    "default",  # stands for any topic without overrides
+    "internal",  # Kafka creates it for itself
+]
+"""Why a topic is in the model."""
+
+QuorumKind = Literal[
+    "zookeeper",
+    "kraft-static",  # the configuration lists the voters
+    "kraft-dynamic",  # the configuration lists bootstrap servers
+    "kraft-running",  # a running cluster reported the voters
+]
+"""What keeps the metadata, and how its voters are known."""
+
+DirectoryPurpose = Literal[
+    "log",  # Kafka's partitions
+    "metadata",  # KRaft's metadata log
+    "snapshot",  # ZooKeeper's dataDir
+    "journal",  # ZooKeeper's dataLogDir
+]
+"""What a node keeps in a data directory."""
+
+MountKind = Literal[
+    "volume",  # a named volume or a claim
+    "bind",  # a path of the host
+    "anonymous",  # a volume without a name
+    "pod",  # deleted with the pod
+    "tmpfs",
+    "secret",
+    "config",
+]
+"""What is mounted in a container."""
+
+AlertSystem = Literal["prometheus", "grafana", "datadog", "cloudwatch"]
+"""The program that evaluates an alert."""
+
+Guard = Literal[
+    "prevent_destroy",  # Terraform's lifecycle argument
+    "protect",  # Pulumi's resource option
+    "retain",  # the resource stays if its declaration is removed
+    "retain_replaced",  # the old resource stays if it is replaced
+    "service",  # the deletion protection of the service itself
+]
+"""A protection of a resource against deletion."""
+
+GrantKind = Literal[
+    "iam-policy",  # attached to principals elsewhere
+    "cluster-policy",  # attached to the cluster; it names its principals
+    "role-binding",
+]
+"""How access to a managed cluster is granted."""
+
+CredentialKind = Literal["scram-secret", "api-key", "inline"]
+"""The form of the credentials for a managed cluster."""
+
+BrokerStatus = Literal["up", "hung", "unreachable", "fenced", "down", "unknown"]
+"""The state of a broker of a running cluster."""
+
+TransitionKind = Literal["transition", "removal"]
+"""Whether the new version of the files still has a cluster, or removes it."""
