@@ -11,10 +11,10 @@ For verified edits, pass the result of `audit_with_sources` to `with_edits`.
 """
 
 from kafkalint.audit.configuration import find as find_configuration
+from kafkalint.audit.drift import audit_against
 from kafkalint.audit.evaluation import load_rules
 from kafkalint.audit.options import Inputs, Options
 from kafkalint.audit.pipeline import (
-    audit_against,
     audit_clusters,
     audit_paths,
     audit_with_sources,

@@ -1,0 +1,140 @@
+"""The audit of a running cluster against the files that describe it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from kafkalint.audit.evaluation import evaluate, load_rules
+from kafkalint.audit.options import Options
+from kafkalint.audit.pipeline import gc_disabled, read_clusters
+from kafkalint.core import crashes
+from kafkalint.core.errors import UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.core.problems import Effect
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin
+from kafkalint.core.visible import visible
+from kafkalint.engine import effects
+from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.rule import Rule
+from kafkalint.model import Cluster, Transition
+from kafkalint.model.facts.drift import differences
+from kafkalint.readers.assembly import identity
+
+_MAX_LISTED_FILES = 10
+"""The maximum number of files listed in the notice of a comparison."""
+
+
+def audit_against(
+    running: Cluster,
+    notices: Iterable[Notice],
+    paths: Sequence[str],
+    options: Options,
+    rules: Sequence[Rule] | None = None,
+) -> Report:
+    """Audit a running cluster, its drift from its files, and the effects of deploying them.
+
+    Args:
+        running: The model of the running cluster.
+        notices: The notices from reading that cluster.
+        paths: The files and directories that describe it.
+        options: The options of the audit.
+        rules: The rules to run; by default `load_rules(options)`.
+
+    Raises:
+        UsageError: A path is missing, or the files do not identify a single cluster. For the
+            declared `options.cluster`, the latter only makes the audit incomplete.
+    """
+    with gc_disabled():
+        rules = rules or load_rules(options)
+        linked = read_clusters(paths, options)
+        all_notices = [*notices, *linked.notices]
+        try:
+            with crashes.contained(all_notices, "comparing the cluster with the files"):
+                described = identity.matching_cluster(linked.clusters, running)
+                running = replace(running, described=described)
+                all_notices.append(_comparison_notice(running, described))
+        except UsageError as problem:
+            if not options.cluster:
+                raise
+            reason = f"not compared with its declared path: {problem.message}"
+            all_notices.append(Notice("unreadable", "", 0, reason))
+
+        configured = options.configuration.applied_to([running])
+        report = evaluate(rules, configured, all_notices, options, linked.files)
+        report = _without_explained_mismatches(report)
+        report = _with_deployment_effects(report, linked.clusters, rules)
+        return _without_harmful_advice(report)
+
+
+def _comparison_notice(running: Cluster, described: Cluster) -> Notice:
+    """Return a notice with the compared files and the number of differences."""
+    names = ", ".join(map(visible, described.files[:_MAX_LISTED_FILES]))
+    unlisted = len(described.files) - _MAX_LISTED_FILES
+    if unlisted > 0:
+        names += f" and {unlisted} more"
+
+    count = len(differences(running))
+    if count == 0:
+        result = "no difference"
+    elif count == 1:
+        result = "1 difference"
+    else:
+        result = f"{count} differences"
+    if not identity.is_recognised(described, running):
+        result += "; nothing in these files shows that they describe this cluster"
+    return Notice("compared", "", 0, f"the cluster with {names}: {result}")
+
+
+def _with_deployment_effects(
+    report: Report, clusters_in_files: Sequence[Cluster], rules: Sequence[Rule]
+) -> Report:
+    transitions = []
+    for running in report.clusters:
+        if running.described is not None:
+            transition = Transition.between(running, running.described, clusters_in_files)
+            transitions.append((transition, report.environment_of(running)))
+    return effects.with_effects(report, transitions, rules)
+
+
+def _without_explained_mismatches(report: Report) -> Report:
+    """Drop differences between brokers if the brokers that match their files all agree."""
+    drift = []
+    for finding in report.active:
+        drift += finding.entities("difference")
+
+    def is_explained(finding: Finding) -> bool:
+        if not finding.rule.built_in or finding.rule.kind != "config-mismatch":
+            return False
+        values_without_drift = set()
+        for mismatch in finding.entities("config-mismatch"):
+            for value, nodes in mismatch.sides:
+                for node in nodes:
+                    if not any(entry.is_about(node, mismatch.name) for entry in drift):
+                        values_without_drift.add((mismatch.name, value))
+        return len(values_without_drift) <= 1
+
+    findings = [finding for finding in report.findings if not is_explained(finding)]
+    return replace(report, findings=tuple(findings))
+
+
+def _without_harmful_advice(report: Report) -> Report:
+    """Drop the drift of values that are harmful to deploy, because it advises deploying them."""
+    harmful: set[Origin] = set()
+    for change in report.changes:
+        if change.is_listed_only or change.suppressed or change.effect is Effect.REFUSED:
+            continue
+        harmful |= _file_positions(change.locations)
+
+    findings = []
+    for finding in report.findings:
+        is_harmful = not harmful.isdisjoint(_file_positions(finding.locations))
+        if is_harmful and finding.rule.advises_deploying:
+            continue
+        findings.append(finding)
+    return replace(report, findings=tuple(findings))
+
+
+def _file_positions(locations: Iterable[Origin]) -> set[Origin]:
+    """Return the locations in files, reduced to their path and span."""
+    return {Origin(origin.path, origin.span) for origin in locations if origin.span}
