@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable
-from functools import cache
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -18,65 +18,114 @@ _TEMPLATE = regex(r"# Source: (\S+/(?:templates|crds)/\S+)")
 
 
 def with_addresses(report: Report) -> Report:
-    """Add the resource and Helm template to locations in rendered manifests, before redaction."""
-    manifests = cache(lambda path: _Manifests(Text(path, report.texts.get(path, ""))))
-    is_from_helm = cache(lambda path: _TEMPLATE.search(report.texts.get(path, "")) is not None)
+    """Add the resource and Helm template to the locations in rendered manifests.
 
-    def located(origins: Iterable[Origin]) -> tuple[Origin, ...]:
-        return tuple(
-            origin._replace(address=manifests(origin.path).address(origin.span) or origin.address)
-            if origin.span and (origin.is_generated or is_from_helm(origin.path))
-            else origin
-            for origin in origins
-        )
+    The report must not be redacted yet, because its texts are parsed.
+    """
+    locator = _Locator(report)
+    findings = tuple(map(locator.locate_finding, report.findings))
+    undecided = []
+    for check in report.undecided:
+        undecided.append(check._replace(locations=locator.locate(check.locations)))
+    return replace(report, findings=findings, undecided=tuple(undecided))
 
-    def addressed(finding: Finding) -> Finding:
-        members = tuple(map(addressed, finding.members))
-        return finding._replace(locations=located(finding.locations), members=members)
 
-    return replace(
-        report,
-        findings=tuple(map(addressed, report.findings)),
-        undecided=tuple(u._replace(locations=located(u.locations)) for u in report.undecided),
-    )
+class _Locator:
+    """Adds addresses to the locations of one report, parsing each file at most once."""
+
+    def __init__(self, report: Report) -> None:
+        self._texts = report.texts
+        self._manifests: dict[str, _Manifests] = {}
+        self._helm_outputs = {path for path, text in report.texts.items() if _TEMPLATE.search(text)}
+
+    def locate_finding(self, finding: Finding) -> Finding:
+        members = tuple(map(self.locate_finding, finding.members))
+        return finding._replace(locations=self.locate(finding.locations), members=members)
+
+    def locate(self, origins: Iterable[Origin]) -> tuple[Origin, ...]:
+        return tuple(map(self._with_address, origins))
+
+    def _with_address(self, origin: Origin) -> Origin:
+        path = origin.path
+        is_rendered = origin.is_generated or path in self._helm_outputs
+        if origin.span is None or not is_rendered:
+            return origin
+        if path not in self._manifests:
+            self._manifests[path] = _Manifests(Text(path, self._texts.get(path, "")))
+        address = self._manifests[path].address(origin.span)
+        return origin._replace(address=address or origin.address)
 
 
 class _Manifests:
+    """The Kubernetes resources of one file, in the order of their positions."""
+
     def __init__(self, text: Text) -> None:
         resources = objects.read(text).objects if "apiVersion" in text.content else []
         self._resources = sorted(resources, key=lambda resource: resource.root.span)
-        self._starts = [resource.root.span[:2] for resource in self._resources]
-        self._templates = [""]  # by line number
-        for line in split_lines(text.content) if resources else ():
-            template = "" if line.startswith("---") else self._templates[-1]
-            match = None if template else _TEMPLATE.match(line)
-            self._templates.append(match[1] if match else template)
+        self._starts = [_start(resource.root.span) for resource in self._resources]
+        self._templates: list[str] = []
+        if resources:
+            self._templates = _templates_by_line(text.content)
 
     def address(self, span: Span) -> str:
         """Return "shop/templates/topics.yaml: KafkaTopic/orders spec.replicas", or ""."""
-        index = bisect_right(self._starts, span[:2])
-        if not index:
+        index = bisect_right(self._starts, _start(span))
+        if index == 0:
             return ""
         resource = self._resources[index - 1]
         name = "/".join(filter(None, (resource.kind, resource.namespace, resource.name)))
         address = f"{name} {_field_path(resource.root, span)}".rstrip()
-        template = self._templates[min(span.line, len(self._templates) - 1)]
-        return f"{template}: {address}" if template else address
+        last_line = len(self._templates) - 1
+        template = self._templates[min(span.line, last_line)]
+        if template:
+            return f"{template}: {address}"
+        return address
+
+
+def _templates_by_line(content: str) -> list[str]:
+    """Return the Helm template of each line, or "", indexed by line number."""
+    templates = [""]  # Line numbers start at 1.
+    template = ""
+    for line in split_lines(content):
+        if line.startswith("---"):
+            template = ""
+        elif not template and (comment := _TEMPLATE.match(line)):
+            template = comment[1]
+        templates.append(template)
+    return templates
+
+
+class _Field(NamedTuple):
+    """An entry of a mapping or an item of a list."""
+
+    span: Span
+    accessor: str  # ".replicas" or "[0]"
+    value: Node
 
 
 def _field_path(node: Node, span: Span) -> str:
     """Return the path of the innermost field that starts at or before `span`."""
     path = ""
     while True:
-        children: list[tuple[Span, str, Node]] = []
-        if isinstance(node, Mapping):
-            children = [(entry.key.span, f".{entry.key.text}", entry.value) for entry in node]
-        elif isinstance(node, Sequence):
-            children = [(item.span, f"[{index}]", item) for index, item in enumerate(node)]
-        before = [child for child in children if child[0][:2] <= span[:2]]
-        if not before:
-            return path.removeprefix(".")
-        _, step, node = max(before, key=lambda child: child[0])
-        path += step
-        if step.startswith("[") and node.origin.span == span:  # an item starts at its first key
-            return path.removeprefix(".")
+        preceding = [field for field in _fields(node) if _start(field.span) <= _start(span)]
+        if not preceding:
+            break
+        nearest = max(preceding, key=lambda field: field.span)
+        path += nearest.accessor
+        if isinstance(node, Sequence) and nearest.value.origin.span == span:
+            break  # The whole item is meant, although its first key starts at the same position.
+        node = nearest.value
+    return path.removeprefix(".")
+
+
+def _fields(node: Node) -> Iterator[_Field]:
+    if isinstance(node, Mapping):
+        for entry in node:
+            yield _Field(entry.key.span, f".{entry.key.text}", entry.value)
+    elif isinstance(node, Sequence):
+        for index, item in enumerate(node):
+            yield _Field(item.span, f"[{index}]", item)
+
+
+def _start(span: Span) -> tuple[int, int]:
+    return span.line, span.column

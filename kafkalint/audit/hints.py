@@ -28,17 +28,24 @@ def hints(
 
     Files whose notice has a command get no second one. If something could not be read, that is the
     likely cause, so no other sources are suggested.
+
+    Args:
+        units: The parts of all units of the audit.
+        notices: The notices from reading and linking them.
+        options: The options of the audit.
     """
     advised = {notice.path for notice in notices if CHECK_COMMAND.search(notice.message)}
     has_failure = any(notice.kind in ("unreadable", "bug") for notice in notices)
+    requested = [parts for parts in units if parts.unit.is_requested]
+
     result: list[Notice] = []
-    for parts in units:
-        if parts.unit.is_requested:
-            about_outputs = list(_output_hints(parts, advised, options))
-            result += about_outputs
-            if not has_failure:
-                result += _source_hints(parts, advised, searches_parents=not about_outputs)
-    if not any(parts.unit.is_requested for parts in units):
+    for parts in requested:
+        output_hints = list(_output_hints(parts, advised, options))
+        result += output_hints
+        if not has_failure:
+            searches_parents = not output_hints and not advised
+            result += _source_hints(parts, advised, searches_parents)
+    if not requested:
         result.append(hint(phrase("nothing.undeclared"), options.configuration.path))
     elif not has_failure:
         result += [hint(phrase("nothing.looks-for")), hint(phrase("nothing.running-cluster"))]
@@ -47,22 +54,28 @@ def hints(
 
 def _output_hints(parts: Parts, advised: set[str], options: Options) -> Iterator[Notice]:
     for path, content in _possible_outputs(parts, options):
-        # Readers know piped input under a name with an extension.
-        names = {path, *parts.unit.contents} if path == PIPED else {path}
+        names = {path}
+        if path == PIPED:
+            # Readers know piped input under a name with an extension.
+            names.update(parts.unit.contents)
         if not advised.isdisjoint(names):
             continue
-        if found := input_hints.output_hint(path, as_utf8(content), path in parts.named_files):
+        is_named = path in parts.named_files
+        found = input_hints.output_hint(path, as_utf8(content), is_named)
+        if found:
             yield found
 
 
 def _possible_outputs(parts: Parts, options: Options) -> Iterator[tuple[str, bytes]]:
+    """Yield the path and content of each file that may hold the output of a tool."""
     if parts.unit.is_piped:
         yield PIPED, options.stdin or b""
         return
     yield from parts.unit.contents.items()
     named = [path for path in parts.seen_files if path in parts.named_files]
     saved = sorted(filter(input_hints.may_be_output, parts.seen_files), key=len)
-    for path in list(dict.fromkeys(named + saved))[:_MAX_OPENED_FILES]:
+    candidates = list(dict.fromkeys(named + saved))
+    for path in candidates[:_MAX_OPENED_FILES]:
         try:
             yield path, parts.boundary.content(path)
         except (InputError, OSError):
@@ -75,13 +88,15 @@ def _source_hints(parts: Parts, advised: set[str], searches_parents: bool) -> li
     paths = [path for path in parts.seen_files if posixpath.dirname(path) not in directories]
     charts = chart_index(parts.files.read, parts.files.below)
     found = list(input_hints.source_hints(paths, charts))
-    if found or advised or not searches_parents or not parts.unit.paths:
+    if found or not searches_parents or not parts.unit.paths:
         return found
+
     first_path = PurePosixPath(report_path(parts.unit.paths[0]))
     for parent in first_path.parents[:_MAX_PARENTS]:
         directory = str(parent) if parent.parts else ""
         siblings = parts.boundary.files_in(directory)
         included = [path for path in siblings if not parts.excluded.ignores(path)]
-        if found := list(input_hints.source_hints(included, charts)):
+        found = list(input_hints.source_hints(included, charts))
+        if found:
             return found
     return []

@@ -15,7 +15,7 @@ from kafkalint.readers.cloud.terraform.module_files import read_variables
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.environment_files import TFVARS_ENDINGS as TERRAFORM
+from kafkalint.workspace.environment_files import TFVARS_ENDINGS
 from kafkalint.workspace.workspace import Files
 
 TF_VAR = "TF_VAR_"
@@ -48,15 +48,20 @@ class Options(Record):
         select: The rule ids and groups to run.
         ignore: The rule ids and groups to skip.
         pedantic: Whether to run the pedantic rules too.
+        rules_dirs: The directories of custom rules.
+        kafka_version: The value of `--kafka-version`.
         cluster: The name of the only declared cluster to audit.
         exclude: Patterns in .gitignore syntax, relative to the working directory.
         gitignore: Whether to skip the files that Git ignores.
+        suppressions: Whether comments, the configuration and commit trailers may accept findings.
         suppressions_from: The trusted revision, which also supplies the custom rules.
+        inputs: The values from outside the audited files.
         stdin: The content of the path "-".
         stdin_filename: The file that `stdin` stands for; without one, it is the output of a tool.
         contents: Unsaved contents to audit instead of the files at these paths.
         writes: Whether edits will be written, which lifts the limits on verifying them.
         is_new: Whether the clusters do not run yet, so that edits have no effects to review.
+        configuration: The parsed `.kafkalint.yaml`.
         progress: Receives a description of each step.
     """
 
@@ -84,40 +89,66 @@ class Options(Record):
 
 
 def with_variables(options: Options, paths: Sequence[str], tf_var_env: bool = False) -> Options:
-    """Return the options with the variables of files and of `TF_VAR_*`. Raises UsageError."""
-    variables = environment_variables(options.suppressions_from) if tf_var_env else {}
-    inputs = Inputs(
-        variables | read_var_file(paths, options.suppressions_from),
-        tuple(path for path in paths if path.endswith(TERRAFORM)),
-        tuple(path for path in paths if not path.endswith(TERRAFORM)),
-        options.inputs.values,
-    )
+    """Return the options with the variables that the user supplies.
+
+    Args:
+        options: The options whose variables are replaced.
+        paths: Env files and Terraform variable files, in increasing precedence.
+        tf_var_env: Whether the `TF_VAR_*` environment variables count too.
+
+    Raises:
+        UsageError: A file is missing, unreadable or invalid.
+    """
+    variables = {}
+    if tf_var_env:
+        variables = environment_variables(options.suppressions_from)
+    variables |= read_var_file(paths, options.suppressions_from)
+
+    var_files = []
+    env_files = []
+    for path in paths:
+        if path.endswith(TFVARS_ENDINGS):
+            var_files.append(path)
+        else:
+            env_files.append(path)
+    inputs = Inputs(variables, tuple(var_files), tuple(env_files), options.inputs.values)
     return replace(options, inputs=inputs)
 
 
 def read_var_file(paths: Iterable[str], base: str = "") -> dict[str, str]:
-    """Load variables from files, later files taking precedence.
+    """Load the variables of env files, and validate Terraform variable files.
 
-    Terraform files are only validated here. With a `base` revision, links to untracked files
-    are rejected and untracked text is withheld. Raises UsageError for an unreadable file.
+    Args:
+        paths: The files, in increasing precedence.
+        base: The trusted revision of a pull request. With one, links to untracked files are
+            rejected, and possible secrets in untracked files become placeholders.
+
+    Raises:
+        UsageError: A file is missing, unreadable or invalid.
     """
     variables: dict[str, str] = {}
     for path in paths:
         try:
-            files = Files(boundary=Boundary(files=[path], base=base))
-            text = files.var_file(path)
-            if text is None:
-                raise UsageError("file of --var-file does not exist", path=path)
-            supplied = _assignments(text)
-            variables |= _withheld(supplied) if files.is_withheld(path) else supplied
+            variables |= _file_variables(path, base)
         except InputError as problem:
             raise UsageError(problem.message, path=path, line=problem.line) from None
     return variables
 
 
+def _file_variables(path: str, base: str) -> dict[str, str]:
+    files = Files(boundary=Boundary(files=[path], base=base))
+    text = files.var_file(path)
+    if text is None:
+        raise UsageError("file of --var-file does not exist", path=path)
+    variables = _assignments(text)
+    if files.is_withheld(path):
+        return _withheld(variables)
+    return variables
+
+
 def _assignments(text: Text) -> dict[str, str]:
     """Return the NAME=value lines of a file; none if it is in Terraform's syntax."""
-    if text.path.endswith(TERRAFORM):
+    if text.path.endswith(TFVARS_ENDINGS):
         read_variables(text)
         return {}
     return {entry.key: entry.value for entry in dotenv.read(text) if entry.is_set}
@@ -133,14 +164,20 @@ def is_tfvars(path: str) -> bool:
 
 
 def environment_variables(base: str = "") -> dict[str, str]:
-    """Return the `TF_VAR_*` environment variables, with their prefix."""
+    """Return the `TF_VAR_*` environment variables, with their prefix.
+
+    With `base`, the trusted revision of a pull request, possible secrets become placeholders.
+    """
     supplied = {name: value for name, value in os.environ.items() if name.startswith(TF_VAR)}
-    return _withheld(supplied) if base else supplied
+    if base:
+        return _withheld(supplied)
+    return supplied
 
 
 def _withheld(supplied: Mapping[str, str]) -> dict[str, str]:
     """Replace possible secrets with placeholders: an untrusted template could leak them."""
-    return {
-        name: text if describes_deployment(text) else placeholder_for(name)
-        for name, text in supplied.items()
-    }
+    variables = dict(supplied)
+    for name, text in supplied.items():
+        if not describes_deployment(text):
+            variables[name] = placeholder_for(name)
+    return variables

@@ -43,12 +43,17 @@ def with_edits(report: Report, sources: Sources, wanted: Iterable[Finding] | Non
         sources: The audited files, which are read again for each verification.
         wanted: The findings that need edits; by default all.
     """
-    candidates = report.findings if wanted is None else wanted
-    editable = [finding for finding in candidates if _is_editable(finding)]
+    if wanted is None:
+        wanted = report.findings
+    editable = list(filter(_is_editable, wanted))
     # The budget for verification may not suffice for all, so those that count come first.
     editable.sort(key=lambda finding: finding.suppressed is not None or not finding.new)
+
     solver = Solver(report, sources, editable)
-    solved = {finding.identity: _solved(finding, solver.solve, report) for finding in editable}
+    solved = {}
+    for finding in editable:
+        solved[finding.identity] = _solved(finding, solver.solve, report)
+
     for group in _edited_together(solved.values()):
         with crashes.contained(report.notices, f"writing the fix of {group[0].rule.id}"):
             joint_edits = solver.joint_edits(group)
@@ -64,6 +69,7 @@ def _is_editable(finding: Finding) -> bool:
 
 
 def _solved(finding: Finding, solve: Callable[[Finding], Solution], report: Report) -> Finding:
+    """Return the finding and its members with their solutions, or unchanged after a crash."""
     with crashes.contained(report.notices, f"writing the fix of {finding.rule.id}"):
         solution = solve(finding)
         members = tuple(member._replace(solution=solve(member)) for member in finding.members)
@@ -76,5 +82,6 @@ def _edited_together(findings: Iterable[Finding]) -> list[list[Finding]]:
     groups: defaultdict[Hashable, list[Finding]] = defaultdict(list)
     for finding in findings:
         if finding.solution.edits:
-            groups[finding.cluster, finding.name, finding.suppressed, finding.new].append(finding)
+            key = (finding.cluster, finding.name, finding.suppressed, finding.new)
+            groups[key].append(finding)
     return [group for group in groups.values() if len(group) > 1]
