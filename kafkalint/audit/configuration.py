@@ -11,14 +11,14 @@ import os
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
-from typing import Any
 
-from kafkalint.core.closed_sets import find_member, parse_member
-from kafkalint.core.environments import ENVIRONMENTS, EnvironmentName
+from kafkalint.audit.configuration_types import ClusterEntry, FileValues, LiveEntry, OptionDefaults
+from kafkalint.audit.declarations import Declaration, is_within
+from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.errors import FileError, InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import Record, field, replace
+from kafkalint.core.record import Record, replace
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine import catalogue
@@ -35,6 +35,7 @@ from kafkalint.workspace.git import TrackedFiles, committed
 
 NAME = ".kafkalint.yaml"
 
+_DEFAULT_MIN_ISR = 2
 _WILDCARDS = frozenset("*?[")
 _LITERAL = regex(r"true|false|0|-?[1-9][0-9]{0,17}")
 
@@ -59,17 +60,23 @@ OPTIONS = {
 
 
 class Configuration(Record):
-    """A parsed configuration file; `path` is empty if there is no file.
+    """A parsed configuration file. Creating one raises FileError for an invalid entry or pattern.
 
-    `directory` is the absolute base of patterns and paths. `notices` report ignored changes.
-    `entries` replace the clusters of the file with those of another revision.
+    Attributes:
+        path: The file, relative to the working directory; empty if there is none.
+        directory: The absolute path from which its patterns and paths start.
+        text: Its content, for locating errors.
+        values: Its validated data.
+        is_all_checked: Whether the whole directory is audited, so that unused entries are reported.
+        notices: The changes of policy in a pull request, which are ignored.
+        entries: The clusters of another revision, which replace those of the file.
     """
 
     path: str = ""
     directory: str = ""
     text: str = ""
-    values: Mapping[str, Any] = field(default_factory=dict)
-    is_all_checked: bool = False  # the whole directory is audited, so unused patterns are errors
+    values: FileValues = FileValues()
+    is_all_checked: bool = False
     notices: tuple[Notice, ...] = ()
     entries: Mapping[str, Declaration] | None = None
 
@@ -80,20 +87,192 @@ class Configuration(Record):
     @cached_property
     def environments(self) -> Mapping[EnvironmentName, PathPatterns]:
         """The files of each environment."""
-        by_name = self._patterns_by_name("environments")
-        return {parse_member(name, ENVIRONMENTS): paths for name, paths in by_name.items()}
+        patterns = {}
+        for name, lines in self.values.environments.items():
+            patterns[name] = self._patterns(("environments", name), lines)
+        return patterns
 
     @cached_property
     def clusters(self) -> Mapping[str, Declaration]:
         """The declared clusters by name."""
         if self.entries is not None:
             return self.entries
-        return {name: self._declaration(name) for name in self.values.get("clusters", ())}
+        return {name: self._parse_declaration(name) for name in self.values.clusters}
+
+    @cached_property
+    def excluded(self) -> tuple[PathPatterns, ...]:
+        """The files that are not checked."""
+        if not self.values.exclude:
+            return ()
+        return (self._patterns(("exclude",), self.values.exclude),)
+
+    @cached_property
+    def suppressions(self) -> Sequence[Entry]:
+        """The entries of `suppress`."""
+        entries = []
+        for index, written in enumerate(self.values.suppress):
+            where = ("suppress", index)
+            files = None
+            if "files" in written:
+                files = self._patterns((*where, "files"), written["files"])
+            reason = written["reason"]
+            if "until" in written:
+                reason += f" until {written['until']}"
+            subject = written.get("subject", "*")
+            entries.append(Entry(self._line(where), written["rule"], subject, files, reason))
+        return entries
+
+    @cached_property
+    def alerts(self) -> tuple[str, ...]:
+        """The paths of alerting rules, relative to the working directory."""
+        return tuple(_relative_path(Path(self.directory, path)) for path in self.values.alerts)
+
+    @cached_property
+    def zones(self) -> Mapping[str, str]:
+        """The zone of each host."""
+        zones = {}
+        for zone, hosts in self.values.zones.items():
+            for host in hosts:
+                zones[host] = zone
+        return zones
+
+    @property
+    def discovers(self) -> bool:
+        """Whether clusters that are not declared are audited too."""
+        return self.values.discover != "false"
+
+    @property
+    def running(self) -> list[str]:
+        """The names of the clusters with a `live` entry."""
+        return [name for name, declaration in self.clusters.items() if declaration.live]
+
+    @property
+    def mandatory_rules(self) -> Sequence[str]:
+        """The selectors of the rules whose findings cannot be accepted."""
+        return self.values.mandatory
+
+    @property
+    def requested_rules(self) -> tuple[str, ...]:
+        """The selectors that the file gives a severity or makes mandatory."""
+        return (*self.values.severity, *self.values.mandatory)
+
+    # The policy for clusters and rules
+
+    def declaration(self, name: str) -> Declaration:
+        """Return the cluster that `--cluster` names.
+
+        Raises:
+            UsageError: No cluster of that name has a `path`.
+        """
+        names = [entry.name for entry in self.clusters.values() if entry.paths]
+        if name in names:
+            return self.clusters[name]
+        message = f"{self.path or NAME} has no cluster '{visible(name)}' with a path"
+        if names:
+            raise UsageError(message, remedy=f"it has {', '.join(names)}")
+        raise UsageError(message, remedy="`kafkalint init` declares clusters")
+
+    def declared(self, cluster: Cluster) -> Mapping[str, str]:
+        """Return the reasons why requirements are met for a cluster, by requirement id."""
+        reasons = dict(self.values.declared)
+        entry = self.clusters.get(cluster.configured.declaration)
+        if entry is not None:
+            reasons.update(entry.declared)
+        return reasons
+
+    def applied_to(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
+        """Return the clusters with the zones of hosts and the minimum ISR that the file sets."""
+        if not self.zones and self.values.min_isr is None:
+            return tuple(clusters)
+        min_isr = int(self.values.min_isr or _DEFAULT_MIN_ISR)
+        result = []
+        for cluster in clusters:
+            configured = replace(cluster.configured, zones=self.zones, required_min_isr=min_isr)
+            result.append(replace(cluster, configured=configured))
+        return tuple(result)
+
+    def environment(self, cluster: Cluster) -> Environment | None:
+        """Return the declared environment, or else the first that matches a file of the cluster.
+
+        A production directory stays production regardless of where its modules are.
+        """
+        entry = self.clusters.get(cluster.configured.declaration)
+        if entry is not None and entry.environment:
+            return Environment(entry.environment, phrase("detection.declared", path=self.path))
+
+        files: Sequence[str] = cluster.files
+        is_directory = cluster.path not in cluster.files
+        if is_directory:
+            files = self._production_files(cluster.own_files) or files
+        for name, patterns in self.environments.items():
+            if any(map(patterns.match, files)):
+                reason = phrase("detection.pattern", patterns=str(patterns), path=self.path)
+                return Environment(name, reason)
+        return None
+
+    def _production_files(self, paths: Iterable[str]) -> list[str]:
+        return [path for path in paths if self.environment_name(path) in FOR_PRODUCTION]
+
+    def environment_name(self, path: str) -> EnvironmentName | None:
+        """Return the environment configured for a path, or None."""
+        for name, patterns in self.environments.items():
+            if patterns.match(path):
+                return name
+        return None
+
+    def is_for_production(self, path: str) -> bool:
+        """Return whether a path is production, by configuration or else by its name."""
+        name = self.environment_name(path)
+        if name:
+            return name in FOR_PRODUCTION
+        return environment_word(path).lower() in PRODUCTION
+
+    def configure_rules(self, rules: Sequence[Rule]) -> None:
+        """Give `rules` the severities of the file, in place.
+
+        Raises:
+            FileError: The file has a selector that matches none of the rules.
+        """
+        used = self._selectors()
+        known = catalogue.selectors(rules, list(used.values()))
+        for where, selector in used.items():
+            if selector in known:
+                continue
+            problem = catalogue.unknown_selector(selector, known)
+            message = f"{problem.message}; {problem.remedy}"
+            if where == ("severity", selector):
+                raise self.error(where, message, key=selector)
+            raise self.error(where, message)
+        for rule in rules:
+            rule.configure_severities(self.values.severity)
+
+    def _selectors(self) -> dict[checked_yaml.Path, str]:
+        """Return the rule selectors of the file, by location."""
+        selectors: dict[checked_yaml.Path, str] = {}
+        for index, selector in enumerate(self.values.select):
+            selectors["select", index] = selector
+        for index, selector in enumerate(self.values.ignore):
+            selectors["ignore", index] = selector
+        for selector in self.values.severity:
+            selectors["severity", selector] = selector
+        for index, selector in enumerate(self.values.mandatory):
+            selectors["mandatory", index] = selector
+        for index, entry in enumerate(self.suppressions):
+            selectors["suppress", index, "rule"] = entry.rule
+        return selectors
+
+    # The two revisions of a pull request
 
     def for_base(self, content: bytes) -> Configuration:
-        """Return this policy for the clusters of the file's base version. Raises FileError."""
+        """Return this policy for the clusters in `content`, the file's base version.
+
+        Raises:
+            FileError: That version is invalid.
+        """
         base = parse(self.path, self.directory, content)
-        values = {**self.values, "discover": self.discovers or base.discovers}
+        values = self.values
+        if base.discovers:
+            values = replace(values, discover="true")
         return replace(self, values=values, entries=base.clusters)
 
     def first_entries(self, base: Configuration) -> dict[str, Declaration]:
@@ -101,162 +280,118 @@ class Configuration(Record):
 
         They describe what is already deployed. Their policy is left out, because it is new.
         """
-        taken = [path for entry in base.clusters.values() for path in entry.paths]
-        return {
-            name: replace(entry, environment=None, declared={})
-            for name, entry in self.clusters.items()
-            if base.discovers and name not in base.clusters and not entry.patterns
-            if (entry.variables or entry.input_files) and all(map(disk.exists, entry.files))
-            if not any(is_within(path, taken) for path in entry.paths)
-        }
+        if not base.discovers:
+            return {}
+        declared_in_base: list[str] = []
+        for entry in base.clusters.values():
+            declared_in_base += entry.paths
+
+        entries = {}
+        for name, entry in self.clusters.items():
+            has_inputs = bool(entry.variables or entry.input_files)
+            if name in base.clusters or entry.patterns or not has_inputs:
+                continue
+            if any(is_within(path, declared_in_base) for path in entry.paths):
+                continue
+            if all(map(disk.exists, entry.files)):
+                entries[name] = replace(entry, environment=None, declared={})
+        return entries
 
     def for_head(self, content: bytes) -> Configuration:
-        """Return this trusted policy with the paths and inputs of the file's head version.
+        """Return this trusted policy with the paths and inputs in `content`, the head's version.
 
         A cluster whose entry is deleted is audited for as long as its files exist.
 
         Raises:
-            FileError: If that version is invalid, or adds a file that Git does not track.
+            FileError: That version is invalid, or adds a file that Git does not track.
         """
-        head, tracked = parse(self.path, self.directory, content), TrackedFiles()
-        trusted = {path for entry in self.clusters.values() for path in entry.files + entry.alerts}
+        head = parse(self.path, self.directory, content)
+        self._reject_untracked_files(head)
         deleted = [entry for name, entry in self.clusters.items() if name not in head.clusters]
         entries = {}
         for name, entry in head.clusters.items():
-            # Such a file can hold the secrets of the CI job.
-            for path in filter(os.path.exists, {*entry.files, *entry.alerts} - trusted):
-                is_root = disk.real_path(path) == disk.real_path(self.directory)
-                if not is_root and not tracked.holds(disk.real_path(path)):
-                    raise head.error(("clusters", name), f"Git does not track {path}", name)
-            renamed = (former for former in deleted if former.files == entry.files)
-            policy = self.clusters.get(name) or next(renamed, replace(entry, declared={}))
-            deleted = [former for former in deleted if former is not policy]
-            entries[name] = replace(entry, environment=policy.environment, declared=policy.declared)
+            base = self.clusters.get(name) or _pop_renamed(deleted, entry)
+            if base is None:
+                entries[name] = replace(entry, declared={})
+            else:
+                entries[name] = replace(entry, environment=base.environment, declared=base.declared)
         for entry in deleted:
             if all(path in entry.patterns or disk.exists(path) for path in entry.files):
                 entries[entry.name] = entry
         return replace(self, entries=entries)
 
-    @property
-    def discovers(self) -> bool:
-        """Whether clusters that are not declared are audited too."""
-        return str(self.values.get("discover")).lower() != "false"
+    def _reject_untracked_files(self, head: Configuration) -> None:
+        """Raise FileError if `head` adds an untracked file, which can hold the CI job's secrets."""
+        trusted: set[str] = set()
+        for entry in self.clusters.values():
+            trusted.update(entry.files, entry.alerts)
+        tracked = TrackedFiles()
+        root = disk.real_path(self.directory)
+        for name, entry in head.clusters.items():
+            added = {*entry.files, *entry.alerts} - trusted
+            for path in filter(os.path.exists, added):
+                real_path = disk.real_path(path)
+                if real_path != root and not tracked.holds(real_path):
+                    raise head.error(("clusters", name), f"Git does not track {path}", key=name)
 
-    @property
-    def running(self) -> list[str]:
-        """The names of the clusters with a `live` entry."""
-        return [name for name, declaration in self.clusters.items() if declaration.live]
+    # Defaults for the command line
 
-    def declaration(self, name: str) -> Declaration:
-        """Return the cluster that `--cluster` names. Raises UsageError if it has no `path`."""
-        names = [entry.name for entry in self.clusters.values() if entry.paths]
-        if name not in names:
-            remedy = f"it has {', '.join(names)}" if names else "`kafkalint init` declares clusters"
-            message = f"{self.path or NAME} has no cluster '{visible(name)}' with a path"
-            raise UsageError(message, remedy=remedy)
-        return self.clusters[name]
+    def options(self, cluster: str = "") -> OptionDefaults:
+        """Return the command-line defaults that the file sets.
 
-    def declared(self, cluster: Cluster) -> Mapping[str, str]:
-        """Return the reasons why requirements are met for a cluster, by requirement id."""
-        entry = self.clusters.get(cluster.configured.declaration)
-        return {**self.values.get("declared", {}), **(entry.declared if entry else {})}
+        Args:
+            cluster: The name of a running cluster, whose connection options are included.
 
-    def _declaration(self, name: str) -> Declaration:
-        where, entry = ("clusters", name), self.values["clusters"][name]
-        at_path = where if isinstance(entry, list) else (*where, "path")
-        entry = {"path": entry} if isinstance(entry, list) else entry
-        if "path" not in entry and "live" not in entry:
-            raise self.error(where, f"cluster '{name}' needs a path or a live entry", name)
-        if "live" in entry and ("bootstrap" in entry["live"]) == ("msk" in entry["live"]):
-            raise self.error(
-                (*where, "live"),
-                f"cluster '{name}' needs either bootstrap or msk in its live entry",
-            )
-        is_list = isinstance(entry.get("path", []), list)
-        written = entry.get("path", []) if is_list else [entry["path"]]
-        paths = {self._inside(at_path, text): text for text in written}
-        try:
-            patterns = {
-                path: PathPatterns([text.removeprefix("./")], self.directory)
-                for path, text in paths.items()
-                if not _WILDCARDS.isdisjoint(text) and not disk.exists(path)
-            }
-        except UsageError as problem:
-            raise self.error(at_path, problem.message) from None
-
-        def files(key: str) -> tuple[str, ...]:
-            items = enumerate(entry.get(key, ()))
-            return tuple(self._inside((*where, key, at), text) for at, text in items)
-
-        return Declaration(
-            name,
-            self._line(*where),
-            tuple(paths),
-            patterns,
-            is_list or bool(patterns),
-            find_member(entry.get("environment", ""), ENVIRONMENTS),
-            files("var-files"),
-            files("values"),
-            _typed(entry.get("variables", {})),
-            files("alerts"),
-            entry.get("declared", {}),
-            entry.get("live", {}),
-        )
-
-    @cached_property
-    def excluded(self) -> tuple[PathPatterns, ...]:
-        """The files that are not checked."""
-        return (self._patterns("exclude"),) if "exclude" in self.values else ()
-
-    @cached_property
-    def suppressions(self) -> Sequence[Entry]:
-        """The entries of `suppress`."""
-        return [*map(self._suppression, range(len(self.values.get("suppress", ()))))]
-
-    @cached_property
-    def alerts(self) -> tuple[str, ...]:
-        """The paths of alerting rules, relative to the working directory."""
-        paths = self.values.get("alerts", ())
-        return tuple(_relative_path(Path(self.directory, path)) for path in paths)
-
-    @cached_property
-    def zones(self) -> Mapping[str, str]:
-        """The zone of each host."""
-        return {
-            host: zone for zone, hosts in self.values.get("zones", {}).items() for host in hosts
-        }
-
-    def _patterns_by_name(self, key: str) -> Mapping[str, PathPatterns]:
-        return {name: self._patterns(key, name) for name in self.values.get(key, ())}
-
-    def error(self, where: checked_yaml.Path, message: str, name: str = "") -> FileError:
-        """Return an error located at the value at `where`, or at its key `name`."""
-        return checked_yaml.error(self.path, self.text, where, message, -len(name))
-
-    def _line(self, *where: str | int) -> int:
-        return checked_yaml.line_of(self.path, self.text, where)
-
-    def options(self, cluster: str = "") -> dict[str, Any]:
-        """Return the command-line defaults that the file sets, by parameter name.
-
-        `cluster` is a running cluster that the file names. Raises UsageError for another one.
+        Raises:
+            UsageError: The file has no running cluster of that name.
+            FileError: A path is outside the repository.
         """
-        values = {**self.values}
+        values = self.values
+        options = OptionDefaults()
         if cluster:
-            values |= self._running(cluster)
-        options = {name: values[key] for key, name in OPTIONS.items() if key in values}
-        if "rules" in values:
-            directories = enumerate(values["rules"])
-            options["rules_dirs"] = [
-                self._inside(("rules", at), directory) for at, directory in directories
-            ]
-        if "baseline" in values:
-            options["baseline"] = self._inside(("baseline",), values["baseline"])
+            options = self._running_cluster_options(cluster)
+        if values.select:
+            options["select"] = values.select
+        if values.ignore:
+            options["ignore"] = values.ignore
+        if values.pedantic is not None:
+            options["pedantic"] = values.pedantic
+        if values.fail_on is not None:
+            options["fail_on"] = values.fail_on
+        if values.kafka_version is not None:
+            options["kafka_version"] = values.kafka_version
+        if values.rules:
+            options["rules_dirs"] = self._resolve_all(("rules",), values.rules)
+        if values.baseline is not None:
+            options["baseline"] = self._resolve(("baseline",), values.baseline)
         return options
 
     def option_error(self, option: str, message: str) -> FileError:
-        """Return an error located at the key that sets `option`."""
-        return self.error((next(key for key, name in OPTIONS.items() if name == option),), message)
+        """Return an error located at the key that sets the parameter named `option`."""
+        keys = {parameter: key for key, parameter in OPTIONS.items()}
+        return self.error((keys[option],), message)
+
+    def _running_cluster_options(self, name: str) -> OptionDefaults:
+        if name not in self.running:
+            raise self._unknown_running_cluster(name)
+        entry = self.clusters[name]
+        live = entry.live
+        options = OptionDefaults()
+        if "bootstrap" in live:
+            options["bootstrap"] = [live["bootstrap"]]
+        if "command-config" in live:
+            options["command_config"] = _relative_path(Path(self.directory, live["command-config"]))
+        if "connect-to" in live:
+            options["connect_to"] = ["=".join(pair) for pair in live["connect-to"].items()]
+        if "msk" in live:
+            options["msk"] = live["msk"]
+        if "region" in live:
+            options["region"] = live["region"]
+        if "profile" in live:
+            options["profile"] = live["profile"]
+        if entry.environment:
+            options["environment"] = entry.environment
+        return options
 
     def _unknown_running_cluster(self, name: str) -> UsageError:
         # Do not echo the name: `-X sasl.password PASSWORD` passes a password here.
@@ -272,122 +407,105 @@ class Configuration(Record):
             remedy = f"declare it with `live:`, or {others}"
         return UsageError(f"{self.path} has no running cluster of that name", remedy=remedy)
 
-    def _running(self, name: str) -> Mapping[str, Any]:
-        clusters = self.running
-        if name not in clusters:
-            raise self._unknown_running_cluster(name)
-        entry = self.clusters[name]
-        cluster: dict[str, Any] = {**entry.live}
-        if "bootstrap" in cluster:
-            cluster["bootstrap"] = [cluster["bootstrap"]]
-        if "connect-to" in cluster:
-            cluster["connect-to"] = ["=".join(pair) for pair in cluster["connect-to"].items()]
-        if entry.environment:
-            cluster["environment"] = entry.environment
-        if "command-config" in cluster:
-            cluster["command-config"] = _relative_path(
-                Path(self.directory, cluster["command-config"])
-            )
-        return cluster
+    # Parsing of entries
 
-    def _inside(self, where: checked_yaml.Path, written: str) -> str:
+    def error(self, where: checked_yaml.Path, message: str, key: str = "") -> FileError:
+        """Return an error that quotes the file.
+
+        Args:
+            where: The keys and indexes that lead to a value.
+            message: The problem.
+            key: The last of these keys, if the error is about it rather than about its value.
+        """
+        return checked_yaml.error(self.path, self.text, where, message, -len(key))
+
+    def _line(self, where: checked_yaml.Path) -> int:
+        return checked_yaml.line_of(self.path, self.text, where)
+
+    def _parse_declaration(self, name: str) -> Declaration:
+        where = ("clusters", name)
+        entry = self.values.clusters[name]
+        path_location: checked_yaml.Path = (*where, "path")
+        if isinstance(entry, list):
+            entry = ClusterEntry(path=entry)
+            path_location = where
+        self._validate_entry(name, entry)
+
+        written = entry.get("path", [])
+        is_list = isinstance(written, list)
+        if isinstance(written, str):
+            written = [written]
+        paths = {self._resolve(path_location, text): text for text in written}
+        patterns = self._wildcard_patterns(path_location, paths)
+        return Declaration(
+            name=name,
+            line=self._line(where),
+            paths=tuple(paths),
+            patterns=patterns,
+            is_list=is_list or bool(patterns),
+            environment=entry.get("environment"),
+            var_files=self._resolve_all((*where, "var-files"), entry.get("var-files", ())),
+            values=self._resolve_all((*where, "values"), entry.get("values", ())),
+            variables=_typed_mapping(entry.get("variables", {})),
+            alerts=self._resolve_all((*where, "alerts"), entry.get("alerts", ())),
+            declared=entry.get("declared", {}),
+            live=entry.get("live", LiveEntry()),
+        )
+
+    def _validate_entry(self, name: str, entry: ClusterEntry) -> None:
+        where = ("clusters", name)
+        if "live" in entry:
+            targets = entry["live"].keys() & {"bootstrap", "msk"}
+            if len(targets) != 1:
+                message = f"cluster '{name}' needs either bootstrap or msk in its live entry"
+                raise self.error((*where, "live"), message)
+        elif "path" not in entry:
+            raise self.error(where, f"cluster '{name}' needs a path or a live entry", key=name)
+
+    def _wildcard_patterns(
+        self, where: checked_yaml.Path, written_by_path: Mapping[str, str]
+    ) -> dict[str, PathPatterns]:
+        """Compile the paths that have wildcards and are not the literal name of a file."""
+        patterns = {}
+        for path, written in written_by_path.items():
+            if _WILDCARDS.isdisjoint(written) or disk.exists(path):
+                continue
+            try:
+                patterns[path] = PathPatterns([written.removeprefix("./")], self.directory)
+            except UsageError as problem:
+                raise self.error(where, problem.message) from None
+        return patterns
+
+    def _patterns(self, where: checked_yaml.Path, lines: Sequence[str]) -> PathPatterns:
+        """Compile the patterns at `where`. Raises FileError for an invalid one."""
+        for index, line in enumerate(lines):
+            try:
+                PathPatterns([line])
+            except UsageError as problem:
+                raise self.error((*where, index), problem.message) from None
+        return PathPatterns(lines, self.directory)
+
+    def _resolve(self, where: checked_yaml.Path, written: str) -> str:
         """Resolve a configured path, rejecting paths outside the repository."""
         path = os.path.normpath(Path(self.directory, written))
         if Boundary([self.directory]).objection(path):
             raise self.error(where, f"'{written}' is outside the repository")
         return _relative_path(path)
 
-    def applied_to(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
-        """Return the clusters with the zones of machines and the threshold that the file sets."""
-        if not self.zones and "min-isr" not in self.values:
-            return tuple(clusters)
-        threshold = int(self.values.get("min-isr", 2))
-        return tuple(
-            replace(
-                x, configured=replace(x.configured, zones=self.zones, required_min_isr=threshold)
-            )
-            for x in clusters
-        )
-
-    def environment(self, cluster: Cluster) -> Environment | None:
-        """Return the declared environment, or else the first that matches a file of the cluster.
-
-        A production directory stays production regardless of where its modules are.
-        """
-        if (entry := self.clusters.get(cluster.configured.declaration)) and entry.environment:
-            return Environment(entry.environment, phrase("detection.declared", path=self.path))
-        is_directory = cluster.path not in cluster.files
-        own = [path for path in cluster.own_files if self.environment_name(path) in FOR_PRODUCTION]
-        for name, patterns in self.environments.items():
-            if any(map(patterns.match, own if is_directory and own else cluster.files)):
-                return Environment(
-                    name, phrase("detection.pattern", patterns=patterns, path=self.path)
-                )
-        return None
-
-    def environment_name(self, path: str) -> EnvironmentName | None:
-        """Return the environment configured for a path, or None."""
-        return next(
-            (name for name, patterns in self.environments.items() if patterns.match(path)), None
-        )
-
-    def is_for_production(self, path: str) -> bool:
-        """Return whether a path is production, by configuration or else by its name."""
-        name = self.environment_name(path)
-        return name in FOR_PRODUCTION if name else environment_word(path).lower() in PRODUCTION
-
-    @property
-    def requested_rules(self) -> tuple[str, ...]:
-        """The selectors that the file gives a severity or makes mandatory."""
-        return (*self.values.get("severity", ()), *self.values.get("mandatory", ()))
-
-    def configure_rules(self, rules: Sequence[Rule]) -> None:
-        """Give `rules` the severities of the file. Raises FileError for an unknown rule."""
-        keys = ("select", "ignore", "severity", "mandatory")
-        used = [name for key in keys for name in self.values.get(key, ())]
-        known = catalogue.selectors(rules, [*used, *(entry.rule for entry in self.suppressions)])
-        for key in keys:
-            for at, name in enumerate(names := self.values.get(key, ())):
-                if name not in known:
-                    problem = catalogue.unknown_selector(name, known)
-                    message = f"{problem.message}; {problem.remedy}"
-                    if isinstance(names, dict):
-                        raise self.error((key, name), message, name)
-                    raise self.error((key, at), message)
-        for index, entry in enumerate(self.suppressions):
-            if entry.rule not in known:
-                problem = catalogue.unknown_selector(entry.rule, known)
-                where = ("suppress", index, "rule")
-                raise self.error(where, f"{problem.message}; {problem.remedy}")
-        for rule in rules:
-            rule.configure_severities(self.values.get("severity", {}))
-
-    def _suppression(self, index: int) -> Entry:
-        entry = self.values["suppress"][index]
-        files = self._patterns("suppress", index, "files") if "files" in entry else None
-        reason = " ".join(
-            [entry["reason"], *(f"until {day}" for day in [entry.get("until")] if day)]
-        )
-        line = self._line("suppress", index)
-        return Entry(line, entry["rule"], entry.get("subject", "*"), files, reason)
-
-    def _patterns(self, *where: str | int) -> PathPatterns:
-        """Compile the patterns at `where`. Raises FileError for an invalid one."""
-        patterns: Any = self.values
-        for key in where:
-            patterns = patterns[key]
-        for index, pattern in enumerate(patterns):
-            try:
-                PathPatterns([pattern])
-            except UsageError as problem:
-                raise self.error((*where, index), problem.message) from None
-        return PathPatterns(patterns, self.directory)
+    def _resolve_all(self, where: checked_yaml.Path, paths: Sequence[str]) -> tuple[str, ...]:
+        return tuple(self._resolve((*where, index), path) for index, path in enumerate(paths))
 
 
 def read(path: str, revision: str = "") -> Configuration:
-    """Load a configuration file, from the Git `revision` if given.
+    """Load the configuration file that `--config` names.
 
-    Its paths are relative to the working directory. Raises UsageError if the file is missing.
+    Args:
+        path: The file. The paths in it are relative to the working directory.
+        revision: The trusted Git revision that supplies the policy; by default the working tree.
+
+    Raises:
+        UsageError: The file is missing or unreadable.
+        FileError: The file is invalid.
     """
     try:
         content = committed(revision, path) if revision else disk.content(path)
@@ -396,46 +514,99 @@ def read(path: str, revision: str = "") -> Configuration:
     except InputError as problem:
         raise UsageError(problem.message, path=path) from None
     if content is None:
-        where = f" in {revision}" if revision else ""
-        raise UsageError(f"configuration file does not exist{where}", path=path)
-    return _with_head(parse(_relative_path(path), str(Path.cwd()), content), revision)
+        message = "configuration file does not exist"
+        if revision:
+            message += f" in {revision}"
+        raise UsageError(message, path=path)
+    trusted = parse(_relative_path(path), str(Path.cwd()), content)
+    return _with_head(trusted, revision)
 
 
 def find(paths: Sequence[str], revision: str = "") -> Configuration:
-    """Load the nearest configuration file above all `paths`, from `revision` if given.
+    """Load the nearest configuration file above all `paths`; without one, return the defaults.
 
-    Raises FileError if the file is invalid.
+    Args:
+        paths: The audited files and directories.
+        revision: The trusted Git revision that supplies the policy; by default the working tree.
+
+    Raises:
+        UsageError: The file is unreadable, or links to one outside the repository.
+        FileError: The file is invalid.
     """
     directory = _common_directory(paths)
-    top = _search_root(directory, revision)
-    notices: tuple[Notice, ...] = ()
-    added: Configuration | None = None
+    root = _search_root(directory, revision)
+    notices = []
+    added_in_head = None
     while True:
         path = str(Path(directory, NAME))
-        present = _content(path, top) if disk.exists(path) else None
-        content = committed(revision, path) if revision else present
-        if content is not None:
-            parsed = _with_head(parse(_relative_path(path), directory, content), revision)
-            notices += _ignored_change_notices(path, revision, present != content)
+        head_content = None
+        if disk.exists(path):
+            head_content = _content(path, root)
+        trusted_content = committed(revision, path) if revision else head_content
+        if trusted_content != head_content:
+            message = f"changes of policy since {revision} are ignored"
+            notices.append(Notice("suppression", _relative_path(path), 0, message))
+
+        if trusted_content is not None:
+            trusted = parse(_relative_path(path), directory, trusted_content)
+            configuration = _with_head(trusted, revision)
             is_all_checked = directory in map(os.path.abspath, paths)
-            return replace(parsed, notices=notices, is_all_checked=is_all_checked)
-        if present is not None:
-            notices += _ignored_change_notices(path, revision, True)
-            added = added or Configuration(_relative_path(path), directory)
-        if directory == top:
-            return replace(
-                _with_head(added, revision) if added else Configuration(), notices=notices
-            )
+            return replace(configuration, notices=tuple(notices), is_all_checked=is_all_checked)
+        if head_content is not None and added_in_head is None:
+            added_in_head = Configuration(_relative_path(path), directory)
+        if directory == root:
+            break
         directory = str(Path(directory).parent)
 
+    if added_in_head is None:
+        return Configuration()
+    return replace(_with_head(added_in_head, revision), notices=tuple(notices))
 
-def _typed(value: Any) -> Any:
+
+def parse(path: str, directory: str, content: bytes) -> Configuration:
+    """Parse and validate a configuration.
+
+    Args:
+        path: The name of the file in reports and errors.
+        directory: The absolute path from which its patterns and paths start.
+        content: The bytes of the file, which may be empty.
+
+    Raises:
+        FileError: The content is invalid.
+    """
+    try:
+        text = content.decode()
+    except UnicodeDecodeError:
+        raise FileError("cannot be read: not UTF-8 text", path=path) from None
+    if not text.strip():
+        return Configuration(path, directory, text)
+    data = checked_yaml.validate(path, text, "config")
+    fields = {key.replace("-", "_"): value for key, value in data.items()}
+    return Configuration(path, directory, text, FileValues(**fields))
+
+
+def _pop_renamed(deleted: list[Declaration], added: Declaration) -> Declaration | None:
+    """Remove and return the deleted entry that has the same files as an added one."""
+    for entry in deleted:
+        if entry.files == added.files:
+            deleted.remove(entry)
+            return entry
+    return None
+
+
+def _typed_mapping(values: Mapping[str, object]) -> dict[str, object]:
+    return {key: _typed(value) for key, value in values.items()}
+
+
+def _typed(value: object) -> object:
     """Convert the booleans and integers in parsed YAML, whose scalars are all strings."""
     if isinstance(value, dict):
-        return {key: _typed(item) for key, item in value.items()}
+        return _typed_mapping(value)
     if isinstance(value, list):
-        return [*map(_typed, value)]
-    return json.loads(value) if isinstance(value, str) and _LITERAL.fullmatch(value) else value
+        return list(map(_typed, value))
+    if isinstance(value, str) and _LITERAL.fullmatch(value):
+        return json.loads(value)
+    return value
 
 
 def _relative_path(path: str | Path) -> str:
@@ -443,11 +614,15 @@ def _relative_path(path: str | Path) -> str:
 
 
 def _common_directory(paths: Sequence[str]) -> str:
-    directories = [
-        path if os.path.isdir(path) else Path(path).parent  # noqa: PTH112 (`is_dir` can raise)
-        for path in map(os.path.abspath, paths)
-    ]
-    return os.path.commonpath(directories) if directories else str(Path.cwd())
+    if not paths:
+        return str(Path.cwd())
+    directories = []
+    for path in map(os.path.abspath, paths):
+        if os.path.isdir(path):  # noqa: PTH112 (`is_dir` can raise)
+            directories.append(path)
+        else:
+            directories.append(str(Path(path).parent))
+    return os.path.commonpath(directories)
 
 
 def _search_root(directory: str, revision: str) -> str:
@@ -455,90 +630,32 @@ def _search_root(directory: str, revision: str) -> str:
 
     With `revision`, use the outer repository: a pull request can add a submodule anywhere.
     """
-    here, own = str(Path.cwd()), disk.repository(".")
-    if revision and own and Path(directory).is_relative_to(own):
-        return own
-    is_below = Path(directory).is_relative_to(here)
-    return disk.repository(directory) or (here if is_below else directory)
+    outer_repository = disk.repository(".")
+    if revision and outer_repository and Path(directory).is_relative_to(outer_repository):
+        return outer_repository
+    if repository := disk.repository(directory):
+        return repository
+    if Path(directory).is_relative_to(Path.cwd()):
+        return str(Path.cwd())
+    return directory
 
 
-def _content(path: str, top: str) -> bytes:
-    """Read a file. Raises UsageError if it is unreadable or resolves outside `top`."""
+def _content(path: str, root: str) -> bytes:
+    """Read a file. Raises UsageError if it is unreadable or resolves outside `root`."""
     try:
-        return Boundary([top]).content(path)
-    except (InputError, OSError) as problem:
-        reason = problem.message if isinstance(problem, InputError) else disk.error_message(problem)
-        raise UsageError(reason, path=_relative_path(path)) from None
+        return Boundary([root]).content(path)
+    except InputError as problem:
+        raise UsageError(problem.message, path=_relative_path(path)) from None
+    except OSError as error:
+        raise UsageError(disk.error_message(error), path=_relative_path(path)) from None
 
 
 def _with_head(trusted: Configuration, revision: str) -> Configuration:
     """Add the declarations of the working tree to the configuration from a revision."""
     path = trusted.path
-    # An error message could quote the target of a link.
-    if (
-        not revision
-        or disk.is_link(path)
-        or not TrackedFiles().holds(path)
-        or not disk.exists(path)
-    ):
+    if not revision or not disk.exists(path):
+        return trusted
+    # An error message could quote an untracked file or the target of a link.
+    if disk.is_link(path) or not TrackedFiles().holds(path):
         return trusted
     return trusted.for_head(_content(path, trusted.directory))
-
-
-def _ignored_change_notices(path: str, revision: str, is_changed: bool) -> tuple[Notice, ...]:
-    if not revision or not is_changed:
-        return ()
-    message = f"changes of policy since {revision} are ignored"
-    return (Notice("suppression", _relative_path(path), 0, message),)
-
-
-def parse(path: str, directory: str, content: bytes) -> Configuration:
-    """Parse a configuration whose paths start from `directory`. Raises FileError."""
-    try:
-        text = content.decode()
-    except UnicodeDecodeError:
-        raise FileError("cannot be read: not UTF-8 text", path=path) from None
-    values = checked_yaml.validate(path, text, "config") if text.strip() else {}
-    return Configuration(path, directory, text, values)
-
-
-class Declaration(Record):
-    """A cluster as its owner describes it. All paths are relative to the working directory.
-
-    Attributes:
-        line: The line of the entry in the configuration file.
-        paths: The entry point, or the items of a list; empty if it is only a running cluster.
-        patterns: Those of `paths` that have wildcards, compiled.
-        is_list: Whether all files at `paths` form one cluster.
-        declared: The reasons why requirements are met, by requirement id.
-        live: The connection options of the running cluster.
-    """
-
-    name: str
-    line: int = 0
-    paths: tuple[str, ...] = ()
-    patterns: Mapping[str, PathPatterns] = field(default_factory=dict)
-    is_list: bool = False
-    environment: EnvironmentName | None = None
-    var_files: tuple[str, ...] = ()
-    values: tuple[str, ...] = ()
-    variables: Mapping[str, Any] = field(default_factory=dict)
-    alerts: tuple[str, ...] = ()
-    declared: Mapping[str, str] = field(default_factory=dict)
-    live: Mapping[str, Any] = field(default_factory=dict)
-
-    @property
-    def input_files(self) -> tuple[str, ...]:
-        """Its variable files and values files."""
-        return (*self.var_files, *self.values)
-
-    @property
-    def files(self) -> tuple[str, ...]:
-        """Its paths and its input files."""
-        return (*self.paths, *self.input_files)
-
-
-def is_within(path: str, parents: Iterable[str]) -> bool:
-    """Return whether a path is one of `parents` or below one."""
-    absolute, *directories = map(os.path.abspath, (path, *parents))
-    return any(map(Path(absolute).is_relative_to, directories))

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from contextlib import nullcontext
+from collections.abc import Callable, Iterable, Sequence
 from functools import cache, partial
 
 from kafkalint.audit.addresses import with_addresses
 from kafkalint.audit.options import Options
+from kafkalint.audit.reading import files_of
 from kafkalint.audit.solutions import with_assignments, with_outlines
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
-from kafkalint.core.values import HIDDEN
+from kafkalint.core.values import HIDDEN, Origin
 from kafkalint.engine import catalogue, environments, evaluation, readiness, requirements
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.engine.requirements import Checklist, Status
@@ -26,20 +26,34 @@ from kafkalint.workspace.workspace import Files, report_path
 
 
 def load_rules(options: Options) -> Sequence[Rule]:
-    """Load the selected built-in and custom rules. Raises UsageError or FileError."""
-    directories, revision = options.rules_dirs, options.suppressions_from
-    with git.temporary_checkout(revision) if directories and revision else nullcontext("") as root:
-        if root:  # a pull request cannot weaken a rule that it breaks
+    """Load the selected built-in and custom rules.
+
+    With `options.suppressions_from`, custom rules come from that revision, so that a pull request
+    cannot weaken a rule that it breaks.
+
+    Raises:
+        UsageError: A selector or a directory of rules does not exist.
+        FileError: A custom rule is invalid, or the configuration names an unknown rule.
+    """
+    directories = options.rules_dirs
+    if not directories or not options.suppressions_from:
+        return _load_catalogue(directories, options)
+    with git.temporary_checkout(options.suppressions_from) as root:
+        if root:
             directories = tuple(git.directory_in(root, directory) for directory in directories)
-        return catalogue.load(
-            directories,
-            options.select,
-            options.ignore,
-            options.configuration.configure_rules,
-            base=revision,
-            pedantic=options.pedantic,
-            requested=options.configuration.requested_rules,
-        )
+        return _load_catalogue(directories, options)
+
+
+def _load_catalogue(directories: tuple[str, ...], options: Options) -> Sequence[Rule]:
+    return catalogue.load(
+        directories,
+        options.select,
+        options.ignore,
+        options.configuration.configure_rules,
+        base=options.suppressions_from,
+        pedantic=options.pedantic,
+        requested=options.configuration.requested_rules,
+    )
 
 
 def evaluate(
@@ -49,70 +63,91 @@ def evaluate(
     options: Options,
     files: Files,
 ) -> Report:
-    """Return the redacted report, without edits."""
+    """Evaluate the rules and the readiness requirements.
+
+    Args:
+        rules: The selected rules. Those that decide requirements run in any case.
+        clusters: The linked clusters.
+        notices: The notices of the earlier stages, which the report includes.
+        options: The options of the audit.
+        files: The workspace from which the clusters were read.
+
+    Returns:
+        The redacted report, without edits. If redaction crashes, the report has nothing but the
+        notice of that crash, so that no secret is printed.
+    """
     options.progress("checking the clusters")
-    redaction, cut_short = None, Report(options.environment, options.environment_chosen_by)
-    with crashes.contained(cut_short.notices, "looking for secrets"):
-        pieces = files.supplied_pieces() if options.suppressions_from else {}
-        others = {**pieces, **dict.fromkeys(files.concealed, HIDDEN), **files.supplied_texts()}
-        redaction = Redaction(clusters, others, files.content, files.contents())
+    crash_report = Report(options.environment, options.environment_chosen_by)
+    redaction = None
+    with crashes.contained(crash_report.notices, "looking for secrets"):
+        redaction = _find_secrets(clusters, options, files)
     if redaction is None:
-        return cut_short
-    text_of = files.content if options.suppressions else lambda path: None
+        return crash_report
+
+    report = _unredacted_report(rules, clusters, notices, options, files)
+    with crashes.contained(crash_report.notices, "hiding secrets"):
+        report = with_assignments(report)
+        report = with_addresses(report)
+        report = redaction.report(report)
+    if crash_report.notices:
+        return crash_report
+    return with_outlines(report)
+
+
+def _find_secrets(clusters: tuple[Cluster, ...], options: Options, files: Files) -> Redaction:
+    placeholders: dict[str, str] = {}
+    if options.suppressions_from:
+        placeholders |= files.supplied_pieces()
+    placeholders |= dict.fromkeys(files.concealed, HIDDEN)
+    placeholders |= files.supplied_texts()
+    return Redaction(clusters, placeholders, files.content, files.contents())
+
+
+def _unredacted_report(
+    rules: Sequence[Rule],
+    clusters: tuple[Cluster, ...],
+    notices: Iterable[Notice],
+    options: Options,
+    files: Files,
+) -> Report:
     configuration = options.configuration
-    suppressions = Suppressions(
-        text_of,
-        configuration.values.get("mandatory", ()),
-        configuration.suppressions if options.suppressions else (),
-        configuration.path,
-    )
-    is_shown = context_file_filter(files.beside)
-    choice = None
+    chosen_environments = None
+    compose_default = None
     if options.environment == AUTO:
         choice = environments.choose(
             clusters, configuration.environment, options.inputs.env_files, options.compose_default
         )
+        chosen_environments = choice.by_cluster
+        compose_default = choice.compose_default
+
+    suppressions = _load_suppressions(options, files)
     results = evaluation.evaluate(
         clusters,
         catalogue.with_requirement_rules(rules),
         options.environment,
         suppressions,
-        is_shown,
-        choice.by_cluster if choice else None,
+        context_file_filter(files.beside),
+        chosen_environments,
         options.progress,
     )
-    checklists = {
-        id(cluster): readiness.checklist(
+    checklists = {}
+    for cluster in clusters:
+        checklists[id(cluster)] = readiness.checklist(
             cluster,
             results.violations.get(cluster),
             configuration.declared(cluster),
             results.notices,
             configuration.directory,
         )
-        for cluster in clusters
-    }
-    places = [finding.locations for finding in results.findings]
-    places += [undecided.locations for undecided in results.undecided]
-    shown = {origin.path for origins in places for origin in origins if origin.path}
-    paths = {path for cluster in clusters for path in cluster.files}
-    shown |= paths  # effects are located later
-    shown.difference_update(map(report_path, options.inputs.var_files))
-    # Any line of outputs can hold a secret that nothing marks as one.
-    shown -= {cluster.anchor.path for cluster in clusters if cluster.source.outputs}
-    about_suppressions = {*suppressions.usage.notices, *configuration.notices}
-    about_suppressions.update(suppressions.invalid(paths, partial(_rule_names, options)))
-    if not files.named_files:
-        # Deferred, because it parses all rules.
-        decided = cache(partial(_decided, rules, results, checklists.values(), options))
-        about_suppressions.update(suppressions.unused(paths, decided))
-        # Entries may be for a cluster that is not audited.
-        if configuration.is_all_checked and not configuration.running and not options.cluster:
-            about_suppressions.update(suppressions.unused_entries(decided))
-    report = Report(
+
+    # Deferred, because it parses all rules.
+    decided = cache(partial(_decided_selectors, rules, results, checklists.values(), options))
+    suppression_notices = _suppression_notices(suppressions, decided, clusters, options, files)
+    return Report(
         environment=options.environment,
         chosen_by=options.environment_chosen_by,
         environments=results.environments,
-        compose_default=choice.compose_default if choice else None,
+        compose_default=compose_default,
         clusters=clusters,
         checklists=checklists,
         findings=tuple(results.findings),
@@ -120,57 +155,110 @@ def evaluate(
         implied=tuple(results.implied),
         undecided=tuple(results.undecided),
         passed=tuple(results.passed),
-        notices=[*notices, *sorted(about_suppressions), *results.notices],
+        notices=[*notices, *sorted(suppression_notices), *results.notices],
         rules=tuple(rules),
         used_paths=files.used_paths(),
         inputs=files.hashes(),
         configured_reason=suppressions.reason_for,
-        texts={path: text for path in sorted(shown) if (text := files.content(path)) is not None},
+        texts=_quotable_texts(clusters, results, options, files),
     )
-    with crashes.contained(cut_short.notices, "hiding secrets"):
-        report = redaction.report(with_addresses(with_assignments(report)))
-    if cut_short.notices:
-        return cut_short
-    return with_outlines(report)
 
 
-def _rule_names(options: Options, names: Iterable[str]) -> set[str]:
+def _quotable_texts(
+    clusters: Sequence[Cluster], results: evaluation.Evaluation, options: Options, files: Files
+) -> dict[str, str]:
+    """Return the contents of the files from which the report may quote lines, by path."""
+    locations: list[Origin] = []
+    for finding in results.findings:
+        locations += finding.locations
+    for undecided in results.undecided:
+        locations += undecided.locations
+    paths = {origin.path for origin in locations if origin.path}
+    paths |= files_of(clusters)  # The effects of changes are located later.
+
+    paths.difference_update(map(report_path, options.inputs.var_files))
+    for cluster in clusters:
+        if cluster.source.outputs:
+            # Any line of outputs can hold a secret that nothing marks as one.
+            paths.discard(cluster.anchor.path)
+
+    texts = {}
+    for path in sorted(paths):
+        text = files.content(path)
+        if text is not None:
+            texts[path] = text
+    return texts
+
+
+def _load_suppressions(options: Options, files: Files) -> Suppressions:
+    configuration = options.configuration
+    mandatory = configuration.mandatory_rules
+    if not options.suppressions:
+        return Suppressions(lambda path: None, mandatory, (), configuration.path)
+    return Suppressions(files.content, mandatory, configuration.suppressions, configuration.path)
+
+
+def _suppression_notices(
+    suppressions: Suppressions,
+    decided_selectors: Callable[[], frozenset[str]],
+    clusters: Sequence[Cluster],
+    options: Options,
+    files: Files,
+) -> set[Notice]:
+    """Return the notices about ignored, invalid and unused suppressions."""
+    configuration = options.configuration
+    paths = files_of(clusters)
+    notices = {*suppressions.usage.notices, *configuration.notices}
+    notices.update(suppressions.invalid(paths, partial(_known_selectors, options)))
+    if files.named_files:
+        return notices  # A suppression may be for a finding that needs the other files.
+
+    notices.update(suppressions.unused(paths, decided_selectors))
+    # Entries may be for a cluster that is not audited.
+    if configuration.is_all_checked and not configuration.running and not options.cluster:
+        notices.update(suppressions.unused_entries(decided_selectors))
+    return notices
+
+
+def _known_selectors(options: Options, names: Iterable[str]) -> set[str]:
     """Return the ids and groups of all rules, including those that the user deselected."""
-    rules = _all_rules(options)
-    return catalogue.selectors(rules, names)
+    return catalogue.selectors(_all_rules(options), names)
 
 
 def _all_rules(options: Options) -> Sequence[Rule]:
     return load_rules(replace(options, select=(), ignore=(), pedantic=True))
 
 
-def _decided(
-    rules: Iterable[Rule],
+def _decided_selectors(
+    rules: Sequence[Rule],
     results: evaluation.Evaluation,
     checklists: Iterable[Checklist],
     options: Options,
 ) -> frozenset[str]:
     """Return the rules, groups and requirements for which no result is unknown."""
-    in_use = {env.name for env in results.environments.values()}
-    if not in_use and options.environment != AUTO:
-        in_use = {options.environment}
-    open_rules = {undecided.rule.id for undecided in results.undecided}
-    complete = {rule.id for rule in rules if all(map(rule.reports, rule.codes))}
-    left_out = set()
+    undecided_rules = {undecided.rule.id for undecided in results.undecided}
+    fully_selected = {rule.id for rule in rules if all(map(rule.reports, rule.codes))}
+    undecided_groups = set()
     for rule in _all_rules(options):
-        if rule.id in open_rules or rule.id not in complete or rule.group == "changes":
-            open_rules.add(rule.id)
-            left_out.add(rule.group)
-    names = {
-        rule.id
-        for rule in rules
-        if rule.id not in open_rules and any(map(rule.severity.get, in_use))
-    }
-    if not options.select and not options.ignore:
-        names |= {rule.group for rule in rules} - left_out
-    names |= requirements.selectors()
+        has_run = rule.id in fully_selected and rule.group != "changes"
+        if not has_run or rule.id in undecided_rules:
+            undecided_rules.add(rule.id)
+            undecided_groups.add(rule.group)
+
+    environments_in_use = {environment.name for environment in results.environments.values()}
+    if not environments_in_use and options.environment != AUTO:
+        environments_in_use = {options.environment}
+    has_selection = bool(options.select or options.ignore)
+    selectors = set(requirements.selectors())
+    for rule in rules:
+        is_enabled = any(map(rule.severity.get, environments_in_use))
+        if is_enabled and rule.id not in undecided_rules:
+            selectors.add(rule.id)
+        if not has_selection and rule.group not in undecided_groups:
+            selectors.add(rule.group)
+
     for checklist in checklists:
-        for name, assessment in checklist.items():
+        for requirement, assessment in checklist.items():
             if assessment.status is Status.UNKNOWN:
-                names -= {name, requirements.GUIDE}
-    return frozenset(names)
+                selectors -= {requirement, requirements.GUIDE}
+    return frozenset(selectors)

@@ -4,31 +4,24 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import zip_longest
-from typing import NamedTuple, TypeVar
+from itertools import chain
+from typing import NamedTuple
 
-from kafkalint.audit.configuration import Configuration, Declaration, is_within
+from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.declarations import Declaration, is_within
+from kafkalint.audit.observers import with_observers
 from kafkalint.audit.options import Options
-from kafkalint.audit.reading import Parts
+from kafkalint.audit.reading import ClustersByUnit, Parts, files_of
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
 from kafkalint.model import Cluster
-from kafkalint.model.cluster import Observer
 from kafkalint.readers.assembly import join, report_scope
-from kafkalint.readers.assembly.monitoring import (
-    attach_alerts,
-    attach_prometheus_servers,
-    attach_scrape_targets,
-)
 from kafkalint.readers.assembly.mounts import with_mounting_service
 from kafkalint.readers.assembly.outputs import without_replaced_outputs
 from kafkalint.readers.assembly.owners import merge_into_owners
 from kafkalint.workspace.workspace import Files
-
-_Observer = TypeVar("_Observer", bound=Observer)
-_Clusters = dict[Parts, list[Cluster]]
 
 
 class Linked(NamedTuple):
@@ -42,80 +35,111 @@ class Linked(NamedTuple):
 def link(units: Sequence[Parts], options: Options) -> Linked:
     """Join nodes, ensembles, mirrors and alerts to their clusters, and name the declared ones.
 
-    Clusters that are not audited take part too, so that their alerts count for no other.
+    Args:
+        units: The parts of every unit of one revision. Those that are not audited take part too,
+            so that their alerts count for no other cluster.
+        options: The options of the audit.
     """
     configuration = options.configuration
     notices: list[Notice] = []
     assembled = {parts: _assemble(parts, options, notices) for parts in units}
     coverage = _Coverage(assembled)
-    distinct = {
-        parts: [x for x in clusters if x.configured.declaration or not coverage.includes(x)]
-        for parts, clusters in assembled.items()
-    }
-    requested = _requested(distinct)
-    for parts, clusters in distinct.items():
-        distinct[parts] = without_replaced_outputs(clusters, requested)
+    distinct = _without_duplicates(assembled, coverage)
+    complete = with_observers(_with_owned_parts(distinct), configuration)
+
     audited: list[Cluster] = []
-    for parts, clusters in _with_observers(_with_owned_parts(distinct), configuration).items():
+    for parts, clusters in complete.items():
         if not parts.unit.is_requested:
             continue
-        named, selected = parts.named_files, [x for x in clusters if parts.selects(x)]
-        kept, unattached = report_scope.select_audited(configuration.applied_to(selected), named)
-        kept = list(report_scope.mark_fixtures(kept, named))
+        selected = configuration.applied_to(filter(parts.selects, clusters))
+        kept, unattached_notices = report_scope.select_audited(selected, parts.named_files)
+        kept = list(report_scope.mark_fixtures(kept, parts.named_files))
         audited += kept
-        covered = [x for x in assembled[parts] if x not in distinct[parts]]
-        own = (*parts.unit.notices, *unattached, *parts.notices([*kept, *covered]))
-        if declaration := parts.unit.declaration:
-            notices += parts.unit.notices or _declared_notices(
-                declaration, kept, own, configuration
-            )
+
+        duplicates = [cluster for cluster in assembled[parts] if cluster not in distinct[parts]]
+        unit_notices = [*parts.unit.notices, *unattached_notices, *parts.notices(kept + duplicates)]
+        if parts.unit.declaration is None:
+            notices += coverage.notices_of_other_files(unit_notices)
+        elif parts.unit.notices:
+            notices += parts.unit.notices  # The unit could not be read at all.
         else:
-            notices += (x for x in own if x.kind == "bug" or not coverage.has_file(x.path))
-    named_files = {path for parts in units for path in parts.named_files}
-    audited, skipped_samples = report_scope.without_samples(audited, named_files)
-    notices += skipped_samples
+            notices += _declared_notices(parts.unit.declaration, kept, unit_notices, configuration)
+
+    named_files: set[str] = set()
+    for parts in units:
+        named_files |= parts.named_files
+    audited, sample_notices = report_scope.without_samples(audited, named_files)
+    notices += sample_notices
+    return Linked(tuple(audited), _printable(notices), _merge_workspaces(units))
+
+
+def _printable(notices: Iterable[Notice]) -> tuple[Notice, ...]:
+    """Sort notices and escape their line breaks, so that quoted text cannot pass for advice."""
+    escaped = []
+    for notice in sorted(set(notices)):
+        escaped.append(notice._replace(message=visible(notice.message)))
+    return tuple(escaped)
+
+
+def _merge_workspaces(units: Sequence[Parts]) -> Files:
+    if not units:
+        return Files()
+    files = units[0].files
     for parts in units[1:]:
-        units[0].files.absorb(parts.files)
-    # Escape line breaks, so that quoted text cannot pass for advice.
-    shown = (notice._replace(message=visible(notice.message)) for notice in sorted({*notices}))
-    return Linked(tuple(audited), tuple(shown), units[0].files if units else Files())
+        files.absorb(parts.files)
+    return files
 
 
 def _assemble(parts: Parts, options: Options, notices: list[Notice]) -> list[Cluster]:
+    """Join the partial clusters of one unit, and add crashes to `notices`."""
+
+    def assemble(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
+        return join.assemble(clusters, options.kafka_version)
+
+    def record_crash(error: BaseException, cluster: Cluster) -> None:
+        activity = f"assembling the cluster {cluster.name}"
+        notices.append(crashes.notice(error, activity, cluster.anchor.path))
+
     nothing: tuple[Cluster, ...] = ()
-    clusters = crashes.skip_crash(
-        lambda clusters: join.assemble(clusters, options.kafka_version),
-        parts.reading.clusters,
-        nothing,
-        lambda error, cluster: notices.append(
-            crashes.notice(error, f"assembling the cluster {cluster.name}", cluster.anchor.path)
-        ),
-    )
-    mounted_paths = parts.reading.mounted_paths
-    clusters = tuple(with_mounting_service(cluster, mounted_paths) for cluster in clusters)
+    joined = crashes.skip_crash(assemble, parts.reading.clusters, nothing, record_crash)
+    clusters = [with_mounting_service(cluster, parts.reading.mounted_paths) for cluster in joined]
     declaration = parts.unit.declaration
     if declaration is None:
-        return [*clusters]
-    selected = [*filter(parts.selects, clusters)]
+        return clusters
+
+    declared = _select_declared(clusters, parts, declaration)
+    has_siblings = len(declared) > 1
+    named = [_with_declaration(cluster, declaration, has_siblings) for cluster in declared]
+    return list(join.with_unique_ids(named))
+
+
+def _select_declared(
+    clusters: Sequence[Cluster], parts: Parts, declaration: Declaration
+) -> list[Cluster]:
+    """Return the clusters that a declaration means, among those that its unit contains."""
+    selected = list(filter(parts.selects, clusters))
     selected = without_replaced_outputs(selected, selected)
+    if not selected:
+        return []
     if declaration.is_list:
-        own = [join.as_one(selected)] if selected else []
-    else:
-        own = [x for x in selected if x.entry_point in parts.unit.paths] or selected
-        own = [cluster for cluster in own if cluster.is_kafka] or own
-    return [*join.with_unique_ids(_declared(x, declaration, len(own) > 1) for x in own)]
+        return [join.as_one(selected)]
+    at_entry_point = [cluster for cluster in selected if cluster.entry_point in parts.unit.paths]
+    candidates = at_entry_point or selected
+    kafka_clusters = [cluster for cluster in candidates if cluster.is_kafka]
+    return kafka_clusters or candidates
 
 
-def _declared(cluster: Cluster, declaration: Declaration, has_siblings: bool) -> Cluster:
-    return replace(
-        cluster,
-        id=f"{declaration.name}/{cluster.name}" if has_siblings else declaration.name,
-        configured=replace(
-            cluster.configured, declaration=declaration.name, discovered_id=cluster.id
-        ),
-        unit=cluster.unit and replace(cluster.unit, uses_defaults=False),
-        files=tuple(dict.fromkeys((*cluster.files, *declaration.input_files))),
-    )
+def _with_declaration(cluster: Cluster, declaration: Declaration, has_siblings: bool) -> Cluster:
+    """Return a cluster with the name and the input files of its declaration."""
+    cluster_id = declaration.name
+    if has_siblings:
+        cluster_id += f"/{cluster.name}"
+    configured = replace(cluster.configured, declaration=declaration.name, discovered_id=cluster.id)
+    unit = cluster.unit
+    if unit is not None:
+        unit = replace(unit, uses_defaults=False)
+    files = tuple(dict.fromkeys((*cluster.files, *declaration.input_files)))
+    return replace(cluster, id=cluster_id, configured=configured, unit=unit, files=files)
 
 
 def _declared_notices(
@@ -124,59 +148,99 @@ def _declared_notices(
     notices: Iterable[Notice],
     configuration: Configuration,
 ) -> Iterator[Notice]:
-    paths = (*declaration.paths, *declaration.input_files, *declaration.alerts)
-    files = {path for cluster in clusters for path in cluster.files}
+    """Yield the notices of a declared unit, except those about skipped context."""
+    declared_paths = (*declaration.files, *declaration.alerts)
+    cluster_files = files_of(clusters)
     for notice in notices:
-        if notice.kind != "skipped" or notice.path in files or is_within(notice.path, paths):
+        is_own = notice.path in cluster_files or is_within(notice.path, declared_paths)
+        if is_own or notice.kind != "skipped":
             yield notice
     if not clusters:
         message = f"cluster '{declaration.name}' was not found at {', '.join(declaration.paths)}"
         yield Notice("unreadable", configuration.path, declaration.line, message)
 
 
+class _EntryPoint(NamedTuple):
+    reader: str
+    path: str
+
+
 class _Coverage:
-    """What the declarations describe, and discovery must not report a second time."""
+    """The deployments that are declared, and that discovery must not report a second time."""
 
-    def __init__(self, assembled: _Clusters) -> None:
-        self._entries: set[tuple[str, str]] = set()
-        self._listed: set[str] = set()
-        self._inputs: set[str] = set()
-        self._files: set[str] = set()
+    def __init__(self, assembled: ClustersByUnit) -> None:
+        self._entry_points: set[_EntryPoint] = set()
+        self._listed_files: set[str] = set()
+        self._input_files: set[str] = set()
+        self._cluster_files: set[str] = set()
         for parts, clusters in assembled.items():
-            if declaration := parts.unit.declaration:
-                files = {_key(path) for cluster in clusters for path in cluster.files}
-                self._files |= files
-                self._listed.update(files if declaration.is_list else ())
-                self._listed.update(map(_key, declaration.values))
-                self._inputs.update(map(_key, declaration.input_files))
-                for cluster in clusters:
-                    self._inputs.update(_inputs(cluster))
-                    if cluster.unit or not declaration.is_list:
-                        paths = (cluster.entry_point, *declaration.values[-1:])
-                        self._entries.update((cluster.source.reader, _key(path)) for path in paths)
+            if parts.unit.declaration:
+                self._add(parts.unit.declaration, clusters)
 
-    def includes(self, cluster: Cluster) -> bool:
-        # A declared entry point with an input that no declaration has is another deployment.
-        if not self._files or not self._inputs.issuperset(_inputs(cluster)[-1:]):
+    def _add(self, declaration: Declaration, clusters: Sequence[Cluster]) -> None:
+        files = set(map(_normalized, files_of(clusters)))
+        self._cluster_files |= files
+        if declaration.is_list:
+            self._listed_files |= files
+        self._listed_files.update(map(_normalized, declaration.values))
+        self._input_files.update(map(_normalized, declaration.input_files))
+
+        for cluster in clusters:
+            self._input_files.update(_input_files(cluster))
+            if declaration.is_list and cluster.unit is None:
+                continue
+            self._entry_points.add(_entry_point(cluster, cluster.entry_point))
+            if declaration.values:
+                self._entry_points.add(_entry_point(cluster, declaration.values[-1]))
+
+    def is_duplicate(self, cluster: Cluster) -> bool:
+        """Return whether a cluster was discovered although a declaration describes it."""
+        if cluster.configured.declaration or not self._cluster_files:
             return False
-        paths = (cluster.entry_point, cluster.unit.path if cluster.unit else cluster.path)
-        if any((cluster.source.reader, _key(path)) in self._entries for path in paths):
-            return True
-        return all(_key(part.anchor.path) in self._listed for part in cluster.nodes or [cluster])
+        inputs = _input_files(cluster)
+        if inputs and inputs[-1] not in self._input_files:
+            # A declared entry point with an input that no declaration has is another deployment.
+            return False
+        unit_path = cluster.unit.path if cluster.unit else cluster.path
+        for path in (cluster.entry_point, unit_path):
+            if _entry_point(cluster, path) in self._entry_points:
+                return True
+        members = cluster.nodes or [cluster]
+        return all(_normalized(member.anchor.path) in self._listed_files for member in members)
 
-    def has_file(self, path: str) -> bool:
-        return _key(path) in self._files
+    def notices_of_other_files(self, notices: Iterable[Notice]) -> Iterator[Notice]:
+        """Yield crashes, and the notices about files that no declared cluster has."""
+        for notice in notices:
+            if notice.kind == "bug" or _normalized(notice.path) not in self._cluster_files:
+                yield notice
 
 
-def _inputs(cluster: Cluster) -> list[str]:
-    return [*map(_key, cluster.unit.var_files + cluster.unit.values)] if cluster.unit else []
+def _entry_point(cluster: Cluster, path: str) -> _EntryPoint:
+    return _EntryPoint(cluster.source.reader, _normalized(path))
 
 
-def _key(path: str) -> str:
+def _input_files(cluster: Cluster) -> list[str]:
+    if cluster.unit is None:
+        return []
+    return [_normalized(path) for path in cluster.unit.var_files + cluster.unit.values]
+
+
+def _normalized(path: str) -> str:
     return os.path.relpath(path or ".")
 
 
-def _requested(by_unit: _Clusters) -> list[Cluster]:
+def _without_duplicates(assembled: ClustersByUnit, coverage: _Coverage) -> ClustersByUnit:
+    """Drop the discovered copies of declared clusters, and outputs that other files replace."""
+    distinct: ClustersByUnit = {}
+    for parts, clusters in assembled.items():
+        distinct[parts] = [cluster for cluster in clusters if not coverage.is_duplicate(cluster)]
+    requested = _requested(distinct)
+    for parts, clusters in distinct.items():
+        distinct[parts] = without_replaced_outputs(clusters, requested)
+    return distinct
+
+
+def _requested(by_unit: ClustersByUnit) -> list[Cluster]:
     requested: list[Cluster] = []
     for parts, clusters in by_unit.items():
         if parts.unit.is_requested:
@@ -184,59 +248,11 @@ def _requested(by_unit: _Clusters) -> list[Cluster]:
     return requested
 
 
-def _with_owned_parts(by_unit: _Clusters) -> _Clusters:
+def _with_owned_parts(by_unit: ClustersByUnit) -> ClustersByUnit:
     """Merge topics and ACLs into their cluster, which may be declared while they are discovered."""
-    everything = [cluster for clusters in by_unit.values() for cluster in clusters]
-    merged = merge_into_owners(everything, _requested(by_unit))
-    return {
-        parts: [merged[cluster] for cluster in clusters if cluster in merged]
-        for parts, clusters in by_unit.items()
-    }
-
-
-def _with_observers(by_unit: _Clusters, configuration: Configuration) -> _Clusters:
-    """Attach alerts and scrape targets to the nearest clusters, or to those that declare them."""
-    readings = [x.reading for x in sorted(by_unit, key=lambda x: x.unit.declaration is None)]
-    if not any(x.alerts or x.scrape_targets or x.prometheus_servers for x in readings):
-        return by_unit
-    reserved = [path for entry in configuration.clusters.values() for path in entry.alerts]
-    for_all = configuration.alerts
-
-    def shared(observers: Iterable[Sequence[_Observer]]) -> list[_Observer]:
-        """Return the unreserved ones; of a file that several units have read, the first copy."""
-        result: list[_Observer] = []
-        for own in observers:
-            seen = {_source(item) for item in result}
-            result += (x for x in own if _source(x) not in seen and not is_reserved(x, reserved))
-        return result
-
-    def is_reserved(item: Observer, paths: Sequence[str]) -> bool:
-        return is_within(item.anchor.path, paths) and not is_within(item.anchor.path, for_all)
-
-    everything = [cluster for clusters in by_unit.values() for cluster in clusters]
-    linked = attach_alerts(everything, shared(x.alerts for x in readings), for_all)
-    linked = attach_scrape_targets(linked, shared(x.scrape_targets for x in readings), for_all)
-    servers = shared(x.prometheus_servers for x in readings)
-    linked = attach_prometheus_servers(linked, servers, for_all)
-    result: _Clusters = {parts: [] for parts in by_unit}
-    owners = [parts for parts, clusters in by_unit.items() for _ in clusters]
-    # Alerts without a cluster come last, and belong to the undeclared files.
-    undeclared = next((parts for parts in by_unit if parts.unit.declaration is None), None)
-    for cluster, owner in zip_longest(linked, owners):
-        if parts := owner or undeclared:
-            result[parts].append(cluster)
-    for parts, clusters in result.items():
-        if clusters and parts.unit.declaration and (paths := parts.unit.declaration.alerts):
-            alerts = [x for x in parts.reading.alerts if is_reserved(x, paths)]
-            targets = [x for x in parts.reading.scrape_targets if is_reserved(x, paths)]
-            servers = [x for x in parts.reading.prometheus_servers if is_reserved(x, paths)]
-            linked = attach_alerts(clusters, alerts, paths)
-            linked = attach_scrape_targets(linked, targets, paths)
-            clusters[:] = attach_prometheus_servers(linked, servers, paths)
+    all_clusters = list(chain.from_iterable(by_unit.values()))
+    merged = merge_into_owners(all_clusters, _requested(by_unit))
+    result: ClustersByUnit = {}
+    for parts, clusters in by_unit.items():
+        result[parts] = [merged[cluster] for cluster in clusters if cluster in merged]
     return result
-
-
-def _source(observer: Observer) -> tuple[str, ...]:
-    """Return its file and its release, because each release renders a template differently."""
-    release = observer.release.identity if observer.release else ()
-    return (observer.anchor.path, *release)

@@ -7,15 +7,16 @@ changed file can affect the audit, the report of the head is also that of the ba
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import chdir, suppress
 from functools import partial
-from itertools import starmap
 from pathlib import Path
+from typing import NamedTuple
 
 from kafkalint import readers
 from kafkalint.audit import Options, audit_paths, load_rules
-from kafkalint.audit.configuration import Configuration, Declaration, is_within
+from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
@@ -33,16 +34,32 @@ from kafkalint.workspace.exclusion import is_packed_chart
 from kafkalint.workspace.workspace import as_utf8, report_path
 
 _COMMIT_ID = regex(r"[0-9a-f]{40}")
+_SHORT_COMMIT_LENGTH = 10
 _MAX_UNRELATED_FILES = 100
 """Each costs a Git process, so beyond this number it is cheaper to audit the base."""
 _EMPTY_REPORT = Report(AUTO, "")
 
 
+class _VarFile(NamedTuple):
+    """The two versions of a variable file."""
+
+    in_base: str  # relative, so that it resolves in the checkout of the base
+    in_head: str  # absolute
+
+
 class PullRequest:
     """Compares the report of the working tree with those of base commits, each audited once.
 
-    `load_variables` adds the variables of some files to the options. It is called with the base's
-    versions of `var_files`.
+    The methods take the report of the head, as earlier steps have changed it, and the Git
+    revision of the base.
+
+    Args:
+        head: The report of the working tree.
+        paths: The paths of that audit.
+        options: The options of that audit.
+        var_files: The paths given to `--var-file`.
+        load_variables: Adds the variables of some files to the options. It is called with the
+            base's versions of `var_files`.
     """
 
     def __init__(
@@ -71,9 +88,11 @@ class PullRequest:
         if not any(environment.is_compose_default for environment in head.environments.values()):
             return head
         base = self._report(git.merge_base(revision)) or _EMPTY_REPORT
-        before, after = base.compose_default, head.compose_default
+        before = base.compose_default
+        after = head.compose_default
         if not base.kafka_clusters or before is None or after is None or before == after:
             return head
+
         report = audit_paths(self._paths, replace(self._options, compose_default=before))
         for cluster in report.kafka_clusters:
             if report.environment_of(cluster).is_compose_default:
@@ -90,10 +109,12 @@ class PullRequest:
 
     def limit_suppressions(self, report: Report, revision: str) -> Report:
         """Return the report with only the inline suppressions that also apply in `revision`."""
-        comparison = self._compare(report, revision, git.commit(revision))
+        commit = git.commit(revision)
+        comparison = self._compare(report, revision, commit)
         is_suppressed_in_base = comparison.matcher(comparison.base.suppressed)
         message = f"suppression ignored: {revision} does not accept this finding"
-        findings, notices = [], set()
+        findings = []
+        notices = set()
         for shared in report.findings:
             if not shared.is_suppressed_inline:
                 findings.append(shared)
@@ -104,7 +125,7 @@ class PullRequest:
                     notices.add(Notice("suppression", location.path, location.line, message))
                     finding = finding._replace(suppressed=None, is_suppressed_inline=False)
                 findings.append(finding)
-        if self._report(git.commit(revision)) is None:
+        if self._report(commit) is None:
             consequence = "the whole checkout was checked, and no suppressions count"
             report = _with_missing_base(report, revision, consequence)
         return replace(
@@ -121,7 +142,9 @@ class PullRequest:
             )
         implied = (finding for finding in comparison.base.implied if finding.suppressed is None)
         is_old = comparison.matcher((*comparison.base.active, *implied), inherits=True)
-        findings = (part for finding in report.findings for part in finding.split(is_old))
+        findings: list[Finding] = []
+        for finding in report.findings:
+            findings += finding.split(is_old)
         report = replace(report, findings=tuple(findings))
         return baseline.mark_known(report, is_old, f"older than {comparison.revision}")
 
@@ -131,31 +154,38 @@ class PullRequest:
         comparison = self._compare(report, revision, commit)
         if self._report(commit) is None:
             report = _with_missing_base(report, revision, "the effects of the change are unknown")
-        suffix = f" (nor is it read in {comparison.revision})"
-        notices = [
-            notice._replace(kind="compared", message=notice.message + suffix)
-            if comparison.is_old_read_error(notice)
-            else notice
-            for notice in report.notices
-        ]
-        report = replace(report, gaps=tuple(comparison.lost_coverage()))
-        notices += (gap.notice for gap in report.gaps)
+        notices = []
+        for notice in report.notices:
+            if comparison.is_old_read_error(notice):
+                message = f"{notice.message} (nor is it read in {comparison.revision})"
+                notice = notice._replace(kind="compared", message=message)
+            notices.append(notice)
+        gaps = tuple(comparison.lost_coverage())
+        for gap in gaps:
+            notices.append(gap.notice)
+
         has_base = comparison.base is not _EMPTY_REPORT
-        hints = () if has_base else report.hints  # A change without Kafka needs no action.
-        return replace(report, notices=notices, hints=hints, has_base=has_base)
+        if has_base:
+            report = replace(report, hints=())  # A change without Kafka needs no action.
+        return replace(report, gaps=gaps, notices=notices, has_base=has_base)
 
     def add_effects(self, report: Report, revision: str) -> Report:
         """Return the report with the effects of deploying the change since `revision`."""
         commit = git.merge_base(revision)
         comparison = self._compare(report, revision, commit)
-        base, head, rules = comparison.base, report, load_rules(self._options)
-        report = replace(
-            head,
-            hide=lambda text: head.hide(base.hide(text)),
-            hide_prose=lambda text: head.hide_prose(base.hide_prose(head.hide(text))),
-            changes=tuple(x for x in head.changes if comparison.is_edited(x.cluster)),  # of plans
-            notices=[],
-        )
+        base = comparison.base
+        head = report
+
+        def hide(text: str) -> str:
+            return head.hide(base.hide(text))
+
+        def hide_prose(text: str) -> str:
+            return head.hide_prose(base.hide_prose(head.hide(text)))
+
+        # So far, the changes of the head are those that its plan files contain.
+        planned = tuple(change for change in head.changes if comparison.is_edited(change.cluster))
+        report = replace(head, hide=hide, hide_prose=hide_prose, changes=planned, notices=[])
+        rules = load_rules(self._options)
         report = effects.with_effects(report, comparison.transitions(), rules, base.hide_finding)
         crashes = [crash._replace(message=report.hide(crash.message)) for crash in report.notices]
         affected = comparison.affected(report.changes)
@@ -178,40 +208,50 @@ class PullRequest:
         """
         if not self._options.suppressions:
             return report
-        mandatory = self._options.configuration.values.get("mandatory", ())
+        mandatory = self._options.configuration.mandatory_rules
         policy = acceptance.Policy(mandatory, fails, allow_incomplete)
         messages = git.messages_since(git.merge_base(revision))
         return acceptance.with_trailers(report, messages, policy)
 
     def _compare(self, report: Report, revision: str, commit: str) -> Comparison:
-        name = revision[:10] if _COMMIT_ID.fullmatch(revision) else revision
+        if _COMMIT_ID.fullmatch(revision):
+            revision = revision[:_SHORT_COMMIT_LENGTH]
         base = self._report(commit) or _EMPTY_REPORT
-        changes = None if base is self._head else git.changes(commit)
-        return Comparison(
-            base, report, name, changes or {}, partial(self._is_left_behind, commit, changes or {})
-        )
+        changes: Mapping[str, str] = {}
+        if base is not self._head:
+            changes = git.changes(commit) or {}
+        is_left_behind = partial(self._is_left_behind, commit, changes)
+        return Comparison(base, report, revision, changes, is_left_behind)
 
     def _is_left_behind(
         self, commit: str, changes: Mapping[str, str], base: Cluster, path: str
     ) -> bool:
         """Return whether an edit of a cluster's entry drops a file that may still be deployed."""
         name = base.configured.declaration
-        old = self._entries.get(commit, {}).get(name)
-        new = self._options.configuration.clusters.get(name)
-        if not (old and new and disk.exists(path) and disk.exists(base.anchor.path)):
+        base_entry = self._entries.get(commit, {}).get(name)
+        head_entry = self._options.configuration.clusters.get(name)
+        if base_entry is None or head_entry is None:
             return False
-        if path in old.input_files:
-            return path in changes and path not in new.input_files
-        return not {*old.paths} <= {*new.paths} and not is_within(path, new.paths)
+        if not disk.exists(path) or not disk.exists(base.anchor.path):
+            return False
+        if path in base_entry.input_files:
+            return path in changes and path not in head_entry.input_files
+        dropped_paths = set(base_entry.paths) - set(head_entry.paths)
+        return bool(dropped_paths) and not is_within(path, head_entry.paths)
 
     def _report(self, commit: str) -> Report | None:
         """Return the report of a commit, or None if the checkout does not contain the commit."""
-        if commit not in self._reports and self._is_unaffected(commit):
-            self._reports[commit] = self._head
-        elif commit not in self._reports:
-            with git.temporary_checkout(commit) as root:
-                self._reports[commit] = self._audit(root, commit) if root else None
+        if commit not in self._reports:
+            self._reports[commit] = self._audit_commit(commit)
         return self._reports[commit]
+
+    def _audit_commit(self, commit: str) -> Report | None:
+        if self._is_unaffected(commit):
+            return self._head
+        with git.temporary_checkout(commit) as root:
+            if not root:
+                return None
+            return self._audit_checkout(root, commit)
 
     def _is_unaffected(self, commit: str) -> bool:
         """Return whether the audit used only tracked files that are the same in a commit."""
@@ -219,72 +259,138 @@ class PullRequest:
         if edited is None or len(edited) > _MAX_UNRELATED_FILES or STANDARD_INPUT in self._paths:
             return False
         used = {*self._head.used_paths, *self._var_files}
-        used.update(*(x.input_files for x in self._options.configuration.clusters.values()))
-        # The changes of a nested repository are not among those of this one.
-        repositories = {disk.repository(str(Path(disk.real_path(path)).parent)) for path in used}
-        if repositories - {disk.repository(".")} or not all(map(git.TrackedFiles().holds, used)):
+        for declaration in self._options.configuration.clusters.values():
+            used.update(declaration.input_files)
+        if not _are_tracked_here(used):
             return False
+
         used.update(notice.path for notice in self._head.notices if notice.path)
-        used = {os.path.relpath(name) for path in used for name in (path, disk.real_path(path))}
-        directories, claims = {Path(path).parent for path in used}, readers.claims([])
+        used = _with_link_targets(used)
+        used_directories = {Path(path).parent for path in used}
+        claims = readers.claims([])
 
         def is_unrelated(path: str, is_new: bool) -> bool:
+            if path in used or path == self._options.configuration.path:
+                return False
             # Files such as .gitignore and chart archives decide which others are read.
-            is_used = path in used or path == self._options.configuration.path
-            if is_used or Path(path).name.startswith(".") or is_packed_chart(path):
+            if Path(path).name.startswith(".") or is_packed_chart(path):
                 return False
             if is_new:  # Its mere existence can matter to the files around it.
-                return path.endswith(".md") or Path(path).parent not in directories
-            before = git.committed(commit, path)
-            return before is not None and not claims(report_path(path), as_utf8(before))
+                return path.endswith(".md") or Path(path).parent not in used_directories
+            base_content = git.committed(commit, path)
+            return base_content is not None and not claims(report_path(path), as_utf8(base_content))
 
-        return all(starmap(is_unrelated, edited.items()))
+        return all(is_unrelated(path, is_new) for path, is_new in edited.items())
 
-    def _audit(self, root: str, commit: str) -> Report:
+    def _audit_checkout(self, root: str, commit: str) -> Report:
         """Audit the checkout at `root` with the policy of the head and its own declarations."""
+        # These depend on the working tree, so they come before the change of directory.
         rules = load_rules(self._options)
-        options = replace(self._options, gitignore=False, stdin=None)
-        cwd = disk.real_path(".")
-        repository = disk.real_path(disk.repository(cwd) or cwd)
-
-        def relative(path: str) -> str:
-            name = git.path_in_repository(
-                path
-            )  # does not follow the repository's links, which may be new
-            return os.path.relpath(Path(repository, name) if name else disk.real_path(path), cwd)
-
-        names = [options.stdin_filename if path == STANDARD_INPUT else path for path in self._paths]
-        paths = [relative(name) for name in names if name]  # Piped input has no base.
-        var_files = [(relative(path), str(Path(path).absolute())) for path in self._var_files]
+        checkout = _Checkout(root)
+        paths = [checkout.relative_path(path) for path in self._paths_on_disk()]
+        var_files = []
+        for path in self._var_files:
+            var_files.append(_VarFile(checkout.relative_path(path), str(Path(path).absolute())))
         tracked = git.TrackedFiles()
-        declarations = None
-        if (path := options.configuration.path) and git.path_in_repository(path):
-            # A file that Git does not track applies to both revisions.
-            declarations = git.committed(commit, path) or (b"" if tracked.holds(path) else None)
-        directory = os.path.normpath(Path(root, os.path.relpath(cwd, repository)))
+        base_configuration = self._committed_configuration(commit, tracked)
+
+        directory = os.path.normpath(checkout.counterpart(checkout.head_directory))
         if not Path(directory).is_dir() or disk.real_path(directory) != directory:
             return _EMPTY_REPORT
         with chdir(directory):
-            paths = [path for path in paths if disk.exists(path)]
+            paths = list(filter(disk.exists, paths))
             if not paths:
                 return _EMPTY_REPORT
-            base_var_files = [
-                in_base if disk.exists(in_base) and git.path_in_repository(in_base) else in_head
-                for in_base, in_head in var_files
-                if disk.exists(in_base) or not tracked.holds(in_head)
-            ]
-            try:
-                options = self._load_variables(options, base_var_files)
-            except UsageError:  # the change may be the repair of this file
-                options = self._load_variables(options, ())
-            config_directory = disk.real_path(options.configuration.directory or cwd)
-            config_directory = str(Path(root, os.path.relpath(config_directory, repository)))
-            configuration = replace(options.configuration, directory=config_directory, entries=None)
-            if declarations is not None:
+            options = self._base_options(var_files, tracked)
+            configuration = checkout.relocate(options.configuration)
+            if base_configuration is not None:
                 with suppress(UsageError):  # the change may be the repair of this file
-                    configuration = configuration.for_base(declarations)
+                    configuration = configuration.for_base(base_configuration)
             self._entries[commit] = configuration.clusters
             return _audit_base(paths, options, configuration, rules)
+
+    def _paths_on_disk(self) -> Iterator[str]:
+        """Yield the audited paths, except piped input, which has no base."""
+        for path in self._paths:
+            if path == STANDARD_INPUT:
+                path = self._options.stdin_filename
+            if path:
+                yield path
+
+    def _committed_configuration(self, commit: str, tracked: git.TrackedFiles) -> bytes | None:
+        """Return the configuration file in a commit, or None if that of the head applies."""
+        path = self._options.configuration.path
+        if not path or not git.path_in_repository(path):
+            return None
+        content = git.committed(commit, path)
+        if content:
+            return content
+        if tracked.holds(path):
+            return b""
+        return None  # A file that Git does not track applies to both revisions.
+
+    def _base_options(self, var_files: Iterable[_VarFile], tracked: git.TrackedFiles) -> Options:
+        """Return the options with the base's variables. The working directory is the base's."""
+        paths = []
+        for file in var_files:
+            exists_in_base = disk.exists(file.in_base)
+            if exists_in_base and git.path_in_repository(file.in_base):
+                paths.append(file.in_base)
+            elif exists_in_base or not tracked.holds(file.in_head):
+                paths.append(file.in_head)
+
+        options = replace(self._options, gitignore=False, stdin=None)
+        try:
+            return self._load_variables(options, paths)
+        except UsageError:  # the change may be the repair of this file
+            return self._load_variables(options, ())
+
+
+class _Checkout:
+    """Maps the paths of the working tree to a temporary checkout of the base at `root`."""
+
+    def __init__(self, root: str) -> None:
+        self._root = root
+        self.head_directory = disk.real_path(".")
+        repository = disk.repository(self.head_directory) or self.head_directory
+        self._repository = disk.real_path(repository)
+
+    def relative_path(self, path: str) -> str:
+        """Return a path that resolves from the working directory of either revision."""
+        # This does not follow the links in the repository, which may be new.
+        name = git.path_in_repository(path)
+        if name:
+            return os.path.relpath(Path(self._repository, name), self.head_directory)
+        return os.path.relpath(disk.real_path(path), self.head_directory)
+
+    def counterpart(self, real_path: str) -> str:
+        """Return the location in the checkout of an absolute path in the working tree."""
+        return str(Path(self._root, os.path.relpath(real_path, self._repository)))
+
+    def relocate(self, configuration: Configuration) -> Configuration:
+        """Return the configuration with its paths and patterns starting in the checkout."""
+        directory = disk.real_path(configuration.directory or self.head_directory)
+        return replace(configuration, directory=self.counterpart(directory), entries=None)
+
+
+def _are_tracked_here(paths: Iterable[str]) -> bool:
+    """Return whether this repository tracks all files. Its diff omits nested repositories."""
+    repository = disk.repository(".")
+    tracked = git.TrackedFiles()
+    for path in paths:
+        directory = str(Path(disk.real_path(path)).parent)
+        if disk.repository(directory) != repository or not tracked.holds(path):
+            return False
+    return True
+
+
+def _with_link_targets(paths: Iterable[str]) -> set[str]:
+    """Return the paths and the files to which they resolve, relative to the working directory."""
+    result = set()
+    for path in paths:
+        result.add(os.path.relpath(path))
+        result.add(os.path.relpath(disk.real_path(path)))
+    return result
 
 
 def _audit_base(
@@ -292,20 +398,25 @@ def _audit_base(
 ) -> Report:
     """Audit the base with its own entries, and the first entries that find a cluster in it."""
     added = options.configuration.first_entries(base)
-    while not options.cluster or options.cluster in {*base.clusters, *added}:
-        configuration = replace(base, entries={**base.clusters, **added})
+    while True:
+        entries = {**base.clusters, **added}
+        if options.cluster and options.cluster not in entries:
+            return _EMPTY_REPORT
+        configuration = replace(base, entries=entries)
         report = audit_paths(paths, replace(options, configuration=configuration), rules)
-        found = {x.configured.declaration for x in report.clusters if not x.enabled_by}
-        if added.keys() <= found:
+
+        without_cluster = set(added)
+        for cluster in report.clusters:
+            if not cluster.enabled_by:
+                without_cluster.discard(cluster.configured.declaration)
+        if not without_cluster:
             return report
-        added = {name: entry for name, entry in added.items() if name in found}
-    return _EMPTY_REPORT
+        for name in without_cluster:
+            del added[name]
 
 
 def _with_missing_base(report: Report, revision: str, consequence: str) -> Report:
     if any(notice.kind == "base" for notice in report.notices):
         return report
-    notice = Notice(
-        "base", "", 0, f"{consequence}, because {git.missing_revision_message(revision)}"
-    )
-    return replace(report, notices=[*report.notices, notice])
+    message = f"{consequence}, because {git.missing_revision_message(revision)}"
+    return replace(report, notices=[*report.notices, Notice("base", "", 0, message)])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Mapping, Sequence
+from typing import NamedTuple
 
 from kafkalint import readers
 from kafkalint.audit.options import Options
@@ -30,44 +31,80 @@ _OVERWRITTEN = (
 
 
 def read(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Parts:
-    """Read one unit, with `tracked` as the cache of Git's answers.
+    """Find, render and read the files of one unit.
 
-    Raises UsageError for missing paths. Unreadable files become notices.
+    Args:
+        unit: The paths and inputs to read.
+        options: The options of the audit.
+        tracked: The cache of Git's answers, which the units of one audit share.
+
+    Returns:
+        The results of the readers. Unreadable files are notices among them.
+
+    Raises:
+        UsageError: A path of the unit does not exist.
     """
-    inputs, configuration, base = unit.inputs, options.configuration, options.suppressions_from
-    supplied = (*inputs.var_files, *options.inputs.values, *(inputs.env_files if base else ()))
-    unsaved = {**options.contents}
-    if options.stdin_filename and options.stdin is not None:
-        unsaved.setdefault(report_path(options.stdin_filename), options.stdin)
-    boundary = Boundary(unit.areas, supplied, unsaved, base, tracked)
+    configuration = options.configuration
+    boundary = _boundary(unit, options, tracked)
     contents = {path: options.contents.get(path, data) for path, data in unit.contents.items()}
-    files = Files(inputs.variables, contents, inputs.var_files, boundary, without_secret)
+    files = Files(unit.inputs.variables, contents, unit.inputs.var_files, boundary, without_secret)
     if declaration := unit.declaration:
         files.declared = DeclaredInputs(unit.paths, declaration.var_files, declaration.variables)
-    if base:  # untrusted expressions could reveal a value in pieces
+    if options.suppressions_from:
+        # Untrusted expressions could reveal a value in pieces.
         files.concealed.update(files.supplied_texts(only_private=True))
+
+    def environment_of_path(path: str) -> str:
+        return configuration.environment_name(path) or environment_of(environment_word(path))
+
     excluded = Excluded(options.exclude, configuration.excluded)
     parts = Parts(unit, files, boundary, excluded, options)
-    parts.add(
-        discovery.discover(
-            unit.paths,
-            parts.claims,
-            excluded,
-            contents,
-            options.gitignore,
-            boundary,
-            not unit.is_exact,
-            unit.context,
-            lambda at: configuration.environment_name(at) or environment_of(environment_word(at)),
-        )
+    discovered = discovery.discover(
+        unit.paths,
+        parts.claims,
+        exclude=excluded,
+        contents=contents,
+        gitignore=options.gitignore,
+        boundary=boundary,
+        beside=not unit.is_exact,
+        context=unit.context,
+        purpose=environment_of_path,
     )
+    parts.add(discovered)
     return parts
 
 
+def _boundary(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Boundary:
+    supplied_files = [*unit.inputs.var_files, *options.inputs.values]
+    if options.suppressions_from:
+        supplied_files += unit.inputs.env_files
+    unsaved = dict(options.contents)
+    if options.stdin_filename and options.stdin is not None:
+        unsaved.setdefault(report_path(options.stdin_filename), options.stdin)
+    return Boundary(unit.areas, supplied_files, unsaved, options.suppressions_from, tracked)
+
+
+def files_of(clusters: Iterable[Cluster]) -> set[str]:
+    """Return the paths of the files that describe any of the clusters."""
+    paths: set[str] = set()
+    for cluster in clusters:
+        paths.update(cluster.files)
+    return paths
+
+
+class _Batch(NamedTuple):
+    """The key of the files that a reader gets in one call."""
+
+    trust_group: str
+    deployment: Hashable
+
+
 class Parts:
-    """What the readers found in one unit, before it is linked.
+    """The results of the readers for one unit, before they are linked.
 
     Attributes:
+        unit: The unit that was read.
+        claims: Returns the readers of a file.
         files: The workspace, which records the files that were used.
         named_files: The single files among the unit's paths.
         seen_files: The files on disk that were offered to the readers.
@@ -107,17 +144,18 @@ class Parts:
         self.named_files = discovered.named_files
         self.seen_files = discovered.seen_files
         self.files.named_files = discovered.named_files
-        self._decode(self._render(discovered).files)
-        claimed = [file for files in self._claimed.values() for file in files]
-        self._claimed_paths = {file.path for file in claimed}
-        self._selected_paths = {file.path for file in claimed if file.named}
+        unrendered = self._render(discovered)
+        self._decode(unrendered.files)
+        for files in self._claimed.values():
+            for file in files:
+                self._claimed_paths.add(file.path)
+                if file.named:
+                    self._selected_paths.add(file.path)
+
         for name, reading in self._read_all().items():
-            clusters = [
-                replace(cluster, source=replace(cluster.source, reader=name))
-                for cluster in reading.clusters
-            ]
+            clusters = [_with_reader(cluster, name) for cluster in reading.clusters]
             for rendering in self._renderings.values():
-                clusters = [*map(rendering.completed, clusters)]
+                clusters = list(map(rendering.completed, clusters))
             self.reading.add(replace(reading, clusters=clusters))
 
     def selects(self, cluster: Cluster) -> bool:
@@ -127,35 +165,63 @@ class Parts:
         unclaimed = self.named_files - self._claimed_paths
         return bool(unclaimed) and not unclaimed.isdisjoint(cluster.used_files)
 
-    def narrowed(self, names: Sequence[str]) -> AuditUnit | None:
-        """Return the unit for only the clusters with the files `names`; None if it has none."""
-        if self.unit.declaration or not self.unit.areas:
-            own = (x.files for x in self.reading.clusters if self.selects(x))
-            return None if all(map({*names}.isdisjoint, own)) else self.unit
-        new = {name: data for name, data in self._options.contents.items() if not disk.exists(name)}
-        in_memory = {**new, **self.unit.contents}
-        contents = {name: data for name, data in in_memory.items() if name in names}
-        paths = tuple(name for name in names if name not in contents and disk.exists(name))
-        return replace(self.unit, paths=paths, contents=contents, is_exact=True, areas=(*names,))
+    def narrowed(self, paths: Sequence[str]) -> AuditUnit | None:
+        """Return the unit for only the clusters with the files at `paths`; None if it has none."""
+        if self.unit.declaration or self.unit.is_piped:
+            selected = filter(self.selects, self.reading.clusters)
+            if files_of(selected).isdisjoint(paths):
+                return None
+            return self.unit
+
+        contents = {}
+        for path, content in self._options.contents.items():
+            if path in paths and not disk.exists(path):
+                contents[path] = content
+        for path, content in self.unit.contents.items():
+            if path in paths:
+                contents[path] = content
+        on_disk = tuple(path for path in filter(disk.exists, paths) if path not in contents)
+        return replace(
+            self.unit, paths=on_disk, contents=contents, is_exact=True, areas=tuple(paths)
+        )
 
     def notices(self, audited: Sequence[Cluster]) -> set[Notice]:
         """Return the notices, except those about context that no audited cluster uses."""
-        context = self._claimed_paths.difference(self._selected_paths, *(x.files for x in audited))
-        # A node is not skipped if another combination of files includes it.
-        nodes = {("skipped", n.anchor.path, n.anchor.line) for x in audited for n in x.nodes}
-        reported: Iterable[Notice] = self.reading.notices
+        notices = self._reader_notices(audited)
+        for notice in self.files.left_out:
+            if not self.excluded.ignores(notice.path):
+                notices.add(notice)
+        notices.update(self._notices)
+        for rendering in self._renderings.values():
+            notices.update(rendering.unchecked(audited))
+        if not self.unit.areas:
+            # Piped input cannot refer to files, so the refusals of the boundary mean nothing.
+            return notices
+        return self.boundary.notices(notices)
+
+    def _reader_notices(self, audited: Sequence[Cluster]) -> set[Notice]:
+        revised: Iterable[Notice] = self.reading.notices
         for traits in self._traits.values():
-            reported = traits.revise_notices(reported, audited)
-        notices = {x for x in reported if x[:3] not in nodes and x.path not in context}
-        notices.update(x for x in self.files.left_out if not self.excluded.ignores(x.path))
-        notices.update(self._notices, *(x.unchecked(audited) for x in self._renderings.values()))
-        # Piped input cannot refer to files, so the refusals of the boundary say nothing.
-        return self.boundary.notices(notices) if self.unit.areas else notices
+            revised = traits.revise_notices(revised, audited)
+
+        unused_context = self._claimed_paths - self._selected_paths - files_of(audited)
+        node_locations = set()
+        for cluster in audited:
+            for node in cluster.nodes:
+                node_locations.add((node.anchor.path, node.anchor.line))
+
+        notices = set()
+        for notice in revised:
+            if notice.kind == "skipped" and (notice.path, notice.line) in node_locations:
+                continue  # Another combination of files includes this node.
+            if notice.path not in unused_context:
+                notices.add(notice)
+        return notices
 
     def _render(self, discovered: discovery.Discovery) -> discovery.Discovery:
         """Hand the output of the renderers to the readers, and return the remaining files."""
         unit = self.unit
-        paths = [*map(report_path, (*unit.paths, *unit.contents))]
+        paths = [report_path(path) for path in (*unit.paths, *unit.contents)]
         selection = Selection(paths, self.excluded, unit.inputs.values, unit.is_exact)
         manifests: list[tuple[str, SourceFile]] = []
         for name, render in readers.renderers().items():
@@ -184,83 +250,124 @@ class Parts:
     def _undecodable(self, file: discovery.ClaimedFile, problem: InputError) -> Notice:
         for name in file.sources:
             kind, message = self._traits[name].binary_notice(file.path, file.content)
-            if kind:
-                kind = "unreadable" if file.path in self.named_files else kind
-                return Notice(kind, file.path, problem.line, message)
-        may_deploy = discovery.looks_like_kafka(file.path) or discovery.is_read_by_name(file.path)
+            if not kind:
+                continue
+            if file.path in self.named_files:
+                kind = "unreadable"
+            return Notice(kind, file.path, problem.line, message)
+
         # An undecodable file makes the audit incomplete only if it may concern Kafka.
-        kind = "unreadable" if may_deploy or b"kafka" in file.content.lower() else "skipped"
-        return Notice(kind, file.path, problem.line, problem.message)
+        may_deploy = discovery.looks_like_kafka(file.path) or discovery.is_read_by_name(file.path)
+        if may_deploy or b"kafka" in file.content.lower():
+            return Notice("unreadable", file.path, problem.line, problem.message)
+        return Notice("skipped", file.path, problem.line, problem.message)
 
     def _read_all(self) -> dict[str, Reading]:
-        readings = {name: Reading() for name in self._readers}
-        observers = [name for name in readings if self._traits[name].needs_clusters]
-        inputs: dict[str, list[SourceFile]] = {x: [] for x in readings if x not in observers}
-        # The second round repeats only a reader whose files a later reader has consumed.
-        for name in (*inputs, *inputs):
-            if (files := self._unconsumed(name, readings)) != inputs[name]:
-                inputs[name], readings[name] = files, self._read(name, files)
+        """Return the result of each reader and renderer, by name."""
+        readings = self._read_deployments()
         for name, rendering in self._renderings.items():
             readings.setdefault(name, Reading()).add(rendering.reading)
-            self._selected_paths.update(*(x.files for x in rendering.reading.clusters))
+            self._selected_paths |= files_of(rendering.reading.clusters)
+
         has_clusters = any(reading.clusters for reading in readings.values())
-        for name in observers:
+        for name, traits in self._traits.items():
+            if not traits.needs_clusters:
+                continue
             files = self._unconsumed(name, readings)
             if has_clusters or any("kafka" in file.text.plain.lower() for file in files):
                 readings[name] = self._read(name, files)
         return readings
 
+    def _read_deployments(self) -> dict[str, Reading]:
+        """Run the readers that need no clusters of other readers."""
+        readings = {name: Reading() for name in self._readers}
+        files_read: dict[str, list[SourceFile]] = {}
+        # The second round repeats only a reader whose files a later reader has consumed.
+        for _round in range(2):
+            for name, traits in self._traits.items():
+                if traits.needs_clusters:
+                    continue
+                files = self._unconsumed(name, readings)
+                if files != files_read.get(name, []):
+                    files_read[name] = files
+                    readings[name] = self._read(name, files)
+        return readings
+
     def _read(self, name: str, files: Sequence[SourceFile]) -> Reading:
-        groups: dict[tuple[str, Hashable], list[SourceFile]] = {}
+        batches: dict[_Batch, list[SourceFile]] = {}
         for file in files:
-            key = self.files.trust_group(file.path), self._traits[name].group(file)
-            groups.setdefault(key, []).append(file)
-        whole = Reading()
-        for path in {trust_group for trust_group, _ in groups} & {file.path for file in files}:
-            whole.cut_short(path, _OVERWRITTEN)
-        for (trust_group, deployment), together in groups.items():
-            self.files.is_private = bool(trust_group)
-            reading = crashes.skip_crash(
-                lambda files: self._readers[name].read(files, self.files),
-                together,
-                Reading(),
-                lambda error, file: self._notices.append(
-                    crashes.notice(error, f"reading it as {name}", file.path)
-                ),
-            )
-            if isinstance(deployment, Unit):
-                reading.clusters[:] = [cluster.in_unit(deployment) for cluster in reading.clusters]
-            whole.add(reading)
+            batch = _Batch(self.files.trust_group(file.path), self._traits[name].group(file))
+            batches.setdefault(batch, []).append(file)
+
+        result = Reading()
+        # A file that the CI job has overwritten is a trust group of its own.
+        trust_groups = {batch.trust_group for batch in batches}
+        for path in trust_groups.intersection(file.path for file in files):
+            result.cut_short(path, _OVERWRITTEN)
+        for batch, batch_files in batches.items():
+            result.add(self._read_batch(name, batch, batch_files))
+        return result
+
+    def _read_batch(self, name: str, batch: _Batch, files: Sequence[SourceFile]) -> Reading:
+        def read_files(files: Sequence[SourceFile]) -> Reading:
+            return self._readers[name].read(files, self.files)
+
+        def record_crash(error: BaseException, file: SourceFile) -> None:
+            self._notices.append(crashes.notice(error, f"reading it as {name}", file.path))
+
+        self.files.is_private = bool(batch.trust_group)
+        reading = crashes.skip_crash(read_files, files, Reading(), record_crash)
         self.files.is_private = False
-        return whole
+        if not isinstance(batch.deployment, Unit):
+            return reading
+        clusters = [cluster.in_unit(batch.deployment) for cluster in reading.clusters]
+        return replace(reading, clusters=clusters)
 
     def _unconsumed(self, name: str, readings: Mapping[str, Reading]) -> list[SourceFile]:
         """Return a reader's files, except those that are part of another reader's cluster."""
-        if not self._claimed[name]:
+        claimed = self._claimed[name]
+        if not claimed:
             return []
-        consumers = [
-            (other, readings[other])
-            for other, traits in self._traits.items()
-            if other != name and any(map(self.selects, readings[other].clusters))
-            if not (traits.may_be_outdated and self._options.suppressions_from)
-        ]
-        consumed = {path for _, reading in consumers for path in reading.consumed}
+        consumers = self._consumers(name, readings)
+        consumed: set[str] = set()
+        for reading in consumers.values():
+            consumed |= reading.consumed
         if self._traits[name].is_mountable and self._options.environment == AUTO:
-            own = consumed.intersection(file.path for file in self._claimed[name])
+            mounted = consumed.intersection(file.path for file in claimed)
             with crashes.contained(self._notices, "choosing the environments of mounted files"):
-                consumed -= {path for path in own if self._is_borrowed(path, consumers)}
-        return [file for file in self._claimed[name] if file.path not in consumed]
+                consumed -= {path for path in mounted if self._is_borrowed(path, consumers)}
+        return [file for file in claimed if file.path not in consumed]
 
-    def _is_borrowed(self, path: str, consumers: Iterable[tuple[str, Reading]]) -> bool:
+    def _consumers(self, name: str, readings: Mapping[str, Reading]) -> dict[str, Reading]:
+        """Return the results of the other readers that may consume the files of a reader."""
+        consumers = {}
+        for other, traits in self._traits.items():
+            if traits.may_be_outdated and self._options.suppressions_from:
+                continue
+            if other != name and any(map(self.selects, readings[other].clusters)):
+                consumers[other] = readings[other]
+        return consumers
+
+    def _is_borrowed(self, path: str, consumers: Mapping[str, Reading]) -> bool:
         """Return whether only clusters of other environments use a file for production."""
-        configuration, env_files = self._options.configuration, self.unit.inputs.env_files
-        users = [
-            replace(cluster, source=replace(cluster.source, reader=name))
-            for name, reading in (consumers if configuration.is_for_production(path) else ())
-            for cluster in reading.clusters
-            if path in cluster.used_files and self.selects(cluster)
-        ]
-        chosen = (configuration.environment(x) or environments.detect(x, env_files) for x in users)
-        return bool(users) and not any(
-            environment.is_production for environment in filter(None, chosen)
-        )
+        if not self._options.configuration.is_for_production(path):
+            return False
+        users = []
+        for name, reading in consumers.items():
+            for cluster in reading.clusters:
+                if path in cluster.used_files and self.selects(cluster):
+                    users.append(_with_reader(cluster, name))
+        return bool(users) and not any(map(self._is_production, users))
+
+    def _is_production(self, cluster: Cluster) -> bool:
+        environment = self._options.configuration.environment(cluster)
+        if environment is None:
+            environment = environments.detect(cluster, self.unit.inputs.env_files)
+        return environment is not None and environment.is_production
+
+
+ClustersByUnit = dict[Parts, list[Cluster]]
+
+
+def _with_reader(cluster: Cluster, name: str) -> Cluster:
+    return replace(cluster, source=replace(cluster.source, reader=name))

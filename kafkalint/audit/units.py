@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
 from kafkalint import readers
-from kafkalint.audit.configuration import Declaration, is_within
+from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.options import Inputs, Options, is_tfvars, read_var_file
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import MISSING_PATH, Notice
@@ -26,6 +26,7 @@ class AuditUnit(Record):
 
     Attributes:
         paths: The files and directories on disk.
+        inputs: The variables and values files with which they are deployed.
         contents: The files that are in memory, by path.
         context: Files and directories that may complete its clusters, but select none.
         is_exact: Whether `paths` lists all of its files, so that their siblings are no context.
@@ -54,29 +55,41 @@ class AuditUnit(Record):
 def discover(paths: Sequence[str], options: Options) -> list[AuditUnit]:
     """Return a unit for the files at `paths`, for piped input and for each declared cluster there.
 
+    Args:
+        paths: Files and directories; `STANDARD_INPUT` stands for `options.stdin`.
+        options: The options of the audit, whose configuration declares the clusters.
+
     Raises:
-        UsageError: If `options.cluster` is not declared, or standard input is missing.
+        UsageError: `options.cluster` is not declared or is combined with piped input, or standard
+            input is missing.
     """
-    on_disk = tuple(path for path in paths if path != STANDARD_INPUT)
-    units, contents = [], {}
+    configuration = options.configuration
+    units = []
+    contents = {}
     if STANDARD_INPUT in paths:
         if options.stdin is None:
             raise UsageError("this command does not read standard input")
         if options.stdin_filename:
-            contents = {report_path(options.stdin_filename): options.stdin}
+            contents[report_path(options.stdin_filename)] = options.stdin
         else:
             units.append(_piped(options.stdin, options.inputs))
     if options.cluster:
-        options.configuration.declaration(options.cluster)
+        configuration.declaration(options.cluster)  # rejects an unknown name
         if units:
             raise UsageError("--cluster does not apply to standard input")
-    if areas := (*on_disk, *contents):
-        alerts = options.configuration.alerts
-        discovers = options.configuration.discovers and not options.cluster
-        selected = AuditUnit(
-            on_disk, options.inputs, contents, alerts, areas=areas, is_requested=discovers
+
+    on_disk = tuple(path for path in paths if path != STANDARD_INPUT)
+    if on_disk or contents:
+        undeclared = AuditUnit(
+            paths=on_disk,
+            inputs=options.inputs,
+            contents=contents,
+            context=configuration.alerts,
+            areas=(*on_disk, *contents),
+            is_requested=configuration.discovers and not options.cluster,
         )
-        units += [selected, *_DeclaredUnits(selected, options)]
+        units.append(undeclared)
+        units += _DeclaredUnits(undeclared.areas, options)
     return units
 
 
@@ -84,58 +97,79 @@ def _piped(content: bytes, inputs: Inputs) -> AuditUnit:
     try:
         return AuditUnit(inputs=inputs, contents=readers.piped_files(content), is_exact=True)
     except InputError as problem:
-        return AuditUnit(notices=(Notice("unreadable", problem.path, 0, problem.message),))
+        notice = Notice("unreadable", problem.path, 0, problem.message)
+        return AuditUnit(notices=(notice,))
 
 
 class _DeclaredUnits:
     """The units of the declared clusters that concern the selected files."""
 
-    def __init__(self, selected: AuditUnit, options: Options) -> None:
-        self._selected = selected
+    def __init__(self, selected_paths: Sequence[str], options: Options) -> None:
+        self._selected_paths = selected_paths
         self._options = options
         self._root = os.path.relpath(options.configuration.directory or ".")
-        self._areas = (self._root, *selected.areas)
+        self._areas = (self._root, *selected_paths)
 
     def __iter__(self) -> Iterator[AuditUnit]:
-        selected = self._selected.areas
-        for declaration in self._options.configuration.clusters.values():
-            paths = tuple(self._expand(declaration))
-            own = (*paths, *declaration.input_files, *declaration.alerts)
-            is_near = any(is_within(path, selected) for path in own) or any(
-                is_within(path, own) for path in selected
-            )
-            name = self._options.cluster
-            is_requested = name == declaration.name if name else is_near
+        options = self._options
+        for declaration in options.configuration.clusters.values():
+            paths = self._expand_patterns(declaration)
+            if not paths:
+                continue
+            own_paths = (*paths, *declaration.input_files, *declaration.alerts)
+            is_selected = self._overlaps_selection(own_paths)
+            is_requested = is_selected
+            if options.cluster:
+                is_requested = declaration.name == options.cluster
             # An edit must not harm any other cluster that uses the file.
-            if paths and (is_requested or is_near or self._options.writes):
+            if is_requested or is_selected or options.writes:
                 yield replace(self._unit(declaration, paths), is_requested=is_requested)
 
-    def _expand(self, declaration: Declaration) -> Iterator[str]:
+    def _overlaps_selection(self, paths: Sequence[str]) -> bool:
+        if any(is_within(path, self._selected_paths) for path in paths):
+            return True
+        return any(is_within(selected, paths) for selected in self._selected_paths)
+
+    def _expand_patterns(self, declaration: Declaration) -> tuple[str, ...]:
+        """Return the declared paths. A pattern without matches stays, to be reported as missing."""
+        paths = []
         for path in declaration.paths:
-            pattern = declaration.patterns.get(path)
-            yield from (pattern and [*filter(pattern.match, self._claimed)]) or [path]
+            matches = []
+            if path in declaration.patterns:
+                matches = list(filter(declaration.patterns[path].match, self._readers_by_path))
+            paths += matches or [path]
+        return tuple(paths)
 
     def _unit(self, declaration: Declaration, paths: tuple[str, ...]) -> AuditUnit:
         for path in (*paths, *declaration.input_files):
             if not disk.exists(path):
                 message = f"{path} {MISSING_PATH.format(declaration.name)}"
-                location = self._options.configuration.path, declaration.line
-                notice = Notice("unreadable", *location, message)
+                configuration_path = self._options.configuration.path
+                notice = Notice("unreadable", configuration_path, declaration.line, message)
                 return AuditUnit(declaration=declaration, notices=(notice,))
         try:
             variables = self._variables(declaration)
         except UsageError as problem:
             notice = Notice("unreadable", problem.path, problem.line, problem.message)
             return AuditUnit(declaration=declaration, notices=(notice,))
+
         supplied = self._options.inputs
         inputs = replace(
             supplied,
             variables={**supplied.variables, **variables},
             values=(*declaration.values, *supplied.values),
         )
-        related = () if declaration.is_list else self._related_files(paths)
-        context = (*declaration.alerts, *related)
-        return AuditUnit(paths, inputs, {}, context, declaration.is_list, self._areas, declaration)
+        context = list(declaration.alerts)
+        if not declaration.is_list:
+            context += self._related_files(paths)
+        return AuditUnit(
+            paths=paths,
+            inputs=inputs,
+            context=tuple(context),
+            is_exact=declaration.is_list,
+            areas=self._areas,
+            declaration=declaration,
+        )
 
     def _variables(self, declaration: Declaration) -> dict[str, str]:
         variables: dict[str, str] = {}
@@ -151,22 +185,32 @@ class _DeclaredUnits:
 
     def _related_files(self, paths: Sequence[str]) -> list[str]:
         """Return the files elsewhere to which those at `paths` can refer by name."""
-        own = {x for path, names in self._claimed.items() if is_within(path, paths) for x in names}
-        sources = (source for source in readers.load() if source.NAME in own)
-        wanted = {name for source in sources for name in readers.traits(source).context}
-        related = (path for path, names in self._claimed.items() if not wanted.isdisjoint(names))
-        return [path for path in related if self._files.enclosing_chart(path) is None]
+        own_readers: set[str] = set()
+        for path, names in self._readers_by_path.items():
+            if is_within(path, paths):
+                own_readers.update(names)
+
+        context_readers: set[str] = set()
+        for reader in readers.load():
+            if reader.NAME in own_readers:
+                context_readers.update(readers.traits(reader).context)
+
+        related = []
+        for path, names in self._readers_by_path.items():
+            if context_readers.intersection(names) and self._files.enclosing_chart(path) is None:
+                related.append(path)
+        return related
 
     @cached_property
     def _files(self) -> Files:
         return Files(boundary=Boundary(self._areas))
 
     @cached_property
-    def _claimed(self) -> dict[str, tuple[str, ...]]:
+    def _readers_by_path(self) -> dict[str, tuple[str, ...]]:
         """The readers of each file below the configuration's directory."""
         options = self._options
         excluded = Excluded(options.exclude, options.configuration.excluded)
         result = discovery.discover(
-            [self._root], readers.claims([]), excluded, None, options.gitignore
+            [self._root], readers.claims([]), excluded, gitignore=options.gitignore
         )
         return {report_path(os.path.relpath(file.path)): file.sources for file in result.files}

@@ -138,5 +138,5 @@ class _Defaults(Mapping[str, Any]):
     def __len__(self) -> int:
         return len(self._options())
 
-    def _options(self) -> dict[str, Any]:
+    def _options(self) -> Mapping[str, object]:
         return configuration_of(self._ctx).options(self._command.cluster_name(self._ctx))

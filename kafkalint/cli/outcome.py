@@ -263,7 +263,7 @@ def apply_baseline(
         return report
     from kafkalint.engine import baseline
 
-    mandatory = configuration_of(ctx).values.get("mandatory", ())
+    mandatory = configuration_of(ctx).mandatory_rules
     if not written:
         return baseline.read(known, revision, mandatory).apply(report)
     today = baseline.known(report, baseline.empty(written, mandatory))

@@ -11,7 +11,7 @@ import pytest
 from directories import commit, git
 from jsonschema import Draft202012Validator
 
-from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.configuration import parse
 from kafkalint.cli import run
 from kafkalint.engine import catalogue
 from kafkalint.syntax import checked_yaml
@@ -61,7 +61,7 @@ def test_documented_example_has_every_key(checkout: Path) -> None:
     example = document.partition("```yaml\n")[2].partition("```")[0]
     values = checked_yaml.validate("", example, "config")
     assert [*values] == [*checked_yaml.schema("config")["properties"]]
-    Configuration("", str(checkout), example, values).configure_rules(catalogue.built_in())
+    parse("", str(checkout), example.encode()).configure_rules(catalogue.built_in())
 
 
 class TestPlace:

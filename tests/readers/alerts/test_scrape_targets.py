@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.audit import Options, audit_paths
-from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.configuration import parse
 from kafkalint.model.facts.monitoring import unscraped_controllers
 
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"
@@ -66,7 +66,7 @@ def test_jobs_are_read_from_configured_paths(tree: Callable[..., Path]) -> None:
     far = "ops/monitoring/prometheus/kafka/jobs/prometheus.yml"
     tree({"a/compose.yml": COMPOSE, far: JOB.format("kafka:7072")})
     assert "scrape-target-without-metrics" not in found()
-    configuration = Configuration(values={"alerts": ["ops"]}, directory=str(Path.cwd()))
+    configuration = parse("", str(Path.cwd()), b"alerts: [ops]")
     chosen = Options(select=("monitoring",), configuration=configuration)
     rules = {finding.rule.id for finding in audit_paths(["."], chosen).active}
     assert "scrape-target-without-metrics" in rules

@@ -1,0 +1,114 @@
+"""The linking of observers to clusters: alerts, scrape targets and Prometheus servers.
+
+An observer counts for the nearest clusters. One at the `alerts` paths of a declared cluster is
+reserved for that cluster, unless the top-level `alerts` of the configuration include it too.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import zip_longest
+from typing import TypeVar
+
+from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.declarations import is_within
+from kafkalint.audit.reading import ClustersByUnit, Parts
+from kafkalint.model import Cluster
+from kafkalint.model.cluster import Observer
+from kafkalint.readers.assembly import monitoring
+from kafkalint.readers.interface import Reading
+
+_Observer = TypeVar("_Observer", bound=Observer)
+
+
+def with_observers(by_unit: ClustersByUnit, configuration: Configuration) -> ClustersByUnit:
+    """Attach the observers of all units to the nearest clusters, or to those that declare them."""
+    if not any(map(_has_observers, by_unit)):
+        return by_unit
+    result = _with_shared_observers(by_unit, configuration)
+    for parts, clusters in result.items():
+        declaration = parts.unit.declaration
+        if clusters and declaration and declaration.alerts:
+            reserved = _reserved_observers(parts.reading, declaration.alerts, configuration)
+            result[parts] = _attach(clusters, reserved, declaration.alerts)
+    return result
+
+
+def _has_observers(parts: Parts) -> bool:
+    reading = parts.reading
+    return bool(reading.alerts or reading.scrape_targets or reading.prometheus_servers)
+
+
+def _with_shared_observers(by_unit: ClustersByUnit, configuration: Configuration) -> ClustersByUnit:
+    all_clusters: list[Cluster] = []
+    owners: list[Parts] = []
+    for parts, clusters in by_unit.items():
+        all_clusters += clusters
+        owners += [parts] * len(clusters)
+    shared = _shared_observers(by_unit, configuration)
+    linked = _attach(all_clusters, shared, configuration.alerts)
+
+    # Alerts without a cluster come last, and belong to the undeclared files.
+    undeclared = next((parts for parts in by_unit if parts.unit.declaration is None), None)
+    result: ClustersByUnit = {parts: [] for parts in by_unit}
+    for cluster, known_owner in zip_longest(linked, owners):
+        owner = known_owner or undeclared
+        if owner is not None:
+            result[owner].append(cluster)
+    return result
+
+
+def _attach(clusters: Sequence[Cluster], observers: Reading, paths: Sequence[str]) -> list[Cluster]:
+    """Attach observers to the nearest clusters, and those at `paths` to all of them."""
+    clusters = monitoring.attach_alerts(clusters, observers.alerts, paths)
+    clusters = monitoring.attach_scrape_targets(clusters, observers.scrape_targets, paths)
+    clusters = monitoring.attach_prometheus_servers(clusters, observers.prometheus_servers, paths)
+    return list(clusters)
+
+
+def _shared_observers(units: Iterable[Parts], configuration: Configuration) -> Reading:
+    """Return the unreserved observers. A file that several units have read counts once."""
+    reserved_paths: list[str] = []
+    for declaration in configuration.clusters.values():
+        reserved_paths += declaration.alerts
+
+    def add_new(collected: list[_Observer], observers: Iterable[_Observer]) -> None:
+        known_sources = set(map(_source, collected))
+        for observer in observers:
+            if _source(observer) in known_sources:
+                continue
+            if not _is_reserved(observer, reserved_paths, configuration):
+                collected.append(observer)
+
+    shared = Reading()
+    declared_first = sorted(units, key=lambda parts: parts.unit.declaration is None)
+    for parts in declared_first:
+        add_new(shared.alerts, parts.reading.alerts)
+        add_new(shared.scrape_targets, parts.reading.scrape_targets)
+        add_new(shared.prometheus_servers, parts.reading.prometheus_servers)
+    return shared
+
+
+def _reserved_observers(
+    reading: Reading, paths: Sequence[str], configuration: Configuration
+) -> Reading:
+    def reserved(observers: Iterable[_Observer]) -> list[_Observer]:
+        return [observer for observer in observers if _is_reserved(observer, paths, configuration)]
+
+    return Reading(
+        alerts=reserved(reading.alerts),
+        scrape_targets=reserved(reading.scrape_targets),
+        prometheus_servers=reserved(reading.prometheus_servers),
+    )
+
+
+def _is_reserved(observer: Observer, paths: Sequence[str], configuration: Configuration) -> bool:
+    path = observer.anchor.path
+    return is_within(path, paths) and not is_within(path, configuration.alerts)
+
+
+def _source(observer: Observer) -> tuple[str, ...]:
+    """Return its file and its release, because each release renders a template differently."""
+    if observer.release is None:
+        return (observer.anchor.path,)
+    return (observer.anchor.path, *observer.release.identity)
