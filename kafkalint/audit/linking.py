@@ -76,8 +76,8 @@ def link(units: Sequence[Parts], options: Options) -> Linked:
 def _printable(notices: Iterable[Notice]) -> tuple[Notice, ...]:
     """Sort notices and escape their line breaks, so that quoted text cannot pass for advice."""
     escaped = []
-    for notice in sorted(set(notices)):
-        escaped.append(notice._replace(message=visible(notice.message)))
+    for notice in sorted(set(notices), key=Notice.sort_key):
+        escaped.append(notice.sanitized(visible))
     return tuple(escaped)
 
 

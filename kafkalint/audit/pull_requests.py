@@ -158,7 +158,7 @@ class PullRequest:
         for notice in report.notices:
             if comparison.is_old_read_error(notice):
                 message = f"{notice.message} (nor is it read in {comparison.revision})"
-                notice = notice._replace(kind="compared", message=message)
+                notice = notice._replace(kind="compared", text=message)
             notices.append(notice)
         gaps = tuple(comparison.lost_coverage())
         for gap in gaps:
@@ -187,7 +187,7 @@ class PullRequest:
         report = replace(head, hide=hide, hide_prose=hide_prose, changes=planned, notices=[])
         rules = load_rules(self._options)
         report = effects.with_effects(report, comparison.transitions(), rules, base.hide_finding)
-        crashes = [crash._replace(message=report.hide(crash.message)) for crash in report.notices]
+        crashes = [crash.sanitized(report.hide) for crash in report.notices]
         affected = comparison.affected(report.changes)
         return replace(report, affected=affected, notices=head.notices + crashes)
 

@@ -21,7 +21,7 @@ def with_assignments(report: Report) -> Report:
         finding = finding._replace(members=tuple(map(spelled, finding.members)))
         with crashes.contained(report.notices, f"writing the fix of {finding.rule.id}"):
             if assignment := speller.assignment(finding):
-                short_fix = finding.fix_template.short(finding.subjects, assignment)
+                short_fix = finding.fix_template.short(finding.subjects, str(assignment))
                 return finding._replace(short_fix=short_fix, assignment=assignment)
         return finding
 

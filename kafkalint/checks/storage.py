@@ -13,6 +13,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, any_of, derive, known, unknown
 from kafkalint.knowledge import versions
@@ -305,7 +306,7 @@ def uncompacted_replicas(node: Node) -> Value[tuple[str, ...]]:
 
 
 @once
-def _unread_settings_reason(cluster: Cluster) -> str:
+def _unread_settings_reason(cluster: Cluster) -> Reason:
     reasons = (topic.partial for topic in topics_by_name(cluster).values())
     return next(filter(None, reasons), cluster.gaps.unknown_topics_reason)
 

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import intended_name, is_loopback
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import (
@@ -361,7 +361,7 @@ def zookeeper_setting(node: Node, key: str, default: str) -> Value[str]:
     written = text_of(node, key)
     if not written.is_absent:
         return written
-    reason = defaults_to("ZooKeeper", f"{key}={default}") if default else ""
+    reason = defaults_to("ZooKeeper", f"{key}={default}") if default else NO_REASON
     return Value(default, (node.anchor,), Provenance.KAFKA, reason)
 
 

@@ -220,7 +220,7 @@ def _summary(fixed: Outcome, consent: Consent, paint: Paint) -> Iterator[str]:
     ):
         group = [f for f in withheld if f.solution.needs_selection is needs_selection]
         yield from paint.titled(title, _with_locations(((f, _harm(f)) for f in group), paint))
-    objections = [(finding, finding.solution.objection) for finding in left]
+    objections = [(finding, str(finding.solution.objection)) for finding in left]
     yield from paint.titled("No edit is offered", _with_locations(objections, paint))
     manual = [finding for finding in left if finding not in withheld]
     others = [f for f in manual if not consent.names(f) and not f.solution.objection]

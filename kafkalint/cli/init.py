@@ -176,7 +176,8 @@ def _keys(entry: _Entry, report: Report) -> Iterator[str]:
     if all(other.name == first.name for other in others):
         # Declaring it would turn an advertised localhost into a finding.
         prefix = "# " if first.is_production and first.is_compose_default else ""
-        yield f"{prefix}environment: {first.name}  # guess: {report.hide(visible(first.reason))}"
+        reason = report.hide(visible(str(first.reason)))
+        yield f"{prefix}environment: {first.name}  # guess: {reason}"
 
 
 def _yaml(value: str | tuple[str, ...]) -> str:

@@ -369,7 +369,7 @@ def _combine_reports(reports: Mapping[str, Report], chosen: Options) -> Report:
     for name in ("checklists", "histories"):
         fields[name] = dict(item for part in parts for item in getattr(part, name).items())
     notices = (
-        notice if notice.path else notice._replace(message=f"{name}: {notice.message}")
+        notice if notice.path else notice._replace(text=f"{name}: {notice.message}")
         for name, part in reports.items()
         for notice in part.notices
     )

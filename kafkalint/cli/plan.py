@@ -80,7 +80,7 @@ def command(
         "Partitions left out": sum(map(len, plan.placement.deferred.values())),
         "Uncovered findings": len(plan.uncovered),
         "Earlier plan": archive,
-        "Incomplete": plan.incomplete,
+        "Incomplete": str(plan.incomplete),
     }
     for label, value in summary.items():
         if value:

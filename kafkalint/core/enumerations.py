@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from kafkalint.core.phrases import phrase, translated
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 
@@ -40,10 +40,10 @@ def enumeration(names: Sequence[str], language: str = "en", *, shorten: bool = F
 
     kind = names[0].partition(" ")[0]
     if kind not in _KINDS or not all(name.startswith(f"{kind} ") for name in names):
-        return translated(_joined(names, shorten, has_kind=False), language)
+        return _joined(names, shorten, has_kind=False).render(language)
     bare_names = [name.removeprefix(f"{kind} ") for name in names]
     noun = plural_of(kind) if language == "en" else kind
-    listed = translated(_joined(bare_names, shorten, has_kind=True), language)
+    listed = _joined(bare_names, shorten, has_kind=True).render(language)
     return f"{noun} {listed}"
 
 
@@ -73,7 +73,7 @@ def plural_of(noun: str) -> str:
     return f"{noun}es" if noun.endswith(("s", "ch")) else f"{noun}s"
 
 
-def _joined(names: Sequence[str], shorten: bool, has_kind: bool) -> str:
+def _joined(names: Sequence[str], shorten: bool, has_kind: bool) -> Reason:
     if shorten and _is_series(names, has_kind):
         return phrase("list.range", first=names[0], last=names[-1])
     if shorten and len(names) > MOST_SHOWN:

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import Enum, auto
-from typing import Self
 
-from kafkalint.core.phrases import joined
+from kafkalint.core.phrases import Reason, as_reason, joined, phrase
 
 
 class InputKind(Enum):
@@ -37,45 +36,31 @@ class MissingInput:
     values: tuple[str, ...] = ()
 
 
-class Reason(str):
-    """The reason why a value is unknown, with the inputs that it lacks."""
-
-    inputs: tuple[MissingInput, ...]
-    text: str  # as it was given, so that a `Phrase` can still be translated
-
-    def __new__(cls, text: str, inputs: Iterable[MissingInput] = ()) -> Self:
-        """Create a string that keeps the distinct inputs."""
-        reason = super().__new__(cls, text)
-        reason.inputs = tuple(dict.fromkeys(inputs))
-        reason.text = text
-        return reason
-
-
-def lacking(text: str, kind: InputKind, name: str) -> str:
+def lacking(text: Reason | str, kind: InputKind, name: str) -> Reason:
     """Return a reason that lacks one input."""
-    return Reason(text, [MissingInput(kind, name)])
+    return as_reason(text).with_inputs([MissingInput(kind, name)])
 
 
-def missing_file(name: str) -> str:
+def missing_file(name: str) -> Reason:
     """Return the reason that a file or a resource is not among the checked files."""
     return lacking(f"{name} is not in these files", InputKind.FILE, name)
 
 
-def invalid_value(text: str, key: str) -> str:
+def invalid_value(text: Reason | str, key: str) -> Reason:
     """Return a reason that only a correction of the setting `key` removes."""
     return lacking(text, InputKind.VALID_VALUE, key)
 
 
-def unrendered(text: str, variables: Iterable[MissingInput] = ()) -> str:
+def unrendered(text: Reason | str, variables: Iterable[MissingInput] = ()) -> Reason:
     """Return a reason that rendering a template removes, as does supplying its `variables`."""
-    return Reason(text, [*variables, MissingInput(InputKind.RENDERED_FILE, "")])
+    return as_reason(text).with_inputs([*variables, MissingInput(InputKind.RENDERED_FILE, "")])
 
 
-def inputs_of(reason: object) -> tuple[MissingInput, ...]:
-    """Return the inputs that a reason lacks; none for plain text."""
-    return reason.inputs if isinstance(reason, Reason) else ()
+def not_set_here(key: str, cause: Reason) -> Reason:
+    """Return the reason that an unread input may set `key`, with the inputs of the cause."""
+    return phrase("unknown.not-set-here", key=key, reason=cause).with_inputs(cause.inputs)
 
 
-def because(text: str, cause: str) -> str:
+def because(text: Reason | str, cause: Reason | str) -> Reason:
     """Return "text: cause" with the inputs of the cause, which formatting would lose."""
-    return Reason(joined(": ", (text, cause)), inputs_of(cause))
+    return joined(": ", (text, cause)).with_inputs(as_reason(cause).inputs)

@@ -1,7 +1,9 @@
 """Notices: the information in a report that is not a finding."""
 
-from typing import Literal, NamedTuple
+from collections.abc import Callable
+from typing import Literal, NamedTuple, Self
 
+from kafkalint.core.phrases import Reason
 from kafkalint.core.visible import visible
 
 NO_CLUSTER = "creates no cluster"
@@ -29,9 +31,23 @@ class Notice(NamedTuple):
     kind: NoticeKind
     path: str
     line: int
-    message: str
+    text: Reason | str
+
+    @property
+    def message(self) -> str:
+        """The text in English."""
+        return str(self.text)
+
+    def sanitized(self, sanitize: Callable[[str], str]) -> Self:
+        """Return the notice with its text redacted or escaped, like `Reason.sanitized`."""
+        message = sanitize(self.message)
+        return self if message == self.message else self._replace(text=message)
+
+    def sort_key(self) -> tuple[str, str, int, str]:
+        """Return its position in a report."""
+        return (self.kind, self.path, self.line, self.message)
 
 
-def hint(message: str, path: str = "") -> Notice:
+def hint(message: Reason | str, path: str = "") -> Notice:
     """Return a notice with a next step for an audit that found no cluster."""
     return Notice("hint", visible(path), 0, message)

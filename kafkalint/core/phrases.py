@@ -1,48 +1,132 @@
-"""The texts of `schemas/data/phrases.yaml`, looked up by key."""
+"""Reasons as data, and their wording in `schemas/data/phrases.yaml`."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
 from functools import cache
-from typing import Any
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 import yaml
 
 from kafkalint.core.package_data import read_data
 
+if TYPE_CHECKING:
+    from kafkalint.core.missing_inputs import MissingInput
 
-class Phrase(str):
-    """An English text that keeps its key and values, so that a reporter can translate it."""
+Argument: TypeAlias = "Reason | str | float"
+"""The value of a placeholder: a name, a number or another reason."""
+
+# These two keys have no entry in phrases.yaml.
+_LITERAL = "literal"  # Its only value is an English text.
+_JOINED = "joined"  # Its first value is the separator of the others.
+
+
+@dataclass(frozen=True, slots=True)
+class Reason:
+    """An explanation without its wording: why a value is unknown, or where a default comes from.
+
+    Create one with `phrase`, `as_reason` or `joined`. Decide by its attributes, never by its text.
+    `str()` and f-strings give the English text, which can no longer be translated.
+
+    Attributes:
+        key: The key of its wording in `phrases.yaml`.
+        values: The name and the value of each placeholder.
+        inputs: The variables and files that would make the value known. They select a hint, and do
+            not distinguish two reasons.
+    """
 
     key: str
-    values: Mapping[str, object]
+    values: tuple[tuple[str, Argument], ...] = ()
+    inputs: tuple[MissingInput, ...] = field(default=(), compare=False)
+
+    def __bool__(self) -> bool:
+        """Return False only for `NO_REASON`."""
+        return bool(self.key)
+
+    def __str__(self) -> str:
+        """Return the English text."""
+        return self.render()
+
+    def value(self, name: str) -> Argument:
+        """Return the value of a placeholder. Raises KeyError if it has none of that name."""
+        return dict(self.values)[name]
+
+    def with_values(self, **values: Argument) -> Reason:
+        """Return a copy with other values for some of its placeholders."""
+        replaced = tuple((name, values.get(name, value)) for name, value in self.values)
+        return Reason(self.key, replaced, self.inputs)
+
+    def with_inputs(self, inputs: Iterable[MissingInput]) -> Reason:
+        """Return a copy that lacks `inputs` instead of its own."""
+        return Reason(self.key, self.values, tuple(dict.fromkeys(inputs)))
+
+    def sanitized(self, sanitize: Callable[[str], str]) -> Reason:
+        """Return the reason after redaction or escaping.
+
+        A secret can span several values, so `sanitize` gets the whole English text. If it changes
+        that text, the result has none of the original values and stays English.
+        """
+        text = str(self)
+        safe_text = sanitize(text)
+        return self if safe_text == text else as_reason(safe_text)
+
+    def walk(self) -> Iterator[Reason]:
+        """Yield this reason and all that are nested in it."""
+        yield self
+        for _, value in self.values:
+            if isinstance(value, Reason):
+                yield from value.walk()
+
+    def render(self, language: str = "en") -> str:
+        """Return the text in `language`, neither redacted nor escaped.
+
+        Raises:
+            KeyError: If the key has no wording, or a placeholder has no value.
+        """
+        if not self.key:
+            return ""
+        if self.key == _LITERAL:
+            return str(self.value("text"))
+        if self.key == _JOINED:
+            separator, *parts = [str(_rendered(value, language)) for _, value in self.values]
+            return separator.join(parts)
+        return render(self.key, dict(self.values), language)
 
 
-class Joined(str):
-    """A concatenation that keeps its parts, so that the phrases among them can be translated."""
-
-    separator: str
-    parts: tuple[str, ...]
+NO_REASON = Reason("")
+"""The reason of a value that needs none. It is false, and its text is empty."""
 
 
-def joined(separator: str, parts: Iterable[str]) -> str:
-    """Return `separator.join(parts)` as a `Joined`."""
-    parts = tuple(parts)
-    text = Joined(separator.join(parts))
-    text.separator, text.parts = separator, parts
-    return text
+def phrase(key: str, /, **values: Argument) -> Reason:
+    """Return the reason that has the wording of `key`."""
+    return Reason(key, tuple(sorted(values.items())))
 
 
-def phrase(key: str, /, **values: object) -> str:
-    """Return the `Phrase` for a key. Raises KeyError for an unknown key or a missing value."""
-    text = Phrase(render(key, values))
-    text.key, text.values = key, values
-    return text
+def as_reason(text: Reason | str) -> Reason:
+    """Return a reason for a rare English text that has no key. A reason is returned unchanged."""
+    if isinstance(text, Reason):
+        return text
+    if not text:
+        return NO_REASON
+    return Reason(_LITERAL, (("text", text),))
 
 
-def translated(text: str, language: str) -> str:
-    """Return a `Phrase` in `language`, with its values as they are. Other text is unchanged."""
-    return render(text.key, text.values, language) if isinstance(text, Phrase) else text
+def joined(separator: str, parts: Iterable[Reason | str]) -> Reason:
+    """Return a reason that reads like `separator.join(parts)` and lacks no inputs."""
+    reasons = [as_reason(part) for part in parts]
+    if not reasons:
+        return NO_REASON
+    if len(reasons) == 1:
+        return reasons[0].with_inputs(())
+
+    values: list[tuple[str, Argument]] = [("separator", separator)]
+    for reason in reasons:
+        if reason.key == _JOINED and reason.value("separator") == separator:
+            values += reason.values[1:]  # so that equality does not depend on the nesting
+        else:
+            values.append(("part", reason))
+    return Reason(_JOINED, tuple(values))
 
 
 def render(key: str, values: Mapping[str, object], language: str = "en") -> str:
@@ -51,7 +135,12 @@ def render(key: str, values: Mapping[str, object], language: str = "en") -> str:
     form = language if language in forms else "en"
     if form == "en" and "one" in forms and values["count"] == 1:
         form = "one"
-    return forms[form].format_map(values)
+    texts = {name: _rendered(value, language) for name, value in values.items()}
+    return forms[form].format_map(texts)
+
+
+def _rendered(value: object, language: str) -> object:
+    return value.render(language) if isinstance(value, Reason) else value
 
 
 @cache

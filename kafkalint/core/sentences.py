@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalint.core.phrases import Phrase, joined, phrase
+from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import escape_line_start
 
@@ -35,28 +35,30 @@ def normalize_message(sentence: str) -> str:
     return _ON_FILE.sub(lambda match: " start with " if match[1] else " in ", sentence)
 
 
-def defaults_to(source: str, setting: str) -> str:
+def defaults_to(source: Reason | str, setting: str) -> Reason:
     """Return the reason for a default value: "Kafka 4.1 defaults to num.partitions=1"."""
     return phrase("default.of-source", source=source, setting=setting)
 
 
-def input_defaults_to(source: str, name: str, value: str) -> str:
+def input_defaults_to(source: Reason | str, name: str, value: str) -> Reason:
     """Return the reason for the default of a chart value, which `overriding_input` can read."""
     return phrase("default.of-input", source=source, name=name, value=value)
 
 
-def overriding_input(reason: str) -> str:
+def overriding_input(reason: Reason) -> str:
     """Return the dotted path of the chart value that overrides a default, or ""."""
-    if isinstance(reason, Phrase) and reason.key == "default.of-input":
-        return str(reason.values["name"])
+    if reason.key == "default.of-input":
+        return str(reason.value("name"))
     return ""
 
 
-def joined_reasons(reasons: Iterable[str]) -> str:
+def joined_reasons(reasons: Iterable[Reason]) -> Reason:
     """Join distinct reasons, merging defaults of one source: "Kafka defaults to a=1 and b=2"."""
-    groups: dict[str, list[str]] = {}
+    groups: dict[str, list[Reason | str]] = {}
     for reason in dict.fromkeys(reasons):
-        source, setting = match.groups() if (match := _DEFAULT.fullmatch(reason)) else (reason, "")
+        source, setting = (
+            match.groups() if (match := _DEFAULT.fullmatch(str(reason))) else (str(reason), "")
+        )
         group = groups.setdefault(source, [])
         group.append(setting if group else reason)
     return joined("; ", (joined(" and ", group) for group in groups.values()))

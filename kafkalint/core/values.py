@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable
 from enum import Enum
 from typing import Any, Generic, NamedTuple, Never, TypeVar, overload
 
-from kafkalint.core.phrases import joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 
 T_co = TypeVar("T_co", covariant=True)
 T = TypeVar("T")
@@ -109,7 +109,7 @@ _NO_DATA: Any = None
 class Undecided(Exception):
     """A fact needs a value that is not known, which makes the fact unknown for the same reason."""
 
-    def __init__(self, reason: str, *origins: Origin) -> None:
+    def __init__(self, reason: Reason | str, *origins: Origin) -> None:
         super().__init__(reason)
         self.value = unknown(reason, *origins)
 
@@ -132,7 +132,7 @@ class Value(Generic[T_co]):
         data: T_co,
         origins: tuple[Origin, ...] = (),
         provenance: Provenance = Provenance.EXPLICIT,
-        reason: str = "",
+        reason: Reason = NO_REASON,
         sensitive: bool = False,
     ) -> None:
         self.data = data
@@ -235,10 +235,13 @@ class Value(Generic[T_co]):
 
 
 def known(
-    data: T, *origins: Origin, provenance: Provenance = Provenance.DERIVED, reason: str = ""
+    data: T,
+    *origins: Origin,
+    provenance: Provenance = Provenance.DERIVED,
+    reason: Reason | str = NO_REASON,
 ) -> Value[T]:
     """Return a known value that is derived from the text at `origins`."""
-    return Value(data, origins, provenance, reason)
+    return Value(data, origins, provenance, as_reason(reason))
 
 
 def absent(*origins: Origin) -> Value[Never]:
@@ -246,12 +249,12 @@ def absent(*origins: Origin) -> Value[Never]:
     return Value(_NO_DATA, origins, Provenance.ABSENT)
 
 
-def unknown(reason: str, *origins: Origin) -> Value[Never]:
+def unknown(reason: Reason | str, *origins: Origin) -> Value[Never]:
     """Return a value that the inputs do not determine.
 
     Reports show `reason` to the user, so it must not contain a secret.
     """
-    return Value(_NO_DATA, origins, Provenance.UNKNOWN, reason)
+    return Value(_NO_DATA, origins, Provenance.UNKNOWN, as_reason(reason))
 
 
 @overload
@@ -287,7 +290,7 @@ def collect(values: Iterable[Value[T]]) -> Value[list[T]]:
     reasons = [value.reason for value in operands if value.reason]
     if len(reasons) > 1:
         reasons = [joined("; ", dict.fromkeys(reasons))]
-    return Value(data, all_origins(operands), provenance, reasons[0] if reasons else "")
+    return Value(data, all_origins(operands), provenance, reasons[0] if reasons else NO_REASON)
 
 
 def all_origins(values: Iterable[Value[object]]) -> tuple[Origin, ...]:

@@ -49,7 +49,7 @@ def with_trailers(report: Report, messages: str, policy: Policy) -> Report:
         reason, trailer = trailers.decide_gap(gap, changes)
         if reason:
             message = f"{gap.cause} (accepted: {visible(report.hide(reason))})"
-            accepted[gap.notice] = gap.notice._replace(kind="compared", message=message)
+            accepted[gap.notice] = gap.notice._replace(kind="compared", text=message)
         gaps.append(replace(gap, trailer="" if reason else trailer, is_accepted=bool(reason)))
     # Several clusters can need one unreadable file.
     unaccepted = {gap.notice for gap in gaps if not gap.is_accepted}

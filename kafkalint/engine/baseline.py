@@ -15,7 +15,7 @@ import msgspec
 
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import joined, phrase
+from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.record import Record, replace
 from kafkalint.core.visible import visible_json
 from kafkalint.engine.expression.expression import reset_budget
@@ -65,7 +65,7 @@ class Baseline(Record):
         mandatory: The rules and groups whose findings cannot be accepted.
     """
 
-    source: str
+    source: Reason | str
     findings: tuple[Known, ...] = ()
     files: frozenset[str] = frozenset()
     directory: str = "."
@@ -176,7 +176,10 @@ class _Remaining:
 
 
 def mark_known(
-    report: Report, is_known: Callable[[Finding], bool], source: str, is_in_baseline: bool = False
+    report: Report,
+    is_known: Callable[[Finding], bool],
+    source: Reason | str,
+    is_in_baseline: bool = False,
 ) -> Report:
     """Return the report with known findings marked as old, labelled with `source`.
 

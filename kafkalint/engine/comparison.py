@@ -282,7 +282,7 @@ class Comparison:
         for kind, path, _, message in self.head.notices:
             former = self.changes.get(path) or path
             is_used = any(path in cluster.files for cluster in self.head.clusters)
-            is_used = is_used or NO_CLUSTER in message
+            is_used = is_used or NO_CLUSTER in str(message)
             if not path or ((kind, former) in old and (is_used or former not in inputs)):
                 continue
             is_broken = kind in ("unreadable", "bug") and posixpath.dirname(former) in directories

@@ -12,7 +12,7 @@ from kafkalint.core.enumerations import enumeration, is_plural, plural_of
 from kafkalint.core.environments import EnvironmentChoice, EnvironmentName, without_detection
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.sentences import joined_reasons
 from kafkalint.core.values import Origin, Value, absent, unknown
@@ -92,7 +92,7 @@ class _Outcome(NamedTuple):
     scope: ExpressionScope  # the subject's, with the values of the problem
     code: str = ""
     item: str = ""
-    reason: str = ""
+    reason: Reason = NO_REASON
     accepted: str | None = None  # why the configuration accepts it
     escalates: bool = True  # whether the escalations of its rule apply
     requirements: tuple[str, ...] = ()  # the ids of those that it violates
@@ -149,7 +149,7 @@ def evaluate(
             chosen = detected[cluster]
         else:
             chosen = environments.of_workflow(cluster) or Environment(
-                without_detection(environment_name), ""
+                without_detection(environment_name), NO_REASON
             )
         if is_auto:
             results.environments[id(cluster)] = chosen
@@ -179,7 +179,7 @@ def evaluate_transition(
     notices: list[Notice],
 ) -> list[Finding]:
     """Evaluate the rules for the kind of a transition. Crashes are added to `notices`."""
-    chosen = Environment(environment_name, "")
+    chosen = Environment(environment_name, NO_REASON)
     evaluator = _ClusterEvaluator(transition.head, chosen, notices, lambda *_: True)
     if applicable := [rule for rule in rules if rule.kind == transition.kind]:
         evaluator.evaluate_subject(transition, applicable)
@@ -192,7 +192,7 @@ def with_message(finding: Finding, notices: list[Notice]) -> Finding:
     message, fix, path = finding.problem.title, "", finding.locations[0].path
     short_fix = ""
     with crashes.contained(notices, f"writing the message of {finding.rule.id}", path):
-        message = finding.problem.render_message(finding.subjects, finding.defaults)
+        message = finding.problem.render_message(finding.subjects, str(finding.defaults))
         fix = finding.fix_template.render(finding.subjects).strip()
         short_fix = finding.fix_template.short(finding.subjects)
     return finding._replace(message=message, fix=fix, short_fix=short_fix)
@@ -389,17 +389,23 @@ class _ClusterEvaluator:
             return failure._replace(severity=minimum)
         return failure._replace(severity=max(severity, minimum))
 
-    def _replaced_default(self, entity: Entity, location: Origin) -> str:
+    def _replaced_default(self, entity: Entity, location: Origin) -> Reason:
         """Return why the value at a location may not be deployed, or "" if it is."""
         unread = None if isinstance(entity, Transition) else self._cluster.unread_values
-        return str(unread) if unread and location.path in unread.default_files else ""
+        return (
+            as_reason(str(unread))
+            if unread and location.path in unread.default_files
+            else NO_REASON
+        )
 
-    def _missing_proof(self, entity: Entity, problem: Problem, locations: Sequence[Origin]) -> str:
+    def _missing_proof(
+        self, entity: Entity, problem: Problem, locations: Sequence[Origin]
+    ) -> Reason:
         """Return why the files do not prove a problem and how to decide it; "" if they do."""
         if self._cluster.running is not None:
-            return ""
+            return NO_REASON
         if program := uncovered_program(entity):
-            return f"kafkalint has no data for {program}; use `kafkalint live`"
+            return as_reason(f"kafkalint has no data for {program}; use `kafkalint live`")
         unresolved = (
             UnreadInput(value.reason, "supply the value or use `kafkalint live`")
             for value in problem.values.values()
@@ -407,7 +413,7 @@ class _ClusterEvaluator:
         )
         overriding = filter(None, map(self._overridable.get, locations))
         unread = next(chain(unresolved, overriding, self._cluster.gaps.unread), None)
-        return str(unread or "")
+        return as_reason(str(unread or ""))
 
     @cached_property
     def _overridable(self) -> dict[Origin, UnreadInput]:
@@ -541,8 +547,8 @@ def _verdict(rule: Rule, scope: ExpressionScope) -> tuple[object, Sequence[Probl
     return False if result.problems else result.unknown or True, result.problems
 
 
-def _unknown_reason(result: object) -> str:
-    reason = result.reason if isinstance(result, Value) else ""
+def _unknown_reason(result: object) -> Reason:
+    reason = result.reason if isinstance(result, Value) else NO_REASON
     return reason or phrase("unknown.not-set")
 
 
@@ -571,13 +577,15 @@ def _first_failing(rule: Rule, variants: Sequence[_Subject]) -> _Subject:
     return variants[0]
 
 
-def _unproven_pass(rule: Rule, entity: Entity, cluster: Cluster) -> str:
+def _unproven_pass(rule: Rule, entity: Entity, cluster: Cluster) -> Reason:
     """Return why finding no problem in this part of a cluster proves nothing, or ""."""
     if cluster.running is None:
-        return str(cluster.unread_values or "") if cluster.gaps.unread else ""
+        return as_reason(str(cluster.unread_values or "")) if cluster.gaps.unread else NO_REASON
     if isinstance(entity, Topic) and entity.kind == "internal" and entity.placement.is_absent:
         return entity.cluster.gaps.unknown_topics_reason  # It may exist, with other settings.
-    return entity.partial if isinstance(entity, Node) and rule.group in _SETTINGS_GROUPS else ""
+    return (
+        entity.partial if isinstance(entity, Node) and rule.group in _SETTINGS_GROUPS else NO_REASON
+    )
 
 
 def _evidence(problem: Problem) -> Evidence:

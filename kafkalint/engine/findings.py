@@ -14,7 +14,7 @@ from kafkalint.core import shell_words
 from kafkalint.core.comparison import History
 from kafkalint.core.environments import EnvironmentChoice, EnvironmentName, without_detection
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.problems import Effect
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import HIDDEN, Origin
@@ -64,7 +64,7 @@ class Solution(NamedTuple):
     manual: tuple[str, ...] = ()
     effects: tuple[Finding, ...] = ()
     warning: str = ""
-    objection: str = ""
+    objection: Reason = NO_REASON
     obstacle: Finding | None = None
     is_marked_unsafe: bool = False
     changes_retention: bool = False
@@ -86,7 +86,7 @@ class Solution(NamedTuple):
         """The names of the effects that delete data."""
         return {change.name for change in self.effects if change.effect is Effect.DELETES_DATA}
 
-    def effect_lines(self) -> list[str]:
+    def effect_lines(self) -> list[Reason]:
         """Return a line for each effect: its class and its message."""
         return [
             phrase(
@@ -174,8 +174,10 @@ class Finding(NamedTuple):
     code: str = ""  # of the check's `Problem`; "" for a rule with `require`
     item: str = ""  # of the check's `Problem`
     short_fix: str = ""  # the fix in one line, for reports that omit the steps
-    assignment: str = ""  # the change that `short_fix` shows, in the syntax of the file
-    defaults: str = ""  # the source of the defaults that decided it, as the message shows it
+    assignment: Reason = NO_REASON  # the change that `short_fix` shows, in the syntax of the file
+    defaults: Reason = (
+        NO_REASON  # the source of the defaults that decided it, as the message shows it
+    )
     language: str = "en"  # of the message and the fix
     outcome: str = ""  # an effect in a few words: "deletes topic orders"
     environment: Environment | None = None  # in which an effect was evaluated: that of the base
@@ -334,7 +336,7 @@ class Undecided(NamedTuple):
     rule: Rule
     cluster: Cluster
     subject: str
-    reason: str
+    reason: Reason
     locations: tuple[Origin, ...]
 
 
@@ -350,7 +352,7 @@ class Environment(NamedTuple):
     """The environment of a cluster and the reason for it."""
 
     name: EnvironmentName
-    reason: str
+    reason: Reason
     origin: Origin | None = None
     is_assumed: bool = False  # detected rather than chosen by the user
     is_compose_default: bool = False  # assumed for Compose that has no evidence of its own
@@ -432,7 +434,7 @@ class Report(Record):
     is_fleet: bool = False  # of all configured running clusters: each is a row of the matrix
     unread: tuple[UnreadCluster, ...] = ()
     histories: Mapping[Cluster, History] = field(default_factory=dict)
-    known_from: str = ""  # why findings are not new: "accepted in baseline.json"
+    known_from: Reason = NO_REASON  # why findings are not new: "accepted in baseline.json"
     hide: Callable[[str], str] = str  # redacts text that a reporter computes
     hide_line: Callable[[str, str], str] = lambda path, line: line  # the same for a line of a file
     hide_prose: Callable[[str], str] = str  # the same for text that a person wrote
@@ -453,7 +455,7 @@ class Report(Record):
         """Return the environment of a cluster of the report."""
         if detected := self.environments.get(id(cluster)):
             return detected
-        return Environment(without_detection(self.environment), self.chosen_by)
+        return Environment(without_detection(self.environment), as_reason(self.chosen_by))
 
     def checklist_of(self, cluster: Cluster) -> Checklist:
         """Return the status of each readiness requirement for a cluster of the report."""

@@ -15,12 +15,12 @@ from kafkalint.checks.authorization import lacks_working_authorizer
 from kafkalint.checks.monitoring.alerts import working_alerts
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Undecided, Value, all_of, any_of, derive, negate
 from kafkalint.engine.readiness_hints import general_hint, with_specific_hints
 from kafkalint.engine.requirements import Assessment, Checklist, EvidenceValue, Status
 from kafkalint.engine.violations import Violations, is_provided, lacks_brokers
-from kafkalint.knowledge.platforms import UndocumentedDefault
+from kafkalint.knowledge.platforms import is_undocumented_default
 from kafkalint.model import Cluster, Listener, Topic, platform_of
 from kafkalint.model.facts import authorization, nodes
 from kafkalint.model.facts.authentication import must_authenticate, requires_authentication
@@ -200,8 +200,7 @@ def _topics(cluster: Cluster) -> list[Topic]:
         topic
         for shared in (*used_topics(cluster), *mirrored_topics(cluster))
         for topic in (shared, *broker_variants(shared))
-        if topic.kind != "internal"
-        or not isinstance(replication_factor(topic).reason, UndocumentedDefault)
+        if topic.kind != "internal" or not is_undocumented_default(replication_factor(topic).reason)
     ]
 
 
@@ -343,7 +342,7 @@ def _need(values: Iterable[Value[Any]]) -> None:
         value.need()
 
 
-def _signal_names(signals: Iterable[str]) -> tuple[str, ...]:
+def _signal_names(signals: Iterable[str]) -> tuple[Reason, ...]:
     return tuple(phrase(f"signal.{signal.replace(' ', '-')}") for signal in signals)
 
 
@@ -351,7 +350,7 @@ def _met(evidence: str, **values: EvidenceValue) -> Assessment:
     return Assessment(Status.MET, evidence, values)
 
 
-def _unresolved(cluster: Cluster, reason: str) -> Assessment:
+def _unresolved(cluster: Cluster, reason: Reason) -> Assessment:
     if outputs := cluster.source.outputs:
         commands = {"state": outputs.state_command, "live": outputs.live_command}
         return _unknown(

@@ -9,7 +9,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from kafkalint.core import render_commands
-from kafkalint.core.missing_inputs import InputKind, MissingInput, inputs_of
+from kafkalint.core.missing_inputs import InputKind, MissingInput
+from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import is_piped
 from kafkalint.engine.requirements import Assessment, Checklist
@@ -60,7 +61,8 @@ def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) 
 
 
 def _missing_inputs(assessment: Assessment) -> tuple[MissingInput, ...]:
-    return inputs_of(assessment.values.get("reason"))
+    reason = assessment.values.get("reason")
+    return reason.inputs if isinstance(reason, Reason) else ()
 
 
 def _is_container_task(cluster: Cluster) -> bool:

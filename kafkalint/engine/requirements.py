@@ -9,9 +9,10 @@ from functools import cache
 from typing import Any
 
 from kafkalint.core.package_data import read_data
+from kafkalint.core.phrases import Reason
 from kafkalint.engine import rule_file
 
-EvidenceValue = int | str | tuple[str, ...]
+EvidenceValue = int | str | Reason | tuple[str | Reason, ...]
 
 GUIDE = "guide"
 """The selector for the violations of all requirements."""

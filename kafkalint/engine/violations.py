@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cache
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Value
 from kafkalint.engine import requirements
 from kafkalint.engine.expression.expression import Expression, reset_budget
@@ -29,9 +29,9 @@ class Violations:
     """
 
     certain: tuple[str, ...] = ()
-    possible: Mapping[str, str] = field(default_factory=dict)
+    possible: Mapping[str, Reason] = field(default_factory=dict)
 
-    def unproven(self, reason: str) -> Violations:
+    def unproven(self, reason: Reason) -> Violations:
         """Return the same violations for a failure that the inputs do not prove."""
         return Violations(possible=dict.fromkeys((*self.certain, *self.possible), reason))
 
@@ -62,7 +62,7 @@ def of_failure(rule_id: str, code: str, scope: ExpressionScope) -> Violations:
 def combine(failures: Iterable[Violations]) -> Violations:
     """Return the violations of several failures, with the first reason for each possible one."""
     certain: set[str] = set()
-    possible: dict[str, str] = {}
+    possible: dict[str, Reason] = {}
     for failure in failures:
         certain.update(failure.certain)
         for name, reason in failure.possible.items():

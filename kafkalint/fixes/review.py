@@ -8,7 +8,7 @@ from functools import cache
 
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.problems import Effect
 from kafkalint.engine import catalogue, effects, evaluation, requirements
 from kafkalint.engine.comparison import Comparison
@@ -86,7 +86,9 @@ class Reviewer:
             return Severity.MEDIUM if rule.id in fixed_rules else threshold
 
         audited = next((other for other in self.report.clusters if other.id == base.id), None)
-        chosen = self.report.environment_of(audited) if audited else Environment("production", "")
+        chosen = (
+            self.report.environment_of(audited) if audited else Environment("production", NO_REASON)
+        )
         environment = chosen.name
         rules = [
             rule
@@ -154,7 +156,7 @@ def _identity(finding: Finding) -> tuple[object, ...]:
     return finding.rule.id, finding.problem_key, finding.severity, finding.marks
 
 
-def guesses(finding: Finding, wanted: Iterable[Change]) -> Iterator[str]:
+def guesses(finding: Finding, wanted: Iterable[Change]) -> Iterator[Reason]:
     """Yield an objection for each change that assumes something that the files do not show."""
     cluster = finding.source_cluster
     is_repair = finding.impact == "broken" and finding.subjects[0]["environment"] != "production"

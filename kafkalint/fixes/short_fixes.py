@@ -9,7 +9,7 @@ import posixpath
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from kafkalint.core.phrases import joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import overriding_input
 from kafkalint.core.values import HIDDEN, Origin, Value
@@ -39,7 +39,7 @@ _ARGUMENT_STYLES = {"cloudformation": "PascalCase", "pulumi": "camelCase"}
 class _Assignment:
     """A key with its new value; `location` is another file, or the field to add it to."""
 
-    text: str
+    text: Reason
     location: str = ""
 
 
@@ -50,16 +50,16 @@ class Speller:
         self._texts = texts
         self._sources: dict[str, SourceText] = {}
 
-    def assignment(self, finding: Finding) -> str:
+    def assignment(self, finding: Finding) -> Reason:
         """Return the unredacted change, such as "KAFKA_NUM_PARTITIONS: 3", or ""."""
         wanted = _distinct_changes(finding)
         spelled = [self._spell(change, finding) for change in wanted]
         assignments = [assignment for assignment in spelled if assignment is not None]
         if not assignments or len(assignments) < len(wanted):
-            return ""
+            return NO_REASON
         locations = {assignment.location for assignment in assignments}
         if len(locations) > 1:
-            return ""
+            return NO_REASON
         text = joined(", ", dict.fromkeys(assignment.text for assignment in assignments))
         if location := locations.pop():
             return phrase("fix.assignment-in", assignment=text, location=location)
@@ -111,20 +111,20 @@ class Speller:
     def _added_setting(self, owner: Process | Topic, key: str, new: str) -> _Assignment | None:
         """Spell a setting as the platform expects it."""
         if isinstance(owner, Topic):
-            return None if key == REPLICAS else _Assignment(f"{key}={new}")
+            return None if key == REPLICAS else _Assignment(as_reason(f"{key}={new}"))
         if not isinstance(owner, Node):
-            return _Assignment(f"{key}={new}")
+            return _Assignment(as_reason(f"{key}={new}"))
         syntax = settings_syntax([key], owner.cluster, owner)
         name = syntax.names[key]
         field = syntax.field
         if syntax.form == OVERRIDE or owner.cluster.module:
-            return _Assignment(syntax.line(key, new), field)
+            return _Assignment(as_reason(syntax.line(key, new)), field)
         if field == "environment":
             return _Assignment(_like(self._variable_style(owner), name, new))
         if syntax.form.startswith("{key}: "):
             style = _YAML_ENTRY._replace(name=key)
             return _Assignment(_like(style, name, new), field)
-        return _Assignment(f"{name}={new}", field)
+        return _Assignment(as_reason(f"{name}={new}"), field)
 
     def _variable_style(self, node: Node) -> WrittenEntry:
         for variable in node.container.variables if node.container else ():
@@ -253,21 +253,23 @@ def _letters(name: str) -> str:
     return "".join(filter(str.isalnum, name)).lower()
 
 
-def _like(entry: WrittenEntry, name: str, value: str) -> str:
+def _like(entry: WrittenEntry, name: str, value: str) -> Reason:
     """Return an assignment in the style of an entry, without its alignment."""
-    return " ".join(next(entry._replace(around="").like(name, value)).split())
+    return as_reason(" ".join(next(entry._replace(around="").like(name, value)).split()))
 
 
 def _added_argument(name: str, new: str, cluster: Cluster) -> _Assignment | None:
     tags = platform_tags(cluster)
     for tool, style in _ARGUMENT_STYLES.items():
         if tool in tags:
-            return _Assignment(f"{'.'.join(argument_edits.path_like(style, [name]))}: {new}")
+            return _Assignment(
+                as_reason(f"{'.'.join(argument_edits.path_like(style, [name]))}: {new}")
+            )
     if "terraform" not in tags:
         return None
     return _Assignment(_terraform_argument(name, new))
 
 
-def _terraform_argument(name: str, value: str) -> str:
+def _terraform_argument(name: str, value: str) -> Reason:
     literal = value if LITERAL.fullmatch(value) else f'"{value}"'
-    return f"{name} = {literal}"
+    return as_reason(f"{name} = {literal}")

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError, KafkalintError
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import is_piped
 from kafkalint.engine.findings import Edit, Finding, Report, Solution
 from kafkalint.engine.problem_type import Severity
@@ -322,7 +322,7 @@ class EditProver:
     def review(self, finding: Finding) -> Solution:
         """Return the effects and the warning of a finding's edits, or the objection to them."""
         if finding.identity not in self.batches:
-            return Solution(objection=next(guesses(finding, self.edits_for(finding)), ""))
+            return Solution(objection=next(guesses(finding, self.edits_for(finding)), NO_REASON))
         batch = self._review_batch([finding, *self.batches[finding.identity]])
         review = batch.solution
         if review.objection:

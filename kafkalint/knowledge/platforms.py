@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core import package_data
 from kafkalint.core.missing_inputs import because
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, as_reason, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.knowledge import versions
@@ -22,10 +22,6 @@ _NOTHING: Mapping[str, Any] = MappingProxyType({})
 
 ENCODED = "server_properties"
 """The key that stands for a whole configuration of MSK in Base64."""
-
-
-class UndocumentedDefault(str):
-    """The reason for a value that the platform chooses by itself without documenting it."""
 
 
 class Platform(NamedTuple):
@@ -173,7 +169,7 @@ def settings(
     values = {key: _default(known, key, text, *origins) for key, text in known.defaults.items()}
     for key, text in known.tiered.items():
         if is_tiered.is_unknown:
-            reason = f"{known.title}'s default of {key} depends on tiered storage"
+            reason = phrase("default.by-tiering", platform=known.title, key=key)
             values[key] = unknown(because(reason, is_tiered.reason), *origins)
         elif is_tiered.or_else(False):
             values[key] = _default(known, key, text, *origins)
@@ -186,9 +182,27 @@ def settings(
 def fixed_settings(known: Platform, *origins: Origin) -> dict[str, Value[str]]:
     """Return the platform's settings that cannot be overridden."""
     return {
-        key: Value(text, origins, Provenance.PLATFORM, f"{known.title} does not allow changing it")
+        key: Value(
+            text,
+            origins,
+            Provenance.PLATFORM,
+            as_reason(f"{known.title} does not allow changing it"),
+        )
         for key, text in known.fixed.items()
     }
+
+
+def is_undocumented_default(reason: Reason) -> bool:
+    """Return whether a value is unknown because the platform does not document its choice."""
+    return reason.key == "default.undocumented"
+
+
+def is_unknown_default(reason: Reason, key: str) -> bool:
+    """Return whether the setting `key` is unknown because the platform's default for it is."""
+    for part in reason.walk():
+        if part.key in ("default.by-tiering", "default.by-zones", "default.undocumented"):
+            return part.value("key") == key
+    return False
 
 
 def _default(known: Platform, key: str, text: str, *origins: Origin) -> Value[str]:
@@ -203,13 +217,12 @@ def _by_zones(
     *origins: Origin,
 ) -> Value[str]:
     if not zones.is_known:
-        reason = f"{known.title}'s default of {key} depends on the number of zones"
+        reason = phrase("default.by-zones", platform=known.title, key=key)
         return unknown(because(reason, zones.reason or phrase("unknown.not-set")), *origins)
     text = by_number.get(str(zones.data))
     if text is None:
-        where = "zone" if zones.data == 1 else "zones"
-        reason = f"{known.title} documents no default of {key} for {zones.data} {where}"
-        return unknown(UndocumentedDefault(reason), *origins)
+        reason = phrase("default.undocumented", platform=known.title, key=key, count=zones.data)
+        return unknown(reason, *origins)
     reason = defaults_to(known.title, f"{key}={text} over {zones.data} zones")
     places = tuple(dict.fromkeys((*origins, *zones.origins)))
     return Value(text, places, Provenance.PLATFORM, reason)

@@ -10,6 +10,7 @@ from collections.abc import Container as Keys
 from copy import copy
 from typing import NamedTuple, Self
 
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
@@ -47,7 +48,7 @@ _INSTANCE_KEY = regex(r'\[(?:"[^"]*"|[^\[\]]*)\]')
 _FLOW = regex(r"(?P<source>.+)->(?P<target>.+)\.enabled")
 
 TOPIC_ATTRIBUTES = ("partitions", "replicas", "settings")
-HOST_BROKER_REASON = "Kafka runs on the machine itself, beside these containers"
+HOST_BROKER_REASON = as_reason("Kafka runs on the machine itself, beside these containers")
 
 
 class Part(Entity):
@@ -107,7 +108,7 @@ class Node(Part):
 
     software: Software = "kafka"
     settings: dict[str, Value[str]] = field(default_factory=dict)
-    partial: str = ""
+    partial: Reason = NO_REASON
     open_keys: Keys[str] | None = None
     unread: tuple[UnreadInput, ...] = ()  # each makes all its defaults unknown
     supplied: frozenset[str] = frozenset()  # keys that a platform sets, possibly to unknown values
@@ -128,7 +129,7 @@ class Node(Part):
     settings_anchor: Origin | None = None  # where a missing setting would be added
     jvm_options: tuple[Value[str], ...] = ()  # KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS…
     has_all_jvm_options: bool = False  # its systemd unit sets no other options
-    unknown_jvm_options_reason: str = ""  # why its container may pass other options
+    unknown_jvm_options_reason: Reason = NO_REASON  # why its container may pass other options
     allowed_metrics: Value[tuple[str, ...]] = absent()  # the patterns of its metrics reporter
     certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)  # by setting
     jaas: Value[str] = absent()  # the JAAS file
@@ -253,7 +254,7 @@ class ConsumerGroup(Part):
     written: dict[str, Value[int]] = field(default_factory=dict)
     near_start: dict[str, Value[int]] = field(default_factory=dict)
     growing: Value[bool] = absent()
-    partial: str = ""
+    partial: Reason = NO_REASON
 
 
 class Member(Part):
@@ -329,7 +330,7 @@ class Running(Record):
     authorizer: Value[bool] = absent()
     features: dict[str, Feature] = field(default_factory=dict)
     has_quorum: bool = False
-    quorum_error: str = ""
+    quorum_error: Reason = NO_REASON
     active_controller: int | None = None
     unreachable: frozenset[int] = frozenset()
     has_controller: Value[bool] = absent()
@@ -337,7 +338,7 @@ class Running(Record):
     is_metadata_stale: bool = False
     moving: Value[int] = absent()
     unresponsive: dict[int, BrokerStatus] = field(default_factory=dict)
-    unknown_groups_reason: str = ""
+    unknown_groups_reason: Reason = NO_REASON
     failures: frozenset[str] = frozenset()
     members: tuple[Member, ...] = ()
     endpoints: tuple[Endpoint, ...] = ()
@@ -395,7 +396,7 @@ class Alert(Observer):
     reported_as: Value[str] = absent()  # the exporter's name for the metric, if different
     namespace: Value[str] = absent()
     dimensions: dict[str, Value[str]] = field(default_factory=dict)
-    unknown_dimensions_reason: str = ""  # why there may be others
+    unknown_dimensions_reason: Reason = NO_REASON  # why there may be others
     expression: Value[str] = absent()
     functions: tuple[str, ...] = ()
     statistic: Value[str] = absent()  # "Maximum", "Average", "Sum"…
@@ -412,7 +413,9 @@ class Alert(Observer):
     labels: dict[str, str] = field(default_factory=dict)  # of the rule, which route it
     is_combined: bool = False  # one of several metrics that decide together
     is_shared: bool = False  # it watches several clusters
-    unknown_cluster_reason: str = ""  # why it may watch another cluster instead of this one
+    unknown_cluster_reason: Reason = (
+        NO_REASON  # why it may watch another cluster instead of this one
+    )
     part_of: str = ""  # the composite alarm that includes it and acts for it
 
 
@@ -550,13 +553,15 @@ class Topic(Part):
     partitions: Value[int] = absent()
     replicas: Value[int] = absent()  # as declared; -1 means the default
     settings: dict[str, Value[str]] = field(default_factory=dict)
-    partial: str = ""  # why other keys may be set as well
+    partial: Reason = NO_REASON  # why other keys may be set as well
     kind: TopicKind = "declared"
     placement: Value[tuple[Partition, ...]] = absent()  # live clusters only
     newest: Value[float] = absent()  # the latest timestamp of its records, in seconds since 1970
     defaults: Mapping[str, Value[str]] | None = None  # reported by a live broker for unset keys
     provisioned: Provisioned | None = None
-    unnamed: str = ""  # why its name is not known; `name` is then what its source calls it
+    unnamed: Reason = (
+        NO_REASON  # why its name is not known; `name` is then what its source calls it
+    )
     manager: str = ""  # a key of schemas/data/changes/topic-managers.json; "" if it is only created
     declared_as: str = ""  # the resource by which its manager identifies it
     unapplied: tuple[str, ...] = ()  # which of TOPIC_ATTRIBUTES its manager does not update
@@ -575,7 +580,7 @@ class RelatedService(Part):
     container: Container | None = None
     host_setup: HostSetup = field(default_factory=HostSetup)
     certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)
-    partial: str = ""  # why it may have settings that are not in these files
+    partial: Reason = NO_REASON  # why it may have settings that are not in these files
     bootstrap_service: BootstrapService | None = None
     group_peers: dict[str, Value[str]] = field(default_factory=dict)
     """Other Connect clusters that are deployed with it and have its group.id, with that ID."""
@@ -675,10 +680,10 @@ class Configured(FieldGroup):
 class Gaps(FieldGroup):
     """Why a cluster may have more than was read. An empty reason means that a list is complete."""
 
-    unknown_nodes_reason: str = ""
+    unknown_nodes_reason: Reason = NO_REASON
     has_all_brokers: bool = False  # the nodes that may be missing are known not to be brokers
-    unknown_topics_reason: str = ""  # of a running cluster; files never list all topics
-    unknown_acls_reason: str = "these files show no ACLs"
+    unknown_topics_reason: Reason = NO_REASON  # of a running cluster; files never list all topics
+    unknown_acls_reason: Reason = as_reason("these files show no ACLs")
     unread: tuple[UnreadInput, ...] = ()  # what can override any of its values
 
 
@@ -686,7 +691,7 @@ class Monitoring(FieldGroup):
     """The alerts and Prometheus targets that watch a cluster."""
 
     alerts: tuple[Alert, ...] = ()
-    unknown_alerts_reason: str = "these files define no alerts"  # "" if these are all
+    unknown_alerts_reason: Reason = as_reason("these files define no alerts")  # "" if these are all
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     prometheus_servers: tuple[MonitoringResource, ...] = ()
 

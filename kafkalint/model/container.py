@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.record import Record, field
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.kinds import MountKind
@@ -86,7 +87,7 @@ class Container(Record):
     image: Image | None  # the base image if `is_built`
     is_built: bool = False
     emptied: tuple[Value[str], ...] = ()  # directories that its command empties before each start
-    partial: str = ""  # why other options may be set as well
+    partial: Reason = NO_REASON  # why other options may be set as well
     variables: tuple[Variable, ...] = ()
     mounts: tuple[Mount, ...] = ()
     ports: tuple[Port, ...] = ()

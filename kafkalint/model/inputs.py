@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import IntEnum
 
+from kafkalint.core.phrases import Reason
 from kafkalint.core.values import Value, unknown
 
 _IDENTITY = ("process.roles",)
@@ -73,7 +74,7 @@ class UnreadInput:
         default_files: The files of a cluster that only hold defaults for it, such as a chart.
     """
 
-    reason: str
+    reason: Reason
     hint: str = "use `kafkalint live`"
     keys: frozenset[str] | None = None
     edited: frozenset[str] = frozenset()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.record import Record, field
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.entity import Entity
@@ -112,7 +113,7 @@ class Managed(Record):
     """The same for each rule separately, with the origins of both ports."""
     grants: tuple[Grant, ...] = ()
     credentials: tuple[Credential, ...] = ()
-    unknown_credentials_reason: str = ""  # why there may be more; "" where all are here
+    unknown_credentials_reason: Reason = NO_REASON  # why there may be more; "" where all are here
     connectors: tuple[Connector, ...] = ()
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from kafkalint.core.phrases import Reason
 from kafkalint.core.values import Value
 
 
@@ -97,7 +98,7 @@ class Metrics(NamedTuple):
     under_min_isr: Value[int]
     under_replicated: Value[int]
     disk_used_percent: dict[int, int]
-    incomplete: dict[str, str]
+    incomplete: dict[str, Reason]
 
     @property
     def is_degraded(self) -> bool:

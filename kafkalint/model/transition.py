@@ -7,6 +7,7 @@ from dataclasses import fields, is_dataclass
 from typing import Any
 
 from kafkalint.core.comparison import pair_by_key
+from kafkalint.core.phrases import Reason
 from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.model.cluster import Cluster, Configured, Source, Topic
@@ -140,6 +141,8 @@ def _members(item: Any) -> Mapping[Any, object] | None:
     match item:
         case Origin() | Span():
             return {}
+        case Reason():
+            return None
         case Value():
             return {item.provenance: item.reason if item.is_unknown else item.data}
         case tree_node.Scalar():

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 from kafkalint.core import render_commands as commands
 from kafkalint.core.notices import Notice, hint
-from kafkalint.core.phrases import joined, phrase
+from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import PIPED
 from kafkalint.readers.cloud import outputs
@@ -101,7 +101,7 @@ class _Output:
         path: The pattern of its paths, if other files may have the same content.
     """
 
-    explanation: str
+    explanation: Reason
     matches: Callable[[bytes], bool]
     command: str
     path: str = ""
@@ -222,5 +222,5 @@ def _stack_outputs_hint(path: str, tool: str) -> Notice:
     return _with_command(path, explanation, commands.pipeline(outputs.STATE_COMMANDS[tool]))
 
 
-def _with_command(path: str, explanation: str, pipeline: str) -> Notice:
+def _with_command(path: str, explanation: Reason, pipeline: str) -> Notice:
     return hint(joined(" ", [explanation, f"`{pipeline}`"]), path)

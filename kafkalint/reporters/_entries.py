@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.regex import regex
 from kafkalint.engine.findings import Finding, Solution, combined_solution
 from kafkalint.engine.ordering import has_external_listener
@@ -93,7 +94,10 @@ def _worst_first(finding: Finding) -> tuple[int, bool, float]:
 
 
 def _needs_other_edit(finding: Finding, earlier: Finding) -> bool:
-    if finding.cluster is not earlier.cluster or finding.assignment in ("", earlier.assignment):
+    if finding.cluster is not earlier.cluster or finding.assignment in (
+        NO_REASON,
+        earlier.assignment,
+    ):
         return False
     return _topic_kinds(finding) != _topic_kinds(earlier)
 
@@ -111,7 +115,7 @@ def distinct_fixes(findings: Sequence[Finding]) -> list[str]:
             subjects_by_fix.setdefault(finding.short_fix, []).append(finding.subject)
     texts = [lead.fix]
     texts += [f"{fix} ({listed(subjects)})" for fix, subjects in subjects_by_fix.items()]
-    if lead.assignment and not lead.solution.edits and lead.assignment not in lead.fix:
+    if lead.assignment and not lead.solution.edits and str(lead.assignment) not in lead.fix:
         texts.insert(0, lead.short_fix)  # Only this has the user's own key.
     return [text for text in texts if text.strip()]
 

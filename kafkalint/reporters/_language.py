@@ -14,9 +14,8 @@ from typing import Any
 
 import yaml
 
-from kafkalint.core.missing_inputs import Reason
 from kafkalint.core.package_data import read_data
-from kafkalint.core.phrases import Joined, Phrase, render
+from kafkalint.core.phrases import Reason, render
 from kafkalint.engine.findings import Finding, Report
 
 LANGUAGES = ("en", "ko")
@@ -49,19 +48,12 @@ def current() -> str:
 
 def say(key: str, /, **values: object) -> str:
     """Return a text of `phrases.yaml` in the report language. Raises KeyError."""
-    localized_values = {
-        name: localize(value) if isinstance(value, str) else value for name, value in values.items()
-    }
-    return render(key, localized_values, _active)
+    return render(key, values, _active)
 
 
-def localize(text: str, /, **values: object) -> str:
-    """Translate a `Phrase`, with `values` instead of its own. Other text is returned unchanged."""
-    while isinstance(text, Reason):
-        text = text.text
-    if isinstance(text, Joined):
-        return text.separator.join(map(localize, text.parts))
-    return say(text.key, **{**text.values, **values}) if isinstance(text, Phrase) else text
+def localize(text: Reason | str) -> str:
+    """Return the text of a reason in the report language. A string is returned unchanged."""
+    return text.render(_active) if isinstance(text, Reason) else text
 
 
 def environment_name(name: str) -> str:

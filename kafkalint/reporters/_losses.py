@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import all_of
 from kafkalint.core.visible import visible
 from kafkalint.engine.requirements import Status
@@ -108,7 +108,7 @@ def by_failure(cluster: Cluster) -> Iterator[tuple[str, list[tuple[Status, str]]
 
 
 def _effects(group: Iterable[Outcome]) -> Iterator[tuple[Status, str]]:
-    subjects: dict[tuple[Status, str], list[str]] = {}
+    subjects: dict[tuple[Status, str], list[Reason]] = {}
     for outcome in group:
         subjects.setdefault(_effect(outcome), []).append(outcome.subject)
     for status, text in sorted(subjects, key=lambda effect: _ORDER.index(effect[0])):
@@ -119,18 +119,22 @@ def _effects(group: Iterable[Outcome]) -> Iterator[tuple[Status, str]]:
         )
 
 
-def _join_subjects(subjects: list[str]) -> str:
+def _join_subjects(subjects: list[Reason]) -> str:
     """Join subject names, merging their "topic" prefixes: "topics a, b, c"."""
-    names = [subject.removeprefix("topic ") for subject in subjects]
-    if len(names) > 1 and all(subject.startswith("topic ") for subject in subjects):
+    names = [_topic_name(subject) for subject in subjects]
+    if len(names) > 1 and all(names):
         if not names[0].startswith("topics "):
             return say("subject.topics", names=listed(names, 3))
         return listed(names, 3)
     shown = [
-        name if subject.startswith("topic topics ") else subject
+        name if name.startswith("topics ") else localize(subject)
         for name, subject in zip(names, subjects, strict=True)
     ]
-    return listed([*map(localize, shown)], 3)
+    return listed(shown, 3)
+
+
+def _topic_name(subject: Reason) -> str:
+    return str(subject.value("name")) if subject.key == "subject.topic" else ""
 
 
 def _effect(outcome: Outcome) -> tuple[Status, str]:

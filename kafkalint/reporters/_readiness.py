@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from string import Formatter
 from typing import Any
 
+from kafkalint.core.phrases import Reason
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Environment, Finding, Report
@@ -61,7 +62,7 @@ class _EvidenceFormatter(Formatter):
             return listed(map(localize, value), 2)
         if format_spec:
             return say(f"count.{format_spec}", count=value)
-        return localize(value) if isinstance(value, str) else str(value)
+        return localize(value) if isinstance(value, Reason) else str(value)
 
 
 def all_requirements() -> list[Requirement]:
@@ -209,7 +210,7 @@ def member_counts(cluster: Cluster) -> list[str]:
 
 def environment_reason(environment: Environment) -> str:
     """Return why kafkalint or the configuration chose the environment; "" if the user did."""
-    if environment.reason in ("default", "--env", "KAFKALINT_ENV"):
+    if str(environment.reason) in ("default", "--env", "KAFKALINT_ENV"):
         return ""
     return say(
         "detection.assumed-for" if environment.is_assumed else "detection.checked-for",

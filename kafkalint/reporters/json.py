@@ -105,7 +105,7 @@ def _environment(chosen: Environment) -> dict[str, Any]:
     """Return the environment fields, with the reason only if it was inferred."""
     if not chosen.is_assumed:
         return {"environment": chosen.name}
-    return {"environment": chosen.name, "environment_reason": chosen.reason}
+    return {"environment": chosen.name, "environment_reason": str(chosen.reason)}
 
 
 def _derived_fields(cluster: Cluster, report: Report) -> dict[str, Any]:
@@ -204,7 +204,7 @@ def _finding(finding: Finding) -> dict[str, Any]:
 def review_as_dict(solution: Solution) -> dict[str, Any]:
     """Return what a program must know before it applies the edits, or why there are none."""
     if not solution.edits:
-        return {"no_edit_reason": solution.objection} if solution.objection else {}
+        return {"no_edit_reason": str(solution.objection)} if solution.objection else {}
     effects = [
         {"effect": str(change.effect), "possible": change.is_possible, "message": change.message}
         for change in solution.effects
@@ -239,7 +239,7 @@ def _undecided(undecided: Undecided) -> dict[str, Any]:
         "rule": undecided.rule.id,
         "cluster": undecided.cluster.id,
         "subject": undecided.subject,
-        "reason": undecided.reason,
+        "reason": str(undecided.reason),
         "locations": _locations(undecided.locations),
     }
 

@@ -65,7 +65,7 @@ def _suite(report: Report, cluster: Cluster, name: str, style: Style) -> Element
             lines = "\n".join(["", *map(_line, active), *_changes.acceptance_lines(report, active)])
             _test(suite, rule, "failure", active[0].message, lines, active[0].severity.word)
         elif findings[rule]:
-            reasons = {finding.suppressed or report.known_from for finding in findings[rule]}
+            reasons = {finding.suppressed or str(report.known_from) for finding in findings[rule]}
             _test(suite, rule, "skipped", "; ".join(sorted(reasons)))
         elif rule in open_rules:
             _test(suite, rule, "skipped", f"unknown: {open_rules[rule]}")

@@ -11,6 +11,7 @@ from operator import itemgetter
 from typing import Any
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason
 from kafkalint.core.record import Record, replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
@@ -64,7 +65,7 @@ CLASS = regex(r"(?:[a-z]\w*\.)+[A-Z]\w*;?")
 _PATH = regex(r"\.{0,2}(?:/[a-z\d_.-]+)+/?")
 _NAME_AND_VALUE = regex(r"([\w.-]++)[\s:=]+(.+)")
 _ENCODED = regex(r"[A-Za-z0-9+/]{40,}")
-_LEAVES = frozenset({str, bool, int, type(None), Origin})
+_LEAVES = frozenset({str, bool, int, type(None), Origin, Reason})
 """Common field types that need no search for sensitive values."""
 
 
@@ -191,9 +192,12 @@ class Redaction:
         """Redact and truncate a message, which may quote a very long command."""
         if len(text) > _LONGEST:
             text = self._url_passwords.sub(HIDDEN, self._without_secrets(text))[:_LONGEST] + "…"
-        shown = self.text(text)
-        # A phrase stays translatable only if its values need no redaction.
-        return text if shown == text else str(shown)
+        return self.text(text)
+
+    def _evidence(self, text: Reason | str) -> Reason | str:
+        if isinstance(text, Reason):
+            return text.sanitized(self._sentence)
+        return self._sentence(text)
 
     def line(self, path: str, text: str) -> str:
         """Redact an original or edited line of the file `path`."""
@@ -272,7 +276,7 @@ class Redaction:
             subject=self._sentence(finding.subject),
             message=self._sentence(finding.message),
             fix=self._sentence(_COMMAND.sub(self._whole_command, finding.fix)),
-            assignment=finding.assignment and self._sentence(finding.assignment),
+            assignment=finding.assignment and finding.assignment.sanitized(self._sentence),
             short_fix=self._sentence(finding.short_fix),
             suppressed=finding.suppressed and self._sentence(finding.suppressed),
             item=self._sentence(finding.item),
@@ -290,16 +294,16 @@ class Redaction:
         values = dict(assessment.values)
         for name, value in values.items():
             if isinstance(value, tuple):
-                values[name] = tuple(map(self._sentence, value))
-            elif isinstance(value, str):
-                values[name] = self._sentence(value)
+                values[name] = tuple(map(self._evidence, value))
+            elif isinstance(value, str | Reason):
+                values[name] = self._evidence(value)
         return replace(assessment, values=values)
 
     def _undecided(self, undecided: Undecided) -> Undecided:
         return undecided._replace(
             locations=self._places(undecided.locations),
             subject=self._sentence(undecided.subject),
-            reason=self._sentence(undecided.reason),
+            reason=undecided.reason.sanitized(self._sentence),
         )
 
     def _places(self, places: Iterable[Origin]) -> tuple[Origin, ...]:
@@ -321,10 +325,11 @@ class Redaction:
                 for pattern in (_WORD, _JOINED):
                     words.update(pattern.findall(line[match.start() : match.end()]))
         quoted = [word for word in words if word in notice.message]
-        message = _any_of(quoted).sub(HIDDEN, notice.message) if quoted else notice.message
+        if quoted:
+            notice = notice._replace(text=_any_of(quoted).sub(HIDDEN, notice.message))
         is_read = self._content(notice.path) is not None  # else a variable may have named it
         path = notice.path if is_read else self._named(notice.path)
-        return notice._replace(path=path, message=self._sentence(message))
+        return notice._replace(path=path).sanitized(self._sentence)
 
     def _lines(self, path: str) -> list[tuple[str, str]]:
         """Return the original and masked form of each line of a file."""

@@ -178,13 +178,13 @@ def _fixes(finding: Finding, places: LocationFactory) -> list[om.Fix] | None:
         return None
     by_path = groupby(solution.edits, attrgetter("path"))
     changes = [places.change(path, list(edits)) for path, edits in by_path]
-    text = _message("\n\n".join([finding.fix, *solution.effect_lines()]))
+    text = _message("\n\n".join([finding.fix, *map(str, solution.effect_lines())]))
     return [om.Fix(artifact_changes=changes, description=text, properties=review_as_dict(solution))]
 
 
 def _suppressions(finding: Finding, report: Report) -> list[om.Suppression]:
     if finding.suppressed is None:
-        accepted = om.Suppression(kind="external", justification=report.known_from)
+        accepted = om.Suppression(kind="external", justification=str(report.known_from))
         return [accepted] if finding.is_in_baseline and not finding.new else []
     kind = "external" if finding.effect or finding.is_accepted else "inSource"
     return [om.Suppression(kind=kind, justification=finding.suppressed or None)]

@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
 from kafkalint.core.missing_inputs import InputKind, MissingInput, unrendered
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 from kafkalint.syntax.text import Text, check_size
@@ -129,7 +129,7 @@ def variables_in(text: str) -> list[MissingInput]:
     ]
 
 
-def no_value(text: str, subject: str = "") -> str:
+def no_value(text: str, subject: str = "") -> Reason:
     """Return the reason why a text with placeholders is unknown; `subject` replaces the text."""
     return unrendered(phrase("unknown.no-value", name=subject or text), variables_in(text))
 

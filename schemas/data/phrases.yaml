@@ -327,6 +327,19 @@ default.of-image:
 default.image:
   en: the {name} image
   ko: "{name} 이미지"
+default.by-tiering:
+  en: "{platform}'s default of {key} depends on tiered storage"
+  ko: "{platform}의 {key} 기본값은 계층형 스토리지 사용 여부에 따라 다릅니다"
+default.by-zones:
+  en: "{platform}'s default of {key} depends on the number of zones"
+  ko: "{platform}의 {key} 기본값은 가용 영역 수에 따라 다릅니다"
+default.undocumented:
+  en: "{platform} documents no default of {key} for {count} zones"
+  one: "{platform} documents no default of {key} for {count} zone"
+  ko: "{platform} 문서에는 가용 영역이 {count}개일 때의 {key} 기본값이 없습니다"
+default.assumed:
+  en: assuming Kafka's default
+  ko: Kafka 기본값으로 가정
 default.of-producers:
   en: producers default to {setting}
   ko: "프로듀서 기본값: {setting}"

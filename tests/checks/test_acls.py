@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from kafkalint.checks.authorization import breadth, is_named_by_acl, principals, reads_groups
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.engine import vocabulary
 from kafkalint.model import Acl, Cluster, Gaps, Topic
@@ -107,9 +108,13 @@ class TestTopics:
         return found
 
     def test_topic_with_unknown_name_may_match_any_allow_acl(self) -> None:
-        assert self.named(acl(), unnamed="var.name is not known") is None
-        assert self.named(acl(resource_name="*"), unnamed="var.name is not known") is True
-        assert self.named(acl(permission="deny"), unnamed="var.name is not known") is False
+        assert self.named(acl(), unnamed=as_reason("var.name is not known")) is None
+        assert (
+            self.named(acl(resource_name="*"), unnamed=as_reason("var.name is not known")) is True
+        )
+        assert (
+            self.named(acl(permission="deny"), unnamed=as_reason("var.name is not known")) is False
+        )
 
     @pytest.mark.parametrize(
         ("changes", "is_so"),
@@ -127,8 +132,11 @@ class TestTopics:
         assert self.named(acl(**changes)) is is_so
 
     def test_incomplete_acl_list_is_unknown(self) -> None:
-        assert self.named(unknown_nodes_reason="ACLs may be managed elsewhere") is None
-        assert self.named(acl(), unknown_nodes_reason="ACLs may be managed elsewhere") is True
+        assert self.named(unknown_nodes_reason=as_reason("ACLs may be managed elsewhere")) is None
+        assert (
+            self.named(acl(), unknown_nodes_reason=as_reason("ACLs may be managed elsewhere"))
+            is True
+        )
 
 
 class TestPrincipals:
@@ -157,4 +165,6 @@ class TestPrincipals:
         assert self.may_read_groups(acl(), acl(**group, operation="describe")) is False
 
     def test_undisclosed_acls_may_grant_access(self) -> None:
-        assert self.may_read_groups(acl(), unknown_nodes_reason="there may be more") is None
+        assert (
+            self.may_read_groups(acl(), unknown_nodes_reason=as_reason("there may be more")) is None
+        )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.checks.monitoring.alerts import missing_alarms
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.values import Origin, Value, known
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge import signals as kafka_signals
@@ -99,14 +100,14 @@ def test_proposed_alerts_use_platform_terms() -> None:
     msk = Cluster(
         "c",
         HERE,
-        monitoring=Monitoring(alerts=told, unknown_alerts_reason=""),
+        monitoring=Monitoring(alerts=told, unknown_alerts_reason=NO_REASON),
         platform="msk",
         managed=Managed("msk"),
     )
     express = Cluster(
         "c",
         HERE,
-        monitoring=Monitoring(alerts=told, unknown_alerts_reason=""),
+        monitoring=Monitoring(alerts=told, unknown_alerts_reason=NO_REASON),
         platform="msk-express",
         managed=Managed("msk-express"),
     )

@@ -37,7 +37,7 @@ def test_two_of_four_protocols_have_tls(protocol: str, encrypted: bool) -> None:
 
 def test_invalid_protocol_is_unknown() -> None:
     value = uses_tls(tls("A", listener__security__protocol__map="A:TLS"))
-    assert value.reason == "TLS is not a security protocol"
+    assert str(value.reason) == "TLS is not a security protocol"
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ def test_required_certificates_need_a_truststore() -> None:
         "ssl.client.auth": "required",
     }
     assert tls_stores(tls(**asking, ssl__truststore__location="/t.p12")) == CheckResult()
-    assert tls_stores(tls(**asking)).unknown.reason == "Java's options may name a truststore"
+    assert str(tls_stores(tls(**asking)).unknown.reason) == "Java's options may name a truststore"
 
 
 def contained(*mounts: Mount, built: bool = False, command: str = "", **variables: str) -> Node:

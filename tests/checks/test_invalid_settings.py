@@ -21,6 +21,7 @@ from kafkalint.checks.settings.validity import (
     is_of_minor_importance,
 )
 from kafkalint.checks.settings.values import invalid_value
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value, unknown
 from kafkalint.engine.expression.builtin_functions import show
 from kafkalint.model import Node, Setting
@@ -179,7 +180,7 @@ class TestUnknownKeys:
 
     def test_a_plug_in_may_read_it(self) -> None:
         house = setting(house__rules="x", authorizer__class__name="com.example.Authorizer")
-        assert may_be_read_elsewhere(house).reason == (
+        assert str(may_be_read_elsewhere(house).reason) == (
             "the plug-in com.example.Authorizer (authorizer.class.name) may read this setting"
         )
         own = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
@@ -190,7 +191,7 @@ class TestUnknownKeys:
 
     def test_unknown_key_in_a_partial_file_may_be_used_elsewhere(self) -> None:
         assert may_be_read_elsewhere(
-            setting(partial="an overlay without its base", house__rules="x")
+            setting(partial=as_reason("an overlay without its base"), house__rules="x")
         ).is_unknown
 
 
@@ -255,5 +256,7 @@ class TestValuesTogether:
         )
 
     def test_omitted_values_of_partial_config_are_assumed_valid(self) -> None:
-        part = setting(partial="an overlay without its base", replica__lag__time__max__ms="10")
+        part = setting(
+            partial=as_reason("an overlay without its base"), replica__lag__time__max__ms="10"
+        )
         assert invalid_value(part) == CheckResult()

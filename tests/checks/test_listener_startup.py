@@ -6,6 +6,7 @@ import pytest
 from model_builders import HERE, cluster, kafka, outcome, written, zookeeper
 
 from kafkalint.checks.listeners.startup import inter_broker_config, listener_config
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import known, unknown
 from kafkalint.engine.vocabulary import load
 from kafkalint.model import Container, Image, Node
@@ -271,6 +272,6 @@ def test_one_of_two_ways_may_be_left_out_by_a_template() -> None:
 
 
 def test_a_key_that_is_not_set_in_a_partial_file() -> None:
-    node = kafka(partial="an overlay", listeners="SSL://:9092")
+    node = kafka(partial=as_reason("an overlay"), listeners="SSL://:9092")
     cluster(node)
     assert outcome(inter_broker_config(node)) == "?"

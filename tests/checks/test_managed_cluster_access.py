@@ -121,7 +121,7 @@ class TestFirewalls:
         rule = Ingress(
             "i", HERE, range=known("::/0"), from_port=port, to_port=port, zookeeper=of_unknown
         )
-        assert exposes_brokers(rule).reason == "var.version has no value"
+        assert str(exposes_brokers(rule).reason) == "var.version has no value"
 
     @pytest.mark.parametrize(
         ("first", "last", "text"),

@@ -167,7 +167,7 @@ class TestTheQuorum:
         cluster(node)
         unknown = quorum_config(node).unknown
         assert unknown is not None
-        assert unknown.reason == (
+        assert str(unknown.reason) == (
             "node.id is missing as well: another file or program probably completes this one"
         )
 

@@ -144,7 +144,7 @@ def test_every_mechanism_needs_a_login() -> None:
 
 def test_jaas_file_outside_containers_may_be_configured_elsewhere() -> None:
     problem = sasl_config(only(broker(sasl__mechanism__inter__broker__protocol="PLAIN")))
-    assert problem.unknown.reason == "Java's options are not known and may name a JAAS file"
+    assert str(problem.unknown.reason) == "Java's options are not known and may name a JAAS file"
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from kafkalint.checks.swarm import (
     identical_replicas,
     unpinned_volume,
 )
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import known, unknown
 from kafkalint.engine.vocabulary import load
 from kafkalint.model import Mount, Node
@@ -139,6 +140,6 @@ def test_volumes_that_may_be_anywhere(held: Mount) -> None:
 
 
 def test_mount_may_hold_data_when_log_directory_is_unknown() -> None:
-    placed = node("example/kafka", {}, partial="the image is unknown", mounts=(DATA,))
+    placed = node("example/kafka", {}, partial=as_reason("the image is unknown"), mounts=(DATA,))
     deployed(placed, platform="swarm")
     assert unpinned_volume(placed).unknown

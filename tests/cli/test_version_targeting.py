@@ -153,7 +153,7 @@ class TestSources:
         write(directory, compose__yml=compose(image, **KRAFT))
         version = node().version
         assert version.is_unknown
-        assert reason in version.reason
+        assert reason in str(version.reason)
 
     def test_custom_file_does_not_determine_the_version(self, directory: Path) -> None:
         write(directory, server__properties=OWN)
@@ -207,8 +207,8 @@ class TestAgreement:
         report = judged(directory)
         assert not report.findings
         [said] = report.undecided
-        assert "the default changed between Kafka 3.9 and 4.0" in said.reason
-        assert "the version is not known" in said.reason
+        assert "the default changed between Kafka 3.9 and 4.0" in str(said.reason)
+        assert "the version is not known" in str(said.reason)
 
     @pytest.mark.parametrize(("version", "findings"), [("2.8", 1), ("3.9", 1), ("4.0", 0)])
     def test_supplied_version_resolves_a_version_dependent_default(

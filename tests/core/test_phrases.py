@@ -130,7 +130,7 @@ def test_form_depends_on_count_and_language(count: int, language: str, text: str
 def test_copy_of_a_phrase_keeps_its_text_and_key() -> None:
     original = phrase("subject.topic", name="{orders}")
     copied = copy.deepcopy(original)
-    assert (copied, vars(copied)) == ("topic {orders}", vars(original))
+    assert (str(copied), copied) == ("topic {orders}", original)
 
 
 def test_expressions_treat_a_phrase_as_a_string() -> None:

@@ -23,7 +23,7 @@ def test_only_a_covered_image_is_said_to_fail(tmp_path: Path, tag: str, is_cover
     report = audit_paths([str(tmp_path)], Options(select=("image-refuses-to-start",)))
 
     assert bool(report.findings) == is_covered
-    assert any("no data for" in check.reason for check in report.undecided) != is_covered
+    assert any("no data for" in str(check.reason) for check in report.undecided) != is_covered
 
 
 @pytest.mark.parametrize("rule", ["helm-values-ignored", "broker-count-below-three"])

@@ -97,7 +97,7 @@ class TestVerdicts:
         judgement = judge(rule(), of=OPEN)
         assert (judgement.findings, judgement.passed) == ([], [])
         (undecided,) = judgement.undecided
-        assert undecided.reason == "${PARTITIONS} is not resolved"
+        assert str(undecided.reason) == "${PARTITIONS} is not resolved"
         assert undecided.locations == (at(5),)
         assert undecided.subject == "topic orders"
 
@@ -132,7 +132,7 @@ class TestVerdicts:
     def test_absent_is_not_false(self) -> None:
         nothing = cluster(topic("orders", absent(at(4))))
         (undecided,) = judge(rule("topic.partitions > 2"), of=nothing).undecided
-        assert undecided.reason == "not set"
+        assert str(undecided.reason) == "not set"
 
     def test_a_field_that_does_not_exist_is_a_mistake_in_the_rule(self) -> None:
         with pytest.raises(FileError, match="Topic has no 'partition'; did you mean 'partitions'"):
@@ -428,7 +428,7 @@ class TestBrokenNeedsProof:
     def test_overridable_setting_is_undecided_with_reason_and_hint(self) -> None:
         result = self.evaluate("broken", UnreadInput("run.sh is missing", "add it"))
         assert (result.findings, result.passed) == ([], [])
-        assert [check.reason for check in result.undecided] == ["run.sh is missing; add it"]
+        assert [str(check.reason) for check in result.undecided] == ["run.sh is missing; add it"]
 
     def test_input_that_overrides_other_keys_does_not_matter(self) -> None:
         assert self.evaluate("broken", UnreadInput("a loop", keys=frozenset({"log.dirs"}))).findings

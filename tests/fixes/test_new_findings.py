@@ -136,4 +136,4 @@ def test_edit_does_not_replace_a_problem_by_another_of_its_rule(
 
     assert bool(fixed.contents) is is_edited
     left = audit.with_edits(fixed.left, fixed.sources)
-    assert all("local-only" in finding.solution.objection for finding in left.active)
+    assert all("local-only" in str(finding.solution.objection) for finding in left.active)

@@ -32,6 +32,7 @@ from harness.shapes import Place, kraft
 from msgspec import structs
 
 from kafkalint import audit
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
 from kafkalint.engine import vocabulary
@@ -136,7 +137,7 @@ def model(newest: Kafka, cluster: Cluster) -> Model:
         for rf, m in COPIES
     )
     return replace(
-        found, gaps=replace(found.gaps, unknown_nodes_reason=""), declared_topics=declared
+        found, gaps=replace(found.gaps, unknown_nodes_reason=NO_REASON), declared_topics=declared
     )
 
 

@@ -262,20 +262,20 @@ def test_versions_beyond_our_data_take_the_nearest(version: str) -> None:
 def test_default_records_its_kafka_version() -> None:
     value = settings.default("min.insync.replicas", kafka("4.1.1"))
     assert (value.data, value.provenance) == (1, Provenance.KAFKA)
-    assert value.reason == "Kafka 4.1 defaults to min.insync.replicas=1"
+    assert str(value.reason) == "Kafka 4.1 defaults to min.insync.replicas=1"
     assert value.origins == ()
 
 
 def test_an_unknown_version_has_the_default_that_all_supported_ones_share() -> None:
     value = settings.default("min.insync.replicas", unknown("${TAG} is not known"))
-    assert (value.data, value.reason) == (1, "Kafka defaults to min.insync.replicas=1")
+    assert (value.data, str(value.reason)) == (1, "Kafka defaults to min.insync.replicas=1")
     assert settings.default("min.insync.replicas", absent()).data == 1
 
 
 def test_an_unknown_version_leaves_a_default_unknown_where_versions_differ() -> None:
     value = settings.default("num.recovery.threads.per.data.dir", absent())
     assert value.is_unknown
-    assert value.reason == (
+    assert str(value.reason) == (
         "the default changed between Kafka 3.9 and 4.0, and the version is not known"
     )
     assert settings.default("node.id", absent()).is_unknown, "required since 4.0"
@@ -301,11 +301,11 @@ def test_no_default_is_absent() -> None:
 def test_everyone_is_not_allowed_by_default() -> None:
     value = settings.default("allow.everyone.if.no.acl.found", kafka("4.1"))
     assert value.data is False
-    assert value.reason == "Kafka 4.1 defaults to allow.everyone.if.no.acl.found=false"
+    assert str(value.reason) == "Kafka 4.1 defaults to allow.everyone.if.no.acl.found=false"
 
 
 def test_an_empty_default_is_called_empty() -> None:
-    assert settings.default("authorizer.class.name", kafka("4.1")).reason == (
+    assert str(settings.default("authorizer.class.name", kafka("4.1")).reason) == (
         "Kafka 4.1 leaves authorizer.class.name empty"
     )
 

@@ -66,7 +66,7 @@ def test_text_becomes_the_type_of_its_key(key: str, text: str, data: object) -> 
 )
 def test_type_mismatch_is_unknown_with_a_reason(key: str, text: str, reason: str) -> None:
     value = read(key, text)
-    assert (value.is_unknown, value.reason, value.origins) == (True, reason, (HERE,))
+    assert (value.is_unknown, str(value.reason), value.origins) == (True, reason, (HERE,))
 
 
 def test_the_scope_decides_the_type() -> None:
@@ -78,21 +78,21 @@ def test_the_scope_decides_the_type() -> None:
 def test_a_placeholder_is_unknown_and_is_named() -> None:
     value = read("broker.id", "${BROKER_ID}")
     assert (value.is_unknown, value.origins) == (True, (HERE,))
-    assert value.reason == "${BROKER_ID} has no value in these files"
+    assert str(value.reason) == "${BROKER_ID} has no value in these files"
 
 
 def test_a_placeholder_in_a_secret_is_not_named() -> None:
     """It may be no placeholder but a part of the secret."""
     value = read("ssl.key.password", "hunter@two@three")
     assert value.is_unknown
-    assert "two" not in value.reason
+    assert "two" not in str(value.reason)
 
 
 def test_origins_provenance_and_reason_are_kept() -> None:
     written = Value("3", (HERE,), Provenance.IMAGE, "the image writes it")
     value = settings.parse("default.replication.factor", written)
     assert (value.data, value.origins) == (3, (HERE,))
-    assert (value.provenance, value.reason) == (Provenance.IMAGE, "the image writes it")
+    assert (value.provenance, str(value.reason)) == (Provenance.IMAGE, "the image writes it")
 
 
 def test_passwords_stay_text_and_are_sensitive() -> None:

@@ -56,7 +56,7 @@ def test_default_records_its_origin() -> None:
         "unclean.leader.election.enable"
     ]
     assert value.provenance is Provenance.PLATFORM
-    assert value.reason == "MSK defaults to unclean.leader.election.enable=true"
+    assert str(value.reason) == "MSK defaults to unclean.leader.election.enable=true"
 
 
 @pytest.mark.parametrize(("zones", "replicas"), [(2, "2"), (3, "3")])
@@ -69,7 +69,7 @@ def test_unknown_zones_leave_replication_unknown() -> None:
     zones: Value[int] = unknown("var.subnets has no value")
     value = platforms.settings(platform("msk"), zones, absent())["default.replication.factor"]
     assert value.is_unknown
-    assert "var.subnets has no value" in value.reason
+    assert "var.subnets has no value" in str(value.reason)
 
 
 def test_unknown_tiering_leaves_elections_unknown() -> None:

@@ -39,13 +39,17 @@ def test_versions_compare_as_numbers() -> None:
 
 def test_a_version_that_is_not_known_is_neither_new_nor_old() -> None:
     asked = versions.at_least(unknown("${TAG} is not known", TAG), "3.9")
-    assert (asked.is_unknown, asked.reason, asked.origins) == (True, "${TAG} is not known", (TAG,))
-    assert versions.at_least(absent(TAG), "3.9").reason == "the Kafka version is not known"
+    assert (asked.is_unknown, str(asked.reason), asked.origins) == (
+        True,
+        "${TAG} is not known",
+        (TAG,),
+    )
+    assert str(versions.at_least(absent(TAG), "3.9").reason) == "the Kafka version is not known"
 
 
 def test_invalid_version_is_unknown() -> None:
     asked = versions.at_least(Value("edge", (TAG,)), "3.9")
-    assert (asked.is_unknown, asked.reason) == (True, "edge is not a version of Kafka")
+    assert (asked.is_unknown, str(asked.reason)) == (True, "edge is not a version of Kafka")
 
 
 def test_releases_are_in_order() -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.model import Cluster, Container, Gaps, Node, RelatedService, Topic
@@ -48,7 +49,9 @@ def described(
 
 def broker(path: str, **texts: str) -> Cluster:
     """A broker's own property file."""
-    return described(path, node(path, settings(**texts)), unknown_nodes_reason="one of many")
+    return described(
+        path, node(path, settings(**texts)), unknown_nodes_reason=as_reason("one of many")
+    )
 
 
 def zookeeper(path: str, servers: dict[str, str] | None = None, **texts: str) -> Cluster:
@@ -90,7 +93,7 @@ class TestComposeFilesForOneMachineEach:
         assert [node.name for node in cluster.nodes] == ["kafka1", "kafka2", "kafka3"]
         assert [node.cluster for node in cluster.nodes] == [cluster] * 3
         assert (
-            cluster.gaps.unknown_nodes_reason
+            str(cluster.gaps.unknown_nodes_reason)
             == "the cluster may have more nodes than these files describe"
         )
 
@@ -256,7 +259,7 @@ class TestEnsembles:
 
         assert cluster.id == "roles/kafka/files/server.properties"
         assert [node.software for node in cluster.nodes] == ["kafka", "zookeeper"]
-        assert cluster.gaps.unknown_nodes_reason == "one of many"
+        assert str(cluster.gaps.unknown_nodes_reason) == "one of many"
 
     def test_ensemble_joins_a_broker_template_with_unknown_ids(self) -> None:
         template = broker("kafka/b.properties.j2", zookeeper_connect=ZOOKEEPER, broker_id="?")

@@ -78,7 +78,13 @@ def told(cluster: Cluster) -> tuple[Any, ...]:
         (node.name, node.software, {key: value.data for key, value in node.settings.items()})
         for node in cluster.nodes
     ]
-    return (cluster.id, cluster.platform, cluster.files, cluster.gaps.unknown_nodes_reason, nodes)
+    return (
+        cluster.id,
+        cluster.platform,
+        cluster.files,
+        str(cluster.gaps.unknown_nodes_reason),
+        nodes,
+    )
 
 
 def both_ways(directory: Path) -> tuple[list[Any], list[Any]]:

@@ -58,7 +58,7 @@ def test_overridable_value_is_not_broken(files: dict[str, str], reason: str) -> 
     report = check(files)
     assert "invalid-value" not in failed(report)
     assert any(
-        reason in item.reason for item in report.undecided if item.rule.id == "invalid-value"
+        reason in str(item.reason) for item in report.undecided if item.rule.id == "invalid-value"
     )
 
 
@@ -116,7 +116,7 @@ def test_unknown_log_directory_is_not_in_a_configuration_mount(target: str, is_l
 
 def test_configuration_from_the_host_may_set_anything() -> None:
     files = compose(image="apache/kafka:3.9.1", volumes=["${SITE}/conf:/mnt/shared/config"])
-    assert "/mnt/shared/config" in check(files).clusters[0].nodes[0].partial
+    assert "/mnt/shared/config" in str(check(files).clusters[0].nodes[0].partial)
 
 
 def test_plaintext_does_not_depend_on_the_version() -> None:

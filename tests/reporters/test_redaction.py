@@ -1029,8 +1029,8 @@ def test_end_of_a_password_is_not_named_as_a_variable(tree: Tree) -> None:
     tree({"compose.yml": f"{listeners}      KAFKA_OPTS: -Dssl.keyStorePassword=k7$Winter24x\n"})
     report = audit_paths(["."], Options())
 
-    assert any("Java's options" in each.reason for each in report.undecided)
-    assert "Winter" not in repr([(each.reason, each.subject) for each in report.undecided])
+    assert any("Java's options" in str(each.reason) for each in report.undecided)
+    assert "Winter" not in repr([(str(each.reason), each.subject) for each in report.undecided])
     assert "Winter" not in report.hide("${Winter24x-} has no value")
 
 

@@ -125,7 +125,7 @@ def _outcome(rule: Rule, report: Report) -> Outcome:
         problems.append("no cluster was found")
     return Outcome(
         sorted(_place(finding) for finding in _results(report) if finding.rule.id == rule.id),
-        [undecided.reason for undecided in report.undecided if undecided.rule.id == rule.id],
+        [str(undecided.reason) for undecided in report.undecided if undecided.rule.id == rule.id],
         problems,
     )
 

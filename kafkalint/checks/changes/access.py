@@ -9,6 +9,7 @@ from kafkalint.checks.changes.listeners import successor
 from kafkalint.checks.changes.provisioning import is_released
 from kafkalint.checks.changes.transitions import working_pairs
 from kafkalint.core.comparison import differs
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.values import Value
 from kafkalint.model import Acl, Cluster, Listener, Node, Transition
 from kafkalint.model.authorizer import IMPLIED_BY, AclEntry, may_match
@@ -221,7 +222,7 @@ def _credentials(transition: Transition) -> Problems:
     if (
         base is None
         or head is None
-        or head.unknown_credentials_reason not in ("", base.unknown_credentials_reason)
+        or head.unknown_credentials_reason not in (NO_REASON, base.unknown_credentials_reason)
     ):
         return
     names = {credential.name for credential in base.credentials}

@@ -11,6 +11,7 @@ from kafkalint.checks.changes.provisioning import is_released
 from kafkalint.checks.changes.transitions import broker_pairs
 from kafkalint.core.comparison import differs
 from kafkalint.core.package_data import json_table
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, known
 from kafkalint.knowledge import versions
@@ -38,7 +39,7 @@ _ARGUMENTS = {
 }
 
 _MIN_ISR = "min.insync.replicas"
-_ASSUMED = "assuming Kafka's default"
+_ASSUMED = phrase("default.assumed")
 _Brokers = tuple[Node | None, Node | None]
 
 

@@ -244,7 +244,7 @@ def internal_listener(node: Node) -> Value[Listener]:
         port, host = published.get(bound.or_else(-1)), candidate.advertised_host
         if port is None:
             continue
-        if CONTAINER_ADDRESS in host.reason:
+        if CONTAINER_ADDRESS in str(host.reason):
             internal.append(known(candidate, port.origin, *host.origins))
             continue
         if not host.is_known:

@@ -12,7 +12,7 @@ from typing import Any
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.containers.startup import tool_probes
 from kafkalint.checks.containers.variables import EnvironmentVariable, family_of, opened_port
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
@@ -238,7 +238,7 @@ def heap_bytes(node: Node) -> Value[int]:
     for option in node.jvm_options:
         if share := _SHARE.search(option.data):
             return _share_of_limit(node, int(share[1]), option)
-    reason = "kafka-server-start.sh starts Java with -Xmx1G"
+    reason = as_reason("kafka-server-start.sh starts Java with -Xmx1G")
     return Value(_DEFAULT_HEAP, (node.anchor,), Provenance.KAFKA, reason)
 
 
@@ -275,7 +275,7 @@ def stop_seconds(node: Node) -> Value[float]:
         return unknown(container.partial, node.anchor)
     if container.stop_grace.is_absent:
         platform = platform_of(node.cluster)
-        reason = defaults_to(*platform.stop_default) if platform.stop_default else ""
+        reason = defaults_to(*platform.stop_default) if platform.stop_default else NO_REASON
         return Value(platform.stop_seconds, (node.anchor,), Provenance.PLATFORM, reason)
     return container.stop_grace
 

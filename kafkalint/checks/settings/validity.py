@@ -20,6 +20,7 @@ from kafkalint.core.values import Origin, Value, absent, all_origins, known
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings, unknown_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.platforms import is_unknown_default
 from kafkalint.model import Cluster, Node, Setting
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import is_broker, is_kraft, possible_versions
@@ -69,7 +70,7 @@ def invalid_settings(node: Node) -> tuple[Setting, ...]:
 def _is_written(key: str, value: Value[str], node: Node) -> bool:
     """Return whether a user set the value, rather than an image or a platform."""
     if value.is_unknown:
-        supplied = f"default of {key} " in value.reason  # which one it is depends on something
+        supplied = is_unknown_default(value.reason, key)
         return bool(value.origins) and value.origins[0] != node.anchor and not supplied
     return not (value.is_default or value.is_absent)
 

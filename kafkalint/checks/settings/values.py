@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.settings.validity import address_typo, conflict, is_at_least, version_origins
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
@@ -74,7 +74,9 @@ def invalid_value(setting: Setting) -> Problems:
     if not value.is_known or open_part:
         if any(validation.is_restricted(key, one) for one in possible_versions(setting.node)):
             part = "a part of it" if value.sensitive else open_part
-            yield unknown(value.reason or phrase("unknown.no-value", name=part), *value.origins)
+            yield unknown(
+                value.reason or phrase("unknown.no-value", name=part or key), *value.origins
+            )
     elif _is_read(setting):
         text = str(value.data)
         is_token = _TOKEN.fullmatch(text) and kafka_settings.type_of(key) in _NUMBERS
@@ -217,13 +219,13 @@ def undefined_provider(reference: ConfigReference) -> Problems:
             return
 
 
-def _hidden(owner: Node | RelatedService) -> str:
+def _hidden(owner: Node | RelatedService) -> Reason:
     """Why the process may have settings that are not here."""
-    container, partial = owner.container, owner.partial if isinstance(owner, Node) else ""
+    container, partial = owner.container, owner.partial if isinstance(owner, Node) else NO_REASON
     if partial or container is None:
         return partial
     is_strange = container.image is None or not container.image.family or container.is_built
-    return container.partial or ("the image may set it" if is_strange else "")
+    return container.partial or (as_reason("the image may set it") if is_strange else NO_REASON)
 
 
 @fact

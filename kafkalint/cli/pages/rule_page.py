@@ -174,7 +174,7 @@ def _fixes(report: Report, paint: Paint) -> Iterator[str]:
             yield from paint.wrap(text, 0)
         yield from paint.titled(say("heading.why"), paint.prose(why, 2))
         yield from paint.titled(say("heading.fix"), paint.prose(fix, 2))
-    for reason in dict.fromkeys(undecided.reason for undecided in report.undecided):
+    for reason in dict.fromkeys(str(undecided.reason) for undecided in report.undecided):
         yield from paint.titled(say("heading.unknown"), paint.wrap(reason, 2))
     if not (messages or report.undecided):
         yield from ("", *paint.prose(say("explain.nothing"), 0))

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.availability import failure_formulas as failure
@@ -43,7 +43,7 @@ class Recommendation(NamedTuple):
     """
 
     kind: str
-    text: str
+    text: Reason
     survives: tuple[str, ...]
     topics: tuple[str, ...] = ()
     partitions: int = 0

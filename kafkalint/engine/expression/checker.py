@@ -14,6 +14,7 @@ from types import UnionType
 from typing import Any, Literal, NamedTuple, Union, get_args, get_origin
 
 from kafkalint.core import bounded_patterns
+from kafkalint.core.phrases import Reason
 from kafkalint.core.values import Value
 from kafkalint.engine.expression import field_access
 from kafkalint.engine.expression import tree as syntax
@@ -51,7 +52,7 @@ ANY = Type("any")
 INT, DOUBLE, STRING, BOOL = Type("int"), Type("double"), Type("string"), Type("bool")
 NULL = Type("null")
 _PLAIN: dict[Any, Type] = {int: INT, float: DOUBLE, str: STRING, bool: BOOL, None: NULL}
-_PLAIN |= {type(None): NULL, object: ANY}
+_PLAIN |= {type(None): NULL, object: ANY, Reason: STRING}
 
 
 def _list_of(item: Type) -> Type:

@@ -10,11 +10,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from kafkalint.core.phrases import Reason
 from kafkalint.core.values import Provenance, Value, unknown
 from kafkalint.engine.expression import field_access, operations
 from kafkalint.engine.expression import tree as syntax
 from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS, Function
-from kafkalint.engine.expression.operations import TRANSLATABLE, not_known, plain
+from kafkalint.engine.expression.operations import not_known, plain
 from kafkalint.engine.expression.tree import ExpressionError, suggest_name
 
 BUDGET = 200_000
@@ -77,7 +78,7 @@ def _select(tree: syntax.Select) -> syntax.Run:
             provenance = value.provenance
             if provenance is not _ABSENT and provenance is not _UNKNOWN:
                 return value.data
-        return str(value) if type(value) in TRANSLATABLE else value
+        return str(value) if type(value) is Reason else value
 
     return run if name else lambda environment: plain(raw(environment))
 

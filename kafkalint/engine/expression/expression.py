@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from kafkalint.core.phrases import joined
+from kafkalint.core.phrases import Reason, joined
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.engine.expression import compiler, field_access, operations
 from kafkalint.engine.expression import tree as syntax
@@ -101,7 +101,7 @@ class Evidence:
         self.written: dict[Origin, None] = {}
         self.supplied: dict[Origin, None] = {}
         self.things: dict[Origin, None] = {}
-        self.reasons: dict[str, None] = {}
+        self.reasons: dict[Reason, None] = {}
         self.sensitive = False
 
     @property

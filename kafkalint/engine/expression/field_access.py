@@ -8,7 +8,7 @@ from functools import cache
 from operator import attrgetter
 from typing import Any
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, unknown
 from kafkalint.engine import vocabulary
 from kafkalint.engine.expression import operations
@@ -82,7 +82,7 @@ def is_set(entity: Any, key: str) -> Any:
     """Return whether a setting is explicit: True, False or an unknown Value."""
     if key in entity.settings:
         return bool(settings.is_set(entity, key))
-    partial: str = getattr(entity, "partial", "")
+    partial: Reason = getattr(entity, "partial", NO_REASON)
     if partial:
         return unknown(phrase("unknown.not-set-here", key=key, reason=partial), entity.anchor)
     return False

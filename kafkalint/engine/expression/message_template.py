@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from kafkalint.core.enumerations import MOST_SHOWN, SHOWN_OF_MANY, enumeration, is_plural
-from kafkalint.core.phrases import phrase, translated
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS, quoted_name
 from kafkalint.core.values import HIDDEN, Value
@@ -123,7 +123,7 @@ class Template:
         other_names = self._texts(self._placeholders[key], others)
         names = enumeration(other_names, self._language, shorten=True)
         whole = phrase("list.likewise", sentence=text.removesuffix("."), names=names)
-        return translated(whole, self._language)
+        return whole.render(self._language)
 
     def values(self, environment: Environment) -> tuple[str, ...]:
         """Return the text of each placeholder for one subject."""

@@ -12,7 +12,7 @@ import operator
 from collections.abc import Callable
 from typing import Any
 
-from kafkalint.core.phrases import Joined, Phrase, phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Provenance, Value, unknown
 
 _ABSENT = Provenance.ABSENT
@@ -22,7 +22,6 @@ _ORDERED = frozenset({(int, int), (float, float), (int, float), (float, int), (s
 _ORDERED_BOOLS = (bool, bool)
 _LOWEST, _HIGHEST = -(2**63), 2**63 - 1
 
-TRANSLATABLE = (Phrase, Joined)  # converted to str, because operators compare exact types
 NOT_SET = unknown(phrase("unknown.not-set"))
 OVERFLOW = unknown("a number larger than 64 bits")
 DIVIDED_BY_ZERO = unknown("a division by zero")
@@ -40,7 +39,7 @@ def plain(element: Any) -> Any:
     """Unwrap a known Value; return anything else unchanged."""
     if type(element) is Value and element.provenance not in _NOT_KNOWN:
         return element.data
-    return str(element) if type(element) in TRANSLATABLE else element
+    return str(element) if type(element) is Reason else element
 
 
 def missing(operand: Any) -> bool:

@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.requirements import Checklist, Status
@@ -115,7 +115,7 @@ class Plan:
     defaults: Mapping[str, int]
     unmet: Mapping[str, list[Finding]]
     unknown: list[str]
-    incomplete: str
+    incomplete: Reason
     uncovered: Sequence[Finding] = ()
 
 
@@ -127,7 +127,9 @@ def build(cluster: Cluster, checklist: Checklist, findings: Sequence[Finding]) -
     declared = {topic.name: topic for topic in in_files if topic.manager}
     unread = (t.placement.reason for t in cluster.declared_topics if t.placement.is_unknown)
     incomplete = (
-        cluster.gaps.unknown_nodes_reason or cluster.gaps.unknown_topics_reason or next(unread, "")
+        cluster.gaps.unknown_nodes_reason
+        or cluster.gaps.unknown_topics_reason
+        or next(unread, NO_REASON)
     )
     if cluster.running is None:  # The AWS API shows no replicas.
         incomplete = phrase("unknown.brokers")

@@ -95,7 +95,7 @@ class _Deployment:
     def pools(self) -> list[tuple[Pool, Node]]:
         """Return the pools with their nodes; ZooKeeper has the controller role."""
         if self.cluster.gaps.unknown_nodes_reason:
-            raise EditError(self.cluster.gaps.unknown_nodes_reason)
+            raise EditError(str(self.cluster.gaps.unknown_nodes_reason))
         pools = [*self.described.pools] or [Pool("Kafka", self.kafka, known(("broker",)), {})]
         if not self.described.is_kraft:
             pools.append(Pool("ZooKeeper", self.spec.get("zookeeper"), known(("controller",)), {}))

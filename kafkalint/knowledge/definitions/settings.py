@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.missing_inputs import invalid_value
 from kafkalint.core.package_data import json_table, read_data
+from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, unknown
@@ -199,12 +200,16 @@ def _typed_default(entry: Definition | None, scope: str, speaker: str) -> Value[
     return Value(data, (), Provenance.KAFKA, default_reason(speaker, entry.key, entry.default))
 
 
-def default_reason(speaker: str, key: str, text: str) -> str:
+def default_reason(speaker: str, key: str, text: str) -> Reason:
     """Describe a default, as in "Kafka 4.1 defaults to log.retention.hours=168".
 
     `speaker` is the product that supplies the default, and `text` is its value.
     """
-    return defaults_to(speaker, f"{key}={text}") if text else f"{speaker} leaves {key} empty"
+    return (
+        defaults_to(speaker, f"{key}={text}")
+        if text
+        else as_reason(f"{speaker} leaves {key} empty")
+    )
 
 
 @cache

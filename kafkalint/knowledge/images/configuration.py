@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from kafkalint.core.errors import SyntaxProblem
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
 from kafkalint.knowledge import versions
@@ -24,7 +24,7 @@ from kafkalint.syntax.text import Text
 
 CONTAINER_ADDRESS = "${CONTAINER_ADDRESS}"
 """The IP address that Docker gives to the container, in a text that an image writes by itself."""
-RANDOM_ID = "every start of a container makes up a cluster id"
+RANDOM_ID = as_reason("every start of a container makes up a cluster id")
 """Why the id with which a node formats its storage is not known."""
 _YES = ("1", "y", "yes", "true")
 
@@ -75,7 +75,7 @@ class ImageConfiguration:
         self.keys: dict[str, str] = {}  # variable to the key it became
         self.discards_defaults = False  # the working configuration that the image ships
         self.ignores_environment = False  # variables become no keys, because of a mounted file
-        self.partial = ""  # why other keys cannot be known; "" where Kafka's defaults hold
+        self.partial = NO_REASON  # why other keys cannot be known; "" where Kafka's defaults hold
 
     def first_set(self, *names: str) -> Value[str] | None:
         """Return the first of these variables that is set and, as far as known, not empty."""
@@ -117,7 +117,9 @@ class ImageConfiguration:
         for name, line in _property_lines(key, value):
             self.settings[name] = line
 
-    def supply(self, key: str, text: str, reason: str = "", *origins: Origin) -> None:
+    def supply(
+        self, key: str, text: str, reason: Reason | str = NO_REASON, *origins: Origin
+    ) -> None:
         """Write a default of the image."""
         shown = key if is_sensitive(key) else f"{key}={text}"
         name = self.family.short_name
@@ -125,14 +127,16 @@ class ImageConfiguration:
         reason = reason or phrase("default.of-image", image=image, setting=shown)
         self.settings[key] = self.own(text, reason, *origins)
 
-    def default(self, key: str, text: str, reason: str = "", *origins: Origin) -> None:
+    def default(
+        self, key: str, text: str, reason: Reason | str = NO_REASON, *origins: Origin
+    ) -> None:
         """Write an image default unless the key is already set."""
         if key not in self.settings:
             self.supply(key, text, reason, *origins)
 
-    def own(self, text: str, reason: str, *origins: Origin) -> Value[str]:
+    def own(self, text: str, reason: Reason | str, *origins: Origin) -> Value[str]:
         """Create a value with the provenance IMAGE."""
-        return Value(text, origins or (self.anchor,), Provenance.IMAGE, reason)
+        return Value(text, origins or (self.anchor,), Provenance.IMAGE, as_reason(reason))
 
     def write_or(self, otherwise: str, key: str, variable: str) -> None:
         """Write the value of a variable, else the default of the image."""
@@ -142,7 +146,7 @@ class ImageConfiguration:
         else:
             self.write(key, value)
 
-    def set_unknown(self, key: str, reason: str, *origins: Origin) -> None:
+    def set_unknown(self, key: str, reason: Reason | str, *origins: Origin) -> None:
         """Set a key to an unknown value."""
         self.settings[key] = unknown(reason, *(origins or (self.anchor,)))
 

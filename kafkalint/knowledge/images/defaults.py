@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache
 from typing import NamedTuple
 
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge import images, versions
 from kafkalint.knowledge.definitions import settings
@@ -32,7 +33,7 @@ class ImageDefault(NamedTuple):
     version: str
     variable: str
     text: str | None = None
-    reason: str = ""
+    reason: Reason = NO_REASON
     until_configured: bool = False
 
 

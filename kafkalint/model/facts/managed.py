@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from kafkalint.core.missing_inputs import because
-from kafkalint.core.phrases import phrase
+from kafkalint.core.missing_inputs import not_set_here
+from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import (
     Provenance,
@@ -104,11 +104,11 @@ def inherits_unclean_election(cluster: Cluster) -> Value[bool]:
     for node in brokers(cluster)[:1]:
         value = node.settings.get(_UNCLEAN_ELECTION)
         if value is None and node.partial:
-            reason = because(f"{_UNCLEAN_ELECTION} is not set here", node.partial)
+            reason = not_set_here(_UNCLEAN_ELECTION, node.partial)
             raise Undecided(reason, node.anchor)
         if value is None:
             break
-        is_set_to_unknown = value.reason.startswith(f"{_UNCLEAN_ELECTION}: ")
+        is_set_to_unknown = str(value.reason).startswith(f"{_UNCLEAN_ELECTION}: ")
         may_be_default = value.is_default or value.is_unknown
         if may_be_default and not is_set_to_unknown:
             return known(value.need() == "true", *(value.origins or [cluster.anchor]))
@@ -181,6 +181,6 @@ def restarts(node: Node) -> Value[bool]:
             return policy.map(lambda text: text not in _NO_RESTART)
     if container.partial:
         return unknown(container.partial, node.anchor)
-    default = defaults_to(*platform.restart_default) if platform.restart_default else ""
-    reason = platform.restart_reason or default
+    default = defaults_to(*platform.restart_default) if platform.restart_default else NO_REASON
+    reason = as_reason(platform.restart_reason) or default
     return Value(platform.restarts, (node.anchor,), Provenance.PLATFORM, reason)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterator
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_of, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
@@ -60,10 +60,10 @@ def exposes_metrics(node: Node) -> Value[bool]:
     return known(False, node.settings_anchor or node.anchor)
 
 
-def unread_metrics_input(node: Node) -> str:
+def unread_metrics_input(node: Node) -> Reason:
     """Return why an unread input may make a container or a pod expose metrics, or ""."""
     if node.container is None and not is_operated(node.cluster):
-        return ""
+        return NO_REASON
     return node.unknown_jvm_options_reason or node.partial
 
 

@@ -6,7 +6,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.missing_inputs import because
+from kafkalint.core.missing_inputs import not_set_here
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
@@ -158,7 +159,7 @@ def _standalone(cluster: Cluster, members: tuple[Node, ...]) -> Value[int]:
     is_whole = is_alone and bool(brokers(cluster)) and not cluster.gaps.unknown_nodes_reason
     for node in members:
         if node.partial and not (is_whole and not may_list_servers(node)):
-            return unknown(because("server.N is not set here", node.partial), node.anchor)
+            return unknown(not_set_here("server.N", node.partial), node.anchor)
     if is_alone and copies(members[0]).is_known:
         return known(1, *copies(members[0]).origins)
     reason = "no server.N line: each runs standalone"
@@ -186,11 +187,11 @@ def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:
     listed = servers(connect.or_else(""))[0]
     literal = [address for address in listed if address.is_literal]
     voters = [Voter(0, host, port, connect.origins[0]) for host, port, _ in literal]
-    reason = ""
+    reason = NO_REASON
     if not connect.is_known or len(voters) < len(listed) or not listed:
         reason = connect.reason or no_value(connect.or_else(""), "zookeeper.connect")
     elif len(listed) == 1 and not is_loopback(listed[0].host):
-        reason = "one ZooKeeper address may stand for a whole ensemble"
+        reason = as_reason("one ZooKeeper address may stand for a whole ensemble")
     note = "the only ZooKeeper address is on localhost" if len(listed) == 1 else ""
     size = known(len(listed), *connect.origins, reason=note)
     if reason:
@@ -209,7 +210,7 @@ def node_id(node: Node) -> Value[str]:
         if written is None:
             return absent(node.anchor)
         if written.is_default and node.partial:
-            return unknown(because("myid is not set here", node.partial), *written.origins)
+            return unknown(not_set_here("myid", node.partial), *written.origins)
         if gap := placeholder(written.or_else("")):
             return unknown(no_value(gap), *written.origins)
         return written

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from kafkalint.core.missing_inputs import because
+from kafkalint.core.missing_inputs import not_set_here
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.knowledge import images
 from kafkalint.knowledge.definitions import settings as kafka_settings
@@ -44,7 +44,7 @@ def _resolve(node: Node, key: str, scope: str) -> Value[Any]:
         return kafka_settings.parse(key, node.defaults[key], scope)
     if node.partial and (node.open_keys is None or key in node.open_keys):
         seen = not node.is_up.is_absent  # a running node that does not report it
-        reason = node.partial if seen else because(f"{key} is not set here", node.partial)
+        reason = node.partial if seen else not_set_here(key, node.partial)
         return unknown(reason, node.anchor)
     if node.defaults is not None:
         return absent(node.anchor)  # a running broker reports all its settings
@@ -60,7 +60,7 @@ def text_of(node: Node, key: str) -> Value[str]:
     value = node.settings.get(key)
     if value is None:
         is_open = node.partial and (node.open_keys is None or key in node.open_keys)
-        reason = because(f"{key} is not set here", node.partial)
+        reason = not_set_here(key, node.partial)
         return unknown(reason, node.anchor) if is_open else absent(node.anchor)
     gap = placeholder(value.or_else("") or "")
     if gap:

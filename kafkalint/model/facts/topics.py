@@ -10,7 +10,7 @@ from __future__ import annotations
 from typing import Any
 
 from kafkalint.core.missing_inputs import because
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions
@@ -242,8 +242,9 @@ def topic_setting(topic: Topic, key: str) -> Value[Any]:
     if written is not None:
         return kafka_settings.parse(key, written, "topic")
     if topic.partial:
-        prefix = "" if topic.cluster.running else f"{key} is not set here: "
-        return unknown(prefix + topic.partial, topic.anchor)
+        if topic.cluster.running:
+            return unknown(topic.partial, topic.anchor)
+        return unknown(phrase("unknown.not-set-here", key=key, reason=topic.partial), topic.anchor)
     inherited = _inherited(topic.cluster, key)
     if not inherited.is_known and topic.defaults is not None and key in topic.defaults:
         return kafka_settings.parse(key, topic.defaults[key], "topic")
@@ -298,7 +299,9 @@ def controller_value(cluster: Cluster, key: str, value: Value[Any], since: str) 
         return theirs[0]
     if not any(versions.at_least(node.version, since).or_else(True) for node in others):
         return value
-    reason = f"the controllers have {key}={theirs[0].data}, which applies to clusters created"
+    reason = as_reason(
+        f"the controllers have {key}={theirs[0].data}, which applies to clusters created"
+    )
     return unknown(f"{reason} with Kafka {since} or later", *origins)
 
 

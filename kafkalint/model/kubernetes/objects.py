@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from kafkalint.core.missing_inputs import unrendered
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model.inputs import Unit
@@ -75,7 +75,7 @@ class Field(NamedTuple):
     owner: KubernetesObject
     node: Node | None
     place: Origin
-    reason: str = ""
+    reason: Reason = NO_REASON
 
     @property
     def is_absent(self) -> bool:
@@ -115,17 +115,17 @@ class Field(NamedTuple):
             return Field(self.owner, None, self.place, self.reason)
         entry = self.node.entries.get(key)
         if entry is None:
-            return Field(self.owner, None, self.place, _CONDITION if self.is_open else "")
+            return Field(self.owner, None, self.place, _CONDITION if self.is_open else NO_REASON)
         return self._of(entry)
 
     def _of(self, entry: Entry) -> Field:
-        reason = ""
+        reason = NO_REASON
         line, conditional = entry.key.span.line, self.owner.conditional
         is_empty = isinstance(entry.value, Scalar) and entry.value.is_null
         if line in conditional or (is_empty and line + 1 in conditional):
             reason = _CONDITION
         elif _is_unrendered(entry.value):
-            reason = "a template that could not be rendered sets it"
+            reason = as_reason("a template that could not be rendered sets it")
         elif isinstance(entry.value, Scalar) and (hole := placeholder(entry.value.text)):
             reason = unrendered(phrase("unknown.no-value", name=hole))
         return Field(self.owner, entry.value, entry.origin, reason)

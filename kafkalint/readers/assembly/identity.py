@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from kafkalint.core.errors import UsageError
+from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Node
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
@@ -121,11 +122,11 @@ def _text(node: Node, key: str) -> str:
     return (node.settings.get(key, absent()).or_else("") or "").strip()
 
 
-def external_ensemble_reason(host: str) -> str:
+def external_ensemble_reason(host: str) -> Reason:
     """Return the message that an external ZooKeeper server may serve more brokers."""
     if blank := placeholder(host):
-        return f"ZooKeeper at {blank} may be on any host, and other brokers may use it"
-    return f"ZooKeeper at {host} is not in these files, and other brokers may use it"
+        return as_reason(f"ZooKeeper at {blank} may be on any host, and other brokers may use it")
+    return as_reason(f"ZooKeeper at {host} is not in these files, and other brokers may use it")
 
 
 def matching_cluster(clusters: Sequence[Cluster], running: Cluster) -> Cluster:

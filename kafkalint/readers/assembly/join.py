@@ -14,6 +14,7 @@ from itertools import combinations
 from posixpath import dirname
 
 from kafkalint.core.hosts import DOCKER_HOST
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -27,7 +28,7 @@ from kafkalint.readers.assembly.identity import (
     listener_addresses,
 )
 
-_MAYBE_MORE = "the cluster may have more nodes than these files describe"
+_MAYBE_MORE = as_reason("the cluster may have more nodes than these files describe")
 
 _END_OF_NAME = regex(r"[.:]")
 
@@ -63,7 +64,9 @@ def as_one(parts: Sequence[Cluster]) -> Cluster:
     whole = _merge(distinct) if distinct[1:] else distinct[0]
     has_brokers = not all(map(_is_zookeeper, whole.nodes))
     return (
-        replace(whole, gaps=replace(whole.gaps, unknown_nodes_reason="")) if has_brokers else whole
+        replace(whole, gaps=replace(whole.gaps, unknown_nodes_reason=NO_REASON))
+        if has_brokers
+        else whole
     )
 
 
@@ -107,7 +110,7 @@ def _merge_quorum(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
         host = known(machines[number], node.anchor) if number in machines else host
         nodes.append(replace(node, host=host))
     missing = sorted(machines.keys() - {*ids})
-    reason = f"voter {missing[0]} is not described here" if missing else ""
+    reason = as_reason(f"voter {missing[0]} is not described here") if missing else NO_REASON
     reason = reason if machines else parts[0].gaps.unknown_nodes_reason
     return replace(
         joined, nodes=tuple(nodes), gaps=replace(joined.gaps, unknown_nodes_reason=reason)
@@ -284,7 +287,7 @@ def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:
     joined = _merge(parts)
     is_seen = joined.gaps.unknown_nodes_reason in map(external_ensemble_reason, names)
     if cluster.platform == "kubernetes" and is_seen:  # more nodes would be in these files
-        return replace(joined, gaps=replace(joined.gaps, unknown_nodes_reason=""))
+        return replace(joined, gaps=replace(joined.gaps, unknown_nodes_reason=NO_REASON))
     return joined
 
 
@@ -325,7 +328,7 @@ def _with_distinct_names(nodes: Sequence[Node]) -> tuple[Node, ...]:
 
 def _with_version(node: Node, version: str) -> Node:
     origins = node.version.origins or (node.anchor,)
-    chosen = Value(version, origins, Provenance.SUPPLIED, "set by --kafka-version")
+    chosen = Value(version, origins, Provenance.SUPPLIED, as_reason("set by --kafka-version"))
     return replace(node, version=chosen) if node.software == "kafka" else node
 
 

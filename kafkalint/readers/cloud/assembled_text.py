@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable
 from typing import Any, Self
 
-from kafkalint.core.missing_inputs import Reason, inputs_of
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value
 from kafkalint.readers.cloud.resource import Reference, used_at
@@ -128,22 +128,26 @@ def concatenate(
     if len(parts) == 1 and isinstance(parts[0][0].data, Reference):
         return Value(parts[0][0].data, origins)
     pieces_: list[Piece] = []
-    reason, how, where = "", Provenance.EXPLICIT, [*origins]
+    reason, how, where = NO_REASON, Provenance.EXPLICIT, [*origins]
     for value, placeholder in parts:
         pieces_.extend(value_pieces(value, placeholder, at))
         if placeholder:
             where += [origin for origin in value.origins if not _covers(origins, origin)]
         if not value.is_known or not is_scalar(value.data):
-            reason = reason or value.reason or f"{placeholder} is known only after it is created"
+            reason = (
+                reason
+                or value.reason
+                or as_reason(f"{placeholder} is known only after it is created")
+            )
         elif value.provenance is not Provenance.EXPLICIT:
             how = value.provenance
     hide = any(value.sensitive for value, _ in parts)
     is_long = sum(len(text) for text, _ in pieces_) > MAX_LENGTH
     text = None if is_long or (hide and reason) else _joined(pieces_)
-    reason = "the text is too long" if is_long else reason
+    reason = as_reason("the text is too long") if is_long else reason
     how = Provenance.UNKNOWN if reason else how
     if reason:
-        reason = Reason(reason, (item for value, _ in parts for item in inputs_of(value.reason)))
+        reason = reason.with_inputs(item for value, _ in parts for item in value.reason.inputs)
     return Value(text, tuple(dict.fromkeys(where)), how, reason, hide)
 
 

@@ -13,7 +13,8 @@ from functools import cache
 from heapq import merge
 from typing import Any
 
-from kafkalint.core.missing_inputs import because
+from kafkalint.core.missing_inputs import not_set_here
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.record import Record, field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
@@ -65,14 +66,14 @@ class Resource(Record):
     address: str  # "module.kafka.aws_msk_cluster.this[0]"
     anchor: Origin
     arguments: dict[str, Value[Any]] = field(default_factory=dict)
-    partial: str = ""
+    partial: Reason = NO_REASON
     related: tuple[Origin, ...] = ()
     identities: tuple[str, ...] = ()
     guards: dict[Guard, Value[bool]] = field(default_factory=dict)
     """Protections against accidental deletion: "prevent_destroy", "retain"."""
     ignored_changes: str | None = None
     """The paths in `ignore_changes`, as text; None if the tool has no such list."""
-    uncertain: str = ""
+    uncertain: Reason = NO_REASON
     """Why it may not exist at all (`count = var.create`); "" if it certainly exists."""
     module: ModuleRelease | None = None  # the remote module that declares it
     state: StackState = StackState()  # that of its stack, set when clusters are built
@@ -97,7 +98,7 @@ class Resource(Record):
             if member is None:
                 is_unset = here.data is None or here.data == ()
                 if self.partial and not is_unset:
-                    return unknown(because(f"{name} is not set here", self.partial), *here.origins)
+                    return unknown(not_set_here(name, self.partial), *here.origins)
                 return self._absent(here)
             here = member if member.origins else member.at(here.origins)
         is_missing = here.is_absent or (here.is_known and here.data is None)
@@ -136,7 +137,7 @@ class Stack(Record):
     anchor: Origin
     resources: tuple[Resource, ...] = ()
     files: tuple[str, ...] = ()
-    partial: str = ""
+    partial: Reason = NO_REASON
     outputs: tuple[Resource, ...] = ()
     environment: str = ""  # as a parameter or the name of a Pulumi stack declares it
     enabled_by: tuple[str, ...] = ()  # the parameters whose defaults were inverted

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 from kafkalint.readers.cloud.resource import plain, snake
@@ -13,7 +14,7 @@ from kafkalint.readers.interface import Workspace
 from kafkalint.workspace import environment_files
 
 _CONFLICT_REASON = "files of variables set it differently: choose one with --var-file"
-_MAYBE_NOT_PRODUCTION = "its file may not be for production"
+_MAYBE_NOT_PRODUCTION = as_reason("its file may not be for production")
 """The reason that marks a value of `others`."""
 # Conventional variable names; the tools have no standard one for the environment.
 _ENVIRONMENT = regex(r"(?:deploy(?:ment)?_)?(?:environment|env|stage)(?:_name|_type)?")
@@ -70,14 +71,14 @@ def reconcile_with_default(name: str, value: Value[Any], default: Value[Any] | N
     if value.reason != _MAYBE_NOT_PRODUCTION:
         return value
     if default is None or str(_plain(value)).lower() == str(_plain(default)).lower():
-        return _with_reason(value, "")
+        return _with_reason(value, NO_REASON)
     reason = "a file that may not be for production replaces its default"
     return unknown(
         lacking(reason, InputKind.PARAMETER, name), *default.origins[:1], *value.origins[:1]
     )
 
 
-def _with_reason(value: Value[Any], reason: str) -> Value[Any]:
+def _with_reason(value: Value[Any], reason: Reason) -> Value[Any]:
     if not value.is_known:
         return value
     return Value(value.data, value.origins, value.provenance, reason, value.sensitive)

@@ -6,7 +6,8 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from kafkalint.core.errors import KafkalintError
-from kafkalint.core.missing_inputs import Reason, because, inputs_of
+from kafkalint.core.missing_inputs import because
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.values import Origin, Provenance, Value, known, quotable, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
@@ -141,7 +142,7 @@ class Settings(NamedTuple):
     """Settings in an argument; `partial` is the reason why there may be more."""
 
     settings: dict[str, Value[str]]
-    partial: str = ""
+    partial: Reason = NO_REASON
 
 
 def read_settings(value: Value[Any], what: str) -> Settings:
@@ -174,11 +175,11 @@ def _settings_from_map(value: Value[Any]) -> dict[str, Value[str]]:
 
 def _settings_from_text(value: Value[Any], what: str) -> Settings:
     settings: dict[str, Value[str]] = {}
-    partial = ""
+    partial = NO_REASON
     try:
         entries = properties.read(Text("", str(value.data)))
     except KafkalintError as error:
-        return Settings({}, f"{what}: {error}")
+        return Settings({}, as_reason(f"{what}: {error}"))
     for entry in entries:
         if not value.is_known and has_placeholder_in_key(entry):
             partial = partial or because(what, value.reason)
@@ -193,10 +194,10 @@ def _entry(entry: Property, value: Value[Any]) -> Value[str]:
     if not value.is_known and "${" in text:
         unresolved = placeholder(text)
         reason = f"{unresolved} is not known" if unresolved else value.reason
-        inputs = inputs_of(value.reason)
+        inputs = value.reason.inputs
         if "${local." not in text:  # A local value may depend on any of them.
             inputs = tuple(x for x in inputs if f".{x.name}}}" in text or f"{{{x.name}}}" in text)
-        return unknown(Reason(because(entry.key, reason), inputs), *origin)
+        return unknown(because(entry.key, reason).with_inputs(inputs), *origin)
     how = value.provenance if value.is_known else Provenance.EXPLICIT
     return Value(text, origin, how, sensitive=is_secret(entry.key, text))
 

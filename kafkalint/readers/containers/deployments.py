@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.knowledge.roles import ServiceRole
@@ -27,7 +28,7 @@ from kafkalint.readers.containers.members import (
     unknown_nodes_reason,
 )
 
-NO_BROKERS_REASON = "no broker is described here"
+NO_BROKERS_REASON = as_reason("no broker is described here")
 _CONSOLES: tuple[ServiceRole, ...] = ("ui", "connect")
 
 _KAFKA_ROLES: frozenset[ServiceRole] = frozenset(
@@ -55,7 +56,7 @@ class Deployment(NamedTuple):
     platform: str
     files: tuple[str, ...]
     programs: Iterable[Program]
-    partial: str = ""
+    partial: Reason = NO_REASON
     overlay: str = ""
 
 
@@ -121,7 +122,7 @@ def client_only_cluster(
     services: Sequence[RelatedService],
     platform: str,
     files: tuple[str, ...],
-    reason: str = NO_BROKERS_REASON,
+    reason: Reason = NO_BROKERS_REASON,
 ) -> Cluster:
     """Return a cluster without nodes for clients whose brokers are defined elsewhere."""
     names, anchor = ", ".join(service.name for service in services), services[0].anchor

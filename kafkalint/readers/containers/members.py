@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
 from kafkalint.core.missing_inputs import because
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
@@ -45,7 +46,7 @@ class ContainerMember(NamedTuple):
     topics: tuple[Topic, ...] = ()
     created: tuple[CreatedTopic, ...] = ()
     links: tuple[tuple[str, str], ...] = ()
-    incomplete: str = ""
+    incomplete: Reason = NO_REASON
     workload: str = ""
 
     def open_ports(self) -> set[str]:
@@ -69,7 +70,7 @@ def member(
     files: tuple[str, ...],
     host: Value[str],
     links: tuple[tuple[str, str], ...] = (),
-    incomplete: str = "",
+    incomplete: Reason = NO_REASON,
 ) -> ContainerMember:
     """Build a cluster member from a container's description and runtime options.
 
@@ -390,7 +391,7 @@ def _may_use_zookeeper(member: ContainerMember) -> bool:
     )
 
 
-def unknown_nodes_reason(group: Group, names: NetworkNames) -> str:
+def unknown_nodes_reason(group: Group, names: NetworkNames) -> Reason:
     """Return why the cluster may have nodes outside the audited files, or ""."""
     ids = {text for m in group.members for key in _ID_KEYS if (text := text_of(m, key))}
     for member in group.members:
@@ -400,10 +401,12 @@ def unknown_nodes_reason(group: Group, names: NetworkNames) -> str:
         reason = reason or _unseen_zookeeper(member, names)
         if reason:
             return reason
-    return ""
+    return NO_REASON
 
 
-def _unseen_voter(ids: set[str], count: int, member: ContainerMember, names: NetworkNames) -> str:
+def _unseen_voter(
+    ids: set[str], count: int, member: ContainerMember, names: NetworkNames
+) -> Reason:
     """Return why a voter may be missing from the `count` known nodes with `ids`, or ""."""
     for key in QUORUM_KEYS:
         value = _setting(member, key)
@@ -418,17 +421,17 @@ def _unseen_voter(ids: set[str], count: int, member: ContainerMember, names: Net
             if not address.is_literal and len(listed) <= count:
                 continue
             if not names.reaches_member(address, member):
-                return f"{key} names {address.host}, which is not in these files"
-    return ""
+                return as_reason(f"{key} names {address.host}, which is not in these files")
+    return NO_REASON
 
 
-def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> str:
+def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> Reason:
     value = _setting(member, "zookeeper.connect")
     if value is None:
-        return ""
+        return NO_REASON
     if value.is_unknown:
         return because("zookeeper.connect is unknown", value.reason)
     for address in servers(str(value.data))[0]:
         if not names.reaches_member(address, member):
             return external_ensemble_reason(address.host)
-    return ""
+    return NO_REASON

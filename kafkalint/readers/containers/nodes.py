@@ -8,7 +8,7 @@ from posixpath import dirname
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import invalid_value
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
@@ -85,7 +85,7 @@ def build(
     login = _jaas(described, applied)
     partial, open_keys = described.missing or applied.partial, None
     if not partial and not _shows_dockerfile(described) and _is_guessed(described.family):
-        partial = f"{described.written_image or 'its image'} is unknown and may set it"
+        partial = as_reason(f"{described.written_image or 'its image'} is unknown and may set it")
         open_keys = _NEEDED_AT_START
     node = Node(
         described.name,
@@ -141,30 +141,32 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
     sourced = command_lines.sourced_files(start)
     for script in (start.script, *(path for path in sourced if not files.has(path))):
         if script:
-            yield UnreadInput(_UNREAD_SCRIPT.format(script))
+            yield UnreadInput(as_reason(_UNREAD_SCRIPT.format(script)))
     is_manual = start.runs in ("kafka", "zookeeper")
     # An image's own start script writes the configuration after these have run.
     for script in command_lines.custom_scripts(start) if is_manual else ():
         if files.script(script) is None:
-            yield UnreadInput(_UNREAD_SCRIPT.format(script))
+            yield UnreadInput(as_reason(_UNREAD_SCRIPT.format(script)))
     if command_lines.edits_configuration(start):
-        yield UnreadInput("the container's command edits the configuration before Kafka starts")
+        yield UnreadInput(
+            as_reason("the container's command edits the configuration before Kafka starts")
+        )
     if described.missing:
         keys = None if described.missing == UNRENDERED_VARIABLES else frozenset[str]()
         yield UnreadInput(described.missing, "check the rendered manifest", keys)
 
 
-def _unknown_jvm_options_reason(described: DescribedContainer) -> str:
+def _unknown_jvm_options_reason(described: DescribedContainer) -> Reason:
     """Return why Java may get options that the variables do not show, or "" if it cannot."""
     if described.is_built and not described.dockerfile:
-        return "its Dockerfile was not read and may add Java options"
+        return as_reason("its Dockerfile was not read and may add Java options")
     for script in command_lines.custom_scripts(described.start):
         if not command_lines.is_image_script(script) and described.files.script(script) is None:
-            return _UNREAD_SCRIPT.format(script)
+            return as_reason(_UNREAD_SCRIPT.format(script))
     commands = (described.dockerfile, described.start.text.or_else(""))
     if any(map(_METRICS_OPTION.search, commands)):
-        return "its Dockerfile or start script may add Java options"
-    return ""
+        return as_reason("its Dockerfile or start script may add Java options")
+    return NO_REASON
 
 
 def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
@@ -294,10 +296,10 @@ def _image_configuration(described: DescribedContainer, version: Value[str]) -> 
     if applied.discards_defaults:
         unread = [path for path in unread if effects.get(path) != "fallback"]
     if unread:
-        applied.partial = f"the file that is mounted at {unread[0]} cannot be read"
+        applied.partial = as_reason(f"the file that is mounted at {unread[0]} cannot be read")
         applied.settings = {key: x for key, x in applied.settings.items() if not x.is_default}
     if start.runs == "unknown" and not applied.partial:
-        applied.partial = _UNREAD_SCRIPT.format(start.script)
+        applied.partial = as_reason(_UNREAD_SCRIPT.format(start.script))
     return applied
 
 
@@ -404,7 +406,7 @@ def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[s
         if option.is_unknown or placeholder(option.data):
             is_private = option.is_known and "password" in option.data.lower()  # with a $ in it
             part = "a part of Java's options" if is_private else placeholder(option.or_else(""))
-            reason = option.reason or phrase("unknown.no-value", name=part)
+            reason = option.reason or phrase("unknown.no-value", name=part or "")
             return unknown(reason, *option.origins)
     if described.family is not None and described.family.name == "bitnami-kafka":
         for path in _LOGIN_FILES:
@@ -431,7 +433,7 @@ def _manual_configuration(
     if entries is not None:
         draft.copy(entries)
     elif any(_is_below(path, mount.target.or_else("")) for mount in described.mounts):
-        draft.partial = f"its configuration {path} is not in these files"
+        draft.partial = as_reason(f"its configuration {path} is not in these files")
     else:
         uses_zookeeper = "zookeeper.connect" in dict(command_lines.overrides(described.start))
         draft.partial = _load_distribution_file(draft, path, uses_zookeeper)
@@ -452,7 +454,7 @@ def _copied_properties(described: DescribedContainer, path: str) -> list[Propert
         return None
 
 
-def _load_distribution_file(draft: ImageConfiguration, path: str, uses_zookeeper: bool) -> str:
+def _load_distribution_file(draft: ImageConfiguration, path: str, uses_zookeeper: bool) -> Reason:
     """Load a file of the Kafka distribution into `draft`; return the reason on failure, or ""."""
     for name in _DISTRIBUTION_FILES:
         if path.endswith(f"config/{name}") and draft.family.role in ("broker", "zookeeper"):
@@ -460,6 +462,6 @@ def _load_distribution_file(draft: ImageConfiguration, path: str, uses_zookeeper
                 distribution.load_sample(draft, name, uses_zookeeper=uses_zookeeper)
             except KeyError:
                 break
-            return ""
+            return NO_REASON
     what = f"its configuration {path}" if path else "the configuration file it starts with"
-    return f"{what} is not in these files"
+    return as_reason(f"{what} is not in these files")

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Literal, NamedTuple, get_args
 
 from kafkalint.core.closed_sets import find_member, parse_member
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.images import Family, recognise
@@ -56,7 +57,7 @@ _SERVER_SERVICE = regex(
 _KAFKA_SERVICE = regex(r"(?i)(?:[a-z0-9]+[-_.])*kafka[-_.]?\d*\Z")
 _ZOOKEEPER_NAME = regex(r"(?:^|[-_.])(?:zookeeper|zk)\d*\Z")
 
-UNRENDERED_VARIABLES = "a template adds variables"
+UNRENDERED_VARIABLES = as_reason("a template adds variables")
 """A reason for `missing`. In Kubernetes, the last variable with a name overrides the others."""
 
 ContainerRole = Literal[Software, ServiceRole, "redpanda"]
@@ -100,7 +101,7 @@ class DescribedContainer(NamedTuple):
     command_line: tuple[tuple[str, Scalar], ...] = ()
     written_image: str = ""
     image_volumes: tuple[str, ...] = ()
-    missing: str = ""
+    missing: Reason = NO_REASON
     is_built: bool = False
     dockerfile: str = ""
     may_be_partial: bool = False

@@ -8,6 +8,7 @@ from typing import Any, Literal, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
+from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import (
     Origin,
@@ -183,9 +184,9 @@ def authorization(field: Field, classes: Callable[[str], str], user: str) -> dic
     return settings
 
 
-def supplied(data: Any, place: Origin, reason: str) -> Value[Any]:
+def supplied(data: Any, place: Origin, reason: Reason | str) -> Value[Any]:
     """Return a value marked as set by an operator or chart."""
-    return Value(data, (place,), Provenance.PLATFORM, reason)
+    return Value(data, (place,), Provenance.PLATFORM, as_reason(reason))
 
 
 def probe_commands(probes: Iterable[Field]) -> tuple[Value[str], ...]:

@@ -7,7 +7,7 @@ from itertools import groupby
 
 from kafkalint.core import shell_words
 from kafkalint.core.notices import Notice, NoticeKind
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.readers.live import model
@@ -50,7 +50,7 @@ def metric_notices(snapshot: Snapshot) -> list[Notice]:
         return []
     name = visible(cloudwatch.cluster)
     denied = set()
-    texts = []
+    texts: list[Reason | str] = []
     for refusal in cloudwatch.refusals:
         if refusal.kind == "permission":
             denied.add(visible(refusal.call))

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from kafkalint.core.package_data import json_table
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.model.authorizer import EVERY_CLIENT, Resource
 from kafkalint.readers.live.snapshot import Acl, Refusal, Snapshot
@@ -91,27 +92,31 @@ def _is_granted(snapshot: Snapshot, operation: str, resource_type: str) -> bool:
     )
 
 
-def hidden_topics_reason(snapshot: Snapshot) -> str:
+def hidden_topics_reason(snapshot: Snapshot) -> Reason:
     """Return the evidence that ACLs hide topics from the auditing principal, or "".
 
     DescribeLogDirs needs only Describe on the cluster, and is not filtered by topic (Kafka:
     KafkaApis.handleDescribeLogDirsRequest). Deny ACLs decide where it was not answered.
     """
     if snapshot.authorizer is False:
-        return ""
+        return NO_REASON
     visible = {topic.name for topic in snapshot.topics or ()}
     brokers = snapshot.brokers or ()
     for broker in brokers:
         stored = {name.rpartition("-")[0] for at in broker.log_dirs or () for name in at.sizes}
         if hidden := sorted(stored - visible):
-            return f"broker {broker.id} stores topic {hidden[0]}, which this user cannot see"
+            return as_reason(
+                f"broker {broker.id} stores topic {hidden[0]}, which this user cannot see"
+            )
     if snapshot.authorizer and (number := _broker_with_extra_replicas(snapshot)) is not None:
-        return f"broker {number} stores more replicas than this user can see"
+        return as_reason(f"broker {number} stores more replicas than this user can see")
     if any(broker.log_dirs is None for broker in brokers):
         for acl in snapshot.acls or ():
             if _hides_topics(acl, snapshot.principal, visible):
-                return f"an ACL denies {acl.principal} Describe on topic {acl.resource_name}"
-    return ""
+                return as_reason(
+                    f"an ACL denies {acl.principal} Describe on topic {acl.resource_name}"
+                )
+    return NO_REASON
 
 
 def _broker_with_extra_replicas(snapshot: Snapshot) -> int | None:

@@ -12,7 +12,7 @@ from typing import Annotated, Literal, NoReturn, TypeVar
 import msgspec
 
 from kafkalint.core.errors import SyntaxProblem
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, as_reason, phrase
 from kafkalint.core.visible import visible_json
 from kafkalint.knowledge.secrets.detection import LONGEST
 from kafkalint.model.facts.listeners import resolution
@@ -353,19 +353,19 @@ class Refusal(Plain, frozen=True):
     count: int = 1
 
     @property
-    def outcome(self) -> str:
+    def outcome(self) -> Reason:
         """The failure as display text, such as "timed out" or "needs Kafka 2.6"."""
         if self.kind == "permission" and self.needs:
             return phrase("request.needs-permission", needs=self.needs)
         if self.kind == "permission":
             return phrase("request.refused")
         if self.kind == "version":
-            return f"needs {self.needs or 'a newer Kafka'}"
+            return as_reason(f"needs {self.needs or 'a newer Kafka'}")
         if self.kind == "unsupported":  # see model.other_servers; never saved
-            return "is not supported by this server"
+            return as_reason("is not supported by this server")
         if self.kind == "timeout":
-            return "timed out"
-        return f"failed{f': {self.error}' if self.error else ''}"
+            return as_reason("timed out")
+        return as_reason(f"failed{f': {self.error}' if self.error else ''}")
 
 
 class MetricSeries(Plain, frozen=True):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from kafkalint.core.phrases import joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, Origin, Value, absent, unknown
 from kafkalint.knowledge.secrets import lines
@@ -37,7 +37,7 @@ class PropertyFile:
     replaced: dict[str, tuple[Value[str], ...]] = field(default_factory=dict)  # by a later line
     release: Value[str] = field(default_factory=absent)
     unit: Unit | None = None  # the role whose defaults were used
-    partial: str = ""
+    partial: Reason = NO_REASON
     prefixes: list[str] = field(default_factory=list)  # of keys whose rest is a placeholder
     is_open: bool = False  # any key may be set
     last_open_line: int = 0  # the last placeholder that may set any key
@@ -84,15 +84,15 @@ class PropertyFile:
             reason = f"{key} depends on conditions of the template"
             self.settings[key] = self._unknown(key, reason, value.origins)
 
-    def doubt(self, key: str, reason: str, entry: Property) -> None:
+    def doubt(self, key: str, reason: Reason | str, entry: Property) -> None:
         """Mark `key` as unknown because of `entry`."""
         self._texts.setdefault(key, set()).add(None)
         self.settings[key] = self._unknown(key, joined(": ", (key, reason)), (origin(entry),))
 
     def record_placeholder(self, line: int, key: str = "") -> None:
         """Record that a placeholder on `line` may set any key with the literal prefix of `key`."""
-        self.partial = (
-            self.partial or f"line {line} is a placeholder for settings that are not in these files"
+        self.partial = self.partial or as_reason(
+            f"line {line} is a placeholder for settings that are not in these files"
         )
         unresolved = _KEY_PLACEHOLDER.search(key)
         prefix = key[: unresolved.start()] if unresolved is not None else ""
@@ -114,7 +114,7 @@ class PropertyFile:
             for key, value in self._before_open_line.items()
             if value.origins[:1] == self.settings[key].origins[:1]
         )
-        reason = f"line {line} is a placeholder that may override earlier settings"
+        reason = as_reason(f"line {line} is a placeholder that may override earlier settings")
         return (UnreadInput(reason, "check the rendered file", earlier),) if earlier else ()
 
     @property
@@ -122,7 +122,7 @@ class PropertyFile:
         """The keys that may be set elsewhere, or None if any key may be."""
         return None if self.is_open or not self.prefixes else KeysUnder(tuple(self.prefixes))
 
-    def _unknown(self, key: str, reason: str, origins: tuple[Origin, ...]) -> Value[str]:
+    def _unknown(self, key: str, reason: Reason | str, origins: tuple[Origin, ...]) -> Value[str]:
         before = self.settings.get(key)
         places = dict.fromkeys((*(before.origins if before else ()), *origins))
         return unknown(reason, *list(places)[:_MAX_ORIGINS])

@@ -10,6 +10,7 @@ from typing import Any
 from kafkalint.core import record
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
@@ -104,7 +105,7 @@ def _cluster(target: _Target, topics: Sequence[Topic]) -> Cluster:
         platform="kafka",
         unit=Unit(f"{place} ({label})" if label else place, place, environment=target.environment),
         declared_topics=tuple(topics),
-        gaps=Gaps(unknown_nodes_reason="the brokers are described elsewhere"),
+        gaps=Gaps(unknown_nodes_reason=as_reason("the brokers are described elsewhere")),
         files=tuple(dict.fromkeys((*paths, *(origin.path for origin in origins)))),
     )
 
@@ -143,7 +144,7 @@ def _topicctl(document: Field) -> tuple[_Target, Topic]:
         spec.get("partitions").integer(),
         spec.get("replicationFactor").integer(),
         settings,
-        "a template adds settings" if spec.get("settings").is_open else "",
+        as_reason("a template adds settings") if spec.get("settings").is_open else NO_REASON,
     )
 
 
@@ -151,7 +152,7 @@ def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[_T
     spec = item.get("spec")
     directory = posixpath.dirname(item.place.path)
     settings = _settings(spec.get("configs"))
-    partial = "a template adds settings" if spec.get("configs").is_open else ""
+    partial = as_reason("a template adds settings") if spec.get("configs").is_open else NO_REASON
     for reference in spec.get("configMapRefs").items():  # they override the topic's own settings
         named = config_maps.get(reference.word, ())
         near = [
@@ -160,7 +161,7 @@ def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[_T
         if len(near) == 1:
             settings |= _settings(near[0].get("data"))
         else:
-            partial = "these files do not define its ConfigMap exactly once"
+            partial = as_reason("these files do not define its ConfigMap exactly once")
             settings = {key: unknown(partial, reference.place) for key in settings}
     return _Target("Jikkou", scope=directory), _topic(
         item.get("metadata", "name"),
@@ -193,7 +194,7 @@ def _topic(
     partitions: Value[int],
     replicas: Value[int],
     settings: dict[str, Value[str]],
-    partial: str = "",
+    partial: Reason = NO_REASON,
     prefix: str = "",
 ) -> Topic:
     return Topic(
@@ -203,7 +204,7 @@ def _topic(
         replicas=replicas,
         settings=settings,
         partial=partial,
-        unnamed="" if name.word else name.reason or "the name is not known",
+        unnamed=NO_REASON if name.word else name.reason or as_reason("the name is not known"),
     )
 
 

@@ -12,7 +12,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from kafkalint import __version__
 from kafkalint.core.crashes import contained, until_crash
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.problem_type import Severity
@@ -40,7 +40,7 @@ from kafkalint.reporters._language import listed, localize, say
 from kafkalint.reporters._locations import SourceLines, excerpt, location
 from kafkalint.reporters._prose import parts
 
-_PROTECTION = {
+_PROTECTION: dict[str, tuple[str, Reason | str]] = {
     "PLAINTEXT": ("open", phrase("listener.plaintext")),
     "SASL_PLAINTEXT": ("half", phrase("listener.sasl")),
     "SSL": ("half", "TLS"),
@@ -150,7 +150,7 @@ def _cluster_sections(report: Report, names: Mapping[Cluster, str]) -> Iterator[
 
 def _zones(cluster: Cluster, findings: Sequence[Finding]) -> dict[str, list[Printed]]:
     """Return the nodes by zone."""
-    zones: dict[str, list[Printed]] = {}
+    zones: dict[Reason, list[Printed]] = {}
     users: defaultdict[int, list[str]] = defaultdict(list)
     for service in cluster.related_services:
         for listener in reached_listeners(service):
@@ -163,7 +163,7 @@ def _zones(cluster: Cluster, findings: Sequence[Finding]) -> dict[str, list[Prin
             else phrase("diagram.unknown-zone")
         )
         zones.setdefault(name, []).append(_node_data(node, findings, users))
-    return {localize(name): zones[name] for name in sorted(zones)}
+    return {localize(name): zones[name] for name in sorted(zones, key=str)}
 
 
 def _node_data(

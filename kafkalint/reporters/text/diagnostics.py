@@ -9,6 +9,7 @@ from itertools import chain, groupby
 from rich.cells import chop_cells
 
 from kafkalint.core.crashes import contained, until_crash
+from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
@@ -69,11 +70,12 @@ class Diagnostics:
             text = self._warning(line, harm) if repeats.is_new(kind, key, finding.name) else ""
         yield from self._paint.wrap(self._paint.text(text, "medium"), indent)
 
-    def _warning(self, text: str, quoted: Finding | None) -> str:
+    def _warning(self, text: Reason, quoted: Finding | None) -> str:
         """Translate a warning together with the message of the finding that it quotes."""
         if quoted is None:
             return localize(text)
-        return localize(text, message=localized_finding(self._report, quoted).message)
+        message = localized_finding(self._report, quoted).message
+        return localize(text.with_values(message=message))
 
     def _finding(self, finding: Finding, indent: int, with_excerpt: bool) -> Iterator[str]:
         paint = self._paint

@@ -88,13 +88,13 @@ def test_list_evidence_is_the_deciding_elements(text: str, expected: list[int]) 
 
 
 def test_defaults_bring_their_reason() -> None:
-    assert Expression("one >= 2").evaluate(VALUES).reason == "Kafka 4.1 defaults to 1"
-    assert Expression("three >= 2").evaluate(VALUES).reason == ""
+    assert str(Expression("one >= 2").evaluate(VALUES).reason) == "Kafka 4.1 defaults to 1"
+    assert str(Expression("three >= 2").evaluate(VALUES).reason) == ""
 
 
 def test_derived_values_keep_their_evidence() -> None:
     worked_out = Value(1, (line(1),), Provenance.DERIVED, "KAFKA_HEAP_OPTS says so")
-    assert Expression("d > 1").evaluate({"d": worked_out}).reason == "KAFKA_HEAP_OPTS says so"
+    assert str(Expression("d > 1").evaluate({"d": worked_out}).reason) == "KAFKA_HEAP_OPTS says so"
 
 
 @pytest.fixture

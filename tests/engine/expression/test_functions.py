@@ -111,7 +111,7 @@ def test_admitted_patterns_are_fast_on_the_worst_text(pattern: str) -> None:
 def test_a_text_that_is_too_long_is_not_matched() -> None:
     result = Expression("t.matches('a')").evaluate({"t": "x" * 5000})
     assert result.is_unknown
-    assert result.reason == "longer than 4096 characters: not matched"
+    assert str(result.reason) == "longer than 4096 characters: not matched"
 
 
 class TestIsSet:
@@ -143,4 +143,4 @@ class TestIsSet:
     def test_value_omitted_by_partial_source_may_be_set(self) -> None:
         found = self.asked(self.node("an overlay without its base"), "num.partitions")
         assert found.is_unknown
-        assert found.reason == "num.partitions is not set here: an overlay without its base"
+        assert str(found.reason) == "num.partitions is not set here: an overlay without its base"

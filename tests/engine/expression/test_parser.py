@@ -100,4 +100,4 @@ def test_work_is_bounded() -> None:
     nested = "l.all(a, l.all(b, l.all(c, a + b + c >= 0)))"
     result = Expression(nested).evaluate({"l": many})
     assert result.is_unknown
-    assert "evaluation steps" in result.reason
+    assert "evaluation steps" in str(result.reason)

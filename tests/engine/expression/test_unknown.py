@@ -160,7 +160,7 @@ def test_value_state_predicates(name: str, has: Any, absent: Any, known: Any, is
 def test_cel_errors_evaluate_to_unknown(text: str, reason: str) -> None:
     result = Expression(text).evaluate({})
     assert result.is_unknown
-    assert result.reason == reason
+    assert str(result.reason) == reason
 
 
 def test_secrets_stay_secret() -> None:

@@ -48,7 +48,7 @@ def test_mode_dependent_settings_are_omitted_from_the_file(run: Run) -> None:
 def test_image_defaults_record_their_origin(run: Run) -> None:
     value = run("bitnami/kafka:3.7", **KRAFT).settings["offsets.topic.replication.factor"]
     assert value.provenance is Provenance.IMAGE
-    assert value.reason == "the bitnami/kafka image sets offsets.topic.replication.factor=1"
+    assert str(value.reason) == "the bitnami/kafka image sets offsets.topic.replication.factor=1"
 
 
 def test_an_older_name_wins_over_the_new_one(run: Run) -> None:

@@ -26,7 +26,7 @@ def test_a_variable_is_a_setting_at_its_own_place(run: Run) -> None:
 def test_nothing_else_is_written_so_kafkas_own_defaults_hold(run: Run) -> None:
     applied = run("confluentinc/cp-kafka:7.9.1", KAFKA_ZOOKEEPER_CONNECT="zk:2181")
     assert set(applied.settings) == {"zookeeper.connect", "log.dirs"}
-    assert applied.partial == ""
+    assert str(applied.partial) == ""
 
 
 def test_data_defaults_to_the_volume(run: Run) -> None:
@@ -36,7 +36,7 @@ def test_data_defaults_to_the_volume(run: Run) -> None:
         Provenance.IMAGE,
         (SERVICE,),
     )
-    assert value.reason == "the cp-kafka image sets log.dirs=/var/lib/kafka/data"
+    assert str(value.reason) == "the cp-kafka image sets log.dirs=/var/lib/kafka/data"
     told = run("confluentinc/cp-kafka:7.9.1", KAFKA_LOG_DIRS="/data/a,/data/b").settings["log.dirs"]
     assert (told.data, told.is_default) == ("/data/a,/data/b", False)
 
@@ -93,7 +93,7 @@ def test_unresolved_values_stay_unknown(run: Run) -> None:
     applied = run("confluentinc/cp-kafka:7.9.1", KAFKA_ADVERTISED_LISTENERS=hidden)
     for key in ("advertised.listeners", "listeners"):
         value = applied.settings[key]
-        assert (value.is_unknown, value.reason) == (True, "${ADVERTISED} has no value here")
+        assert (value.is_unknown, str(value.reason)) == (True, "${ADVERTISED} has no value here")
     roles = run("confluentinc/cp-kafka:7.9.1", KAFKA_PROCESS_ROLES=hidden)
     assert roles.settings["listeners"].is_unknown
     assert not roles.refusals
@@ -142,7 +142,7 @@ class TestTls:
         assert (place.origins, place.is_default) == ((line(3),), False)
         password = settings["ssl.keystore.password"]
         assert password.is_unknown
-        assert password.reason == "the password is read from /etc/kafka/secrets/keystore_creds"
+        assert str(password.reason) == "the password is read from /etc/kafka/secrets/keystore_creds"
         assert password.origins == (line(4),)
         assert settings["ssl.key.password"].is_unknown
         assert "ssl.truststore.location" not in settings

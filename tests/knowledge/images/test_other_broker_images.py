@@ -276,13 +276,13 @@ def test_unknown_broker_image_may_add_settings(run: Run) -> None:
         "min.insync.replicas": "2",
         "node.id": "1",
     }
-    assert applied.partial == "the image acme/kafka is unknown and may add settings of its own"
+    assert str(applied.partial) == "the image acme/kafka is unknown and may add settings of its own"
     assert applied.settings["node.id"].origins == (line(3),)
 
 
 def test_a_program_beside_the_cluster_has_no_settings_of_a_broker(run: Run) -> None:
     applied = run("provectuslabs/kafka-ui:latest", KAFKA_CLUSTERS_0_NAME="local")
-    assert (applied.settings, applied.partial) == ({}, "")
+    assert (applied.settings, str(applied.partial)) == ({}, "")
     assert [variable.name for variable in applied.variables] == ["KAFKA_CLUSTERS_0_NAME"]
 
 

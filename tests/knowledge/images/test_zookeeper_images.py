@@ -68,7 +68,7 @@ class TestOfficial:
     def test_unknown_servers_are_an_unknown_ensemble(self, run: Run) -> None:
         applied = run("zookeeper:3.9", ZOO_SERVERS=unknown("${SERVERS} has no value", line(2)))
         assert applied.settings["server.1"].is_unknown
-        assert applied.partial == "${SERVERS} has no value"
+        assert str(applied.partial) == "${SERVERS} has no value"
 
 
 class TestConfluent:

@@ -35,7 +35,7 @@ class TestMinInsyncReplicas:
     def test_differing_controller_value_makes_min_isr_unknown_since_4_1(self) -> None:
         said = min_isr(topic_of("4.1", "2", "1", self.KEY))
         assert said.is_unknown
-        assert "the controllers have min.insync.replicas=1" in said.reason
+        assert "the controllers have min.insync.replicas=1" in str(said.reason)
 
     @pytest.mark.parametrize("version", ["3.9", "4.1"])
     def test_brokers_and_controllers_agree(self, version: str) -> None:

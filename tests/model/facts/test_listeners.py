@@ -6,6 +6,7 @@ import pytest
 from model_builders import HERE, cluster, kafka, zookeeper
 
 from kafkalint.checks.listeners.startup import listener_config
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import absent, known, unknown
 from kafkalint.engine.vocabulary import load
@@ -67,7 +68,7 @@ def test_before_three_host_and_port_do_where_listeners_are_absent() -> None:
 
 
 def test_listeners_of_partial_config_are_unknown() -> None:
-    listener = only(kafka(partial="an overlay without its base"))
+    listener = only(kafka(partial=as_reason("an overlay without its base")))
     assert listener.name == "?"
     assert listener.protocol.is_unknown
     assert listener.is_client.is_unknown
@@ -77,7 +78,7 @@ def test_placeholder_may_contain_more_listeners() -> None:
     found = of(zk_broker(listeners="SSL://:9093,${MORE}"))
     assert list(found) == ["SSL", "?"]
     assert found["SSL"].protocol.data == "SSL"
-    assert found["?"].protocol.reason == "${MORE} in listeners has no value in these files"
+    assert str(found["?"].protocol.reason) == "${MORE} in listeners has no value in these files"
 
 
 def test_zookeeper_has_no_listeners_of_this_kind() -> None:
@@ -120,11 +121,11 @@ def test_a_protocol_points_at_the_map_and_then_at_the_listeners() -> None:
 def test_listener_missing_from_protocol_map(mapping: str, reason: str) -> None:
     listener = only(zk_broker(listeners="A://:1", listener__security__protocol__map=mapping))
     assert listener.protocol.is_unknown
-    assert listener.protocol.reason == reason
+    assert str(listener.protocol.reason) == reason
 
 
 def test_a_map_that_is_not_here_leaves_names_of_protocols_their_meaning() -> None:
-    found = of(kafka(partial="an overlay", listeners="SSL://:9092,CLIENTS://:9093"))
+    found = of(kafka(partial=as_reason("an overlay"), listeners="SSL://:9092,CLIENTS://:9093"))
     assert found["SSL"].protocol.data == "SSL"
     assert found["CLIENTS"].protocol.is_unknown
 
@@ -200,7 +201,11 @@ def test_a_controller_alone_has_neither_brokers_nor_clients() -> None:
 
 def test_in_zookeeper_mode_a_part_of_a_configuration_has_no_controller_listeners() -> None:
     listener = only(
-        kafka(partial="started by a script", zookeeper__connect="zk:2181", listeners="SSL://:1")
+        kafka(
+            partial=as_reason("started by a script"),
+            zookeeper__connect="zk:2181",
+            listeners="SSL://:1",
+        )
     )
     assert listener.is_controller.data is False
     assert listener.is_client.data is True
@@ -309,7 +314,7 @@ def test_remote_brokers_need_published_ports() -> None:
 
 def test_published_listener_of_unknown_use_serves_clients() -> None:
     node = kafka(
-        partial="its image is not known",
+        partial=as_reason("its image is not known"),
         zookeeper__connect="zk:2181",
         listeners="IN://:9092,OUT://:9093",
         advertised__listeners="IN://kafka:9092,OUT://broker.example.com:9093",
@@ -321,7 +326,7 @@ def test_published_listener_of_unknown_use_serves_clients() -> None:
 
 def test_advertised_listeners_are_exposed_despite_unknown_values() -> None:
     node = kafka(
-        partial="its image is not known",
+        partial=as_reason("its image is not known"),
         zookeeper__connect="zk:2181",
         advertised__listeners="IN://kafka:9092,OUT://broker.example.com:9093",
         listener__security__protocol__map="IN:PLAINTEXT,OUT:SSL",
@@ -336,7 +341,7 @@ def test_advertised_listeners_are_exposed_despite_unknown_values() -> None:
 
 def test_a_controllers_listener_is_the_one_at_which_the_others_find_it() -> None:
     node = kafka(
-        partial="its image is not known",
+        partial=as_reason("its image is not known"),
         node__id="1",
         controller__quorum__voters="1@kafka:9094,2@other:9094",
         listeners="IN://:9092,QUORUM://:9094",
@@ -358,5 +363,5 @@ def test_before_three_the_protocol_is_known_where_host_and_port_are_not(port: st
 
 
 def test_sole_listener_is_the_inter_broker_listener() -> None:
-    listener = only(kafka(partial="its image is not known", listeners="OUT://:9092"))
+    listener = only(kafka(partial=as_reason("its image is not known"), listeners="OUT://:9092"))
     assert listener.is_inter_broker.data is True

@@ -133,7 +133,7 @@ def test_unrelated_alert_rules_create_no_cluster() -> None:
 def test_expression_that_would_take_forever_is_left_undecided(expression: str) -> None:
     Path("rules.yml").write_text(f"{RULES}      - alert: Kafka\n        expr: '{expression}'\n")
     report = check(rule="alert-ineffective")
-    assert [each.reason for each in report.undecided] == ["this expression is too long"]
+    assert [str(each.reason) for each in report.undecided] == ["this expression is too long"]
 
 
 GRAFANA = """\

@@ -112,12 +112,12 @@ class TestBrokers:
     def test_six_brokers_may_span_two_or_three_zones(self) -> None:
         group = {"client_subnets": var("subnets")}
         cluster = msk(broker_node_group_info=[group], number_of_broker_nodes=6)
-        assert zone_count(cluster).reason == "var.subnets has no value"
+        assert str(zone_count(cluster).reason) == "var.subnets has no value"
 
     def test_unknown_broker_count_gives_one_group_per_zone(self) -> None:
         cluster = msk(number_of_broker_nodes=var("brokers"))
         assert len(cluster.nodes) == 3
-        assert broker_count(cluster).reason == "var.brokers has no value"
+        assert str(broker_count(cluster).reason) == "var.brokers has no value"
         assert zone_sizes(cluster).is_unknown
         assert "cannot-lose-one-zone" not in rules(verdict(cluster))
 
@@ -203,7 +203,7 @@ class TestSettings:
         settings = only(stack(*parts, configuration, good_msk())).nodes[0].settings
         assert settings["min.insync.replicas"].data == "2"
         assert settings["min.insync.replicas"].origins[0].line == 40
-        assert settings["default.replication.factor"].reason.endswith("${var.rf} is not known")
+        assert str(settings["default.replication.factor"].reason).endswith("${var.rf} is not known")
 
     def test_a_map_is_as_good_as_a_text(self) -> None:
         parts = [part for part in surroundings(None) if part[0] != "aws_msk_configuration"]

@@ -66,7 +66,7 @@ class TestConfluentCloud:
         )
         cluster = only(stack(confluent(), topic))
         (made,) = cluster.declared_topics
-        assert (made.name, made.unnamed) == (
+        assert (made.name, str(made.unnamed)) == (
             'confluent_kafka_topic.each["a b"]',
             "each.key is not known",
         )

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Span, Value, unknown
 from kafkalint.readers.cloud.resource import Reference, Resource, wrap
 
@@ -63,9 +64,9 @@ def test_children_of_unknown_value_are_unknown(held: Value[Any]) -> None:
 
 
 def test_attribute_possibly_set_elsewhere_is_unknown() -> None:
-    value = resource({}, partial="the file breaks off").value("storage_mode")
+    value = resource({}, partial=as_reason("the file breaks off")).value("storage_mode")
 
-    assert "the file breaks off" in value.reason
+    assert "the file breaks off" in str(value.reason)
 
 
 @pytest.mark.parametrize("data", ["text", 3, Reference("local.x")])

@@ -55,7 +55,7 @@ def clusters(read):
 def unknown_nodes_reason(read):
     def of(*services):
         return [
-            cluster.gaps.unknown_nodes_reason
+            str(cluster.gaps.unknown_nodes_reason)
             for cluster in read({"compose.yml": "services:\n" + "".join(services)}).clusters
         ]
 
@@ -172,7 +172,9 @@ class TestZooKeeperMode:
         text = "services:\n" + zookeeper("zk") + zk_broker("k", 1, "'${ZK}:2181'")
         (cluster,) = read({"compose.yml": text}).clusters
         assert [node.name for node in cluster.nodes] == ["k", "zk"]
-        assert cluster.gaps.unknown_nodes_reason.startswith("ZooKeeper at ${ZK} may be on any host")
+        assert str(cluster.gaps.unknown_nodes_reason).startswith(
+            "ZooKeeper at ${ZK} may be on any host"
+        )
 
 
 THREE = "1@k1:9093,2@k2:9093,3@k3:9093"
@@ -313,14 +315,14 @@ class TestOneFileForEachMachine:
         files = {f"machine{n}/compose.yml": self.node(n) for n in (1, 2, 3)}
         (cluster,) = assemble(read(files).clusters)
         assert [node.host.data for node in cluster.nodes] == ["k1", "k2", "k3"]
-        assert cluster.gaps.unknown_nodes_reason == ""
+        assert str(cluster.gaps.unknown_nodes_reason) == ""
         assert cluster.files == tuple(files)
         assert all(node.cluster is cluster for node in cluster.nodes)
 
     def test_missing_voter_file_makes_the_node_list_incomplete(self, read):
         files = {f"machine{n}/compose.yml": self.node(n) for n in (1, 2)}
         (cluster,) = assemble(read(files).clusters)
-        assert cluster.gaps.unknown_nodes_reason == "voter 3 is not described here"
+        assert str(cluster.gaps.unknown_nodes_reason) == "voter 3 is not described here"
 
     def test_two_descriptions_of_one_node_are_alternatives(self, read):
         files = {"dev/compose.yml": self.node(1), "prod/compose.yml": self.node(1)}
@@ -415,7 +417,7 @@ class TestSwarm:
 
     def test_copies_of_a_global_service_are_not_known(self, read_one):
         (node,) = read_one(STACK.format("deploy: {mode: global}")).nodes
-        assert node.replicas.reason == "one replica on every machine of the swarm"
+        assert str(node.replicas.reason) == "one replica on every machine of the swarm"
 
 
 def test_server_audited_in_one_file_combination_is_not_reported_as_skipped(

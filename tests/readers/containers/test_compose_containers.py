@@ -75,7 +75,7 @@ def test_options(broker, written, field, data):
 )
 def test_unresolved_attribute_is_unknown(broker, written, field, reason):
     value = getattr(broker(written).container, field)
-    assert (value.is_unknown, value.reason) == (True, reason)
+    assert (value.is_unknown, str(value.reason)) == (True, reason)
 
 
 def test_lists_and_mappings(broker):
@@ -119,8 +119,8 @@ class TestImage:
         image = node.container.image
         assert (image.repository, image.family) == ("confluentinc/cp-kafka", "cp-kafka")
         assert image.tag.is_unknown and image.reference.is_unknown
-        assert node.version.reason == "${TAG} has no value in these files"
-        assert node.partial == ""
+        assert str(node.version.reason) == "${TAG} has no value in these files"
+        assert str(node.partial) == ""
 
     def test_unresolved_registry_keeps_repository_and_tag_known(self, broker):
         image = broker(image="${REPOSITORY}/cp-server:7.6.1").container.image
@@ -133,10 +133,10 @@ class TestImage:
     def test_an_open_image_is_a_broker_where_its_variables_are(self, broker):
         node = broker("environment: {KAFKA_PROCESS_ROLES: broker}", image="${IMAGE}")
         assert node.settings["process.roles"].data == "broker"
-        assert node.partial == "the image ${IMAGE} is unknown and may add settings of its own"
+        assert str(node.partial) == "the image ${IMAGE} is unknown and may add settings of its own"
 
     def test_the_version_comes_from_the_tag(self, broker):
         assert broker(image="confluentinc/cp-kafka:7.6.1").version.data == "3.6"
         assert broker(image="apache/kafka:4.1.0").version.data == "4.1"
         assert broker(image="apache/kafka:latest").version.is_unknown
-        assert broker(image="apache/kafka").version.reason == "the image has no tag"
+        assert str(broker(image="apache/kafka").version.reason) == "the image has no tag"

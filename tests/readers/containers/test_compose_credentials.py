@@ -50,7 +50,7 @@ def test_java_is_pointed_to_a_file_that_is_mounted(broker, option):
 )
 def test_a_file_that_cannot_be_read(broker, option, reason):
     node = broker(environment("KAFKA_OPTS", option), others={"jaas.conf": JAAS})
-    assert node.jaas.reason == reason
+    assert str(node.jaas.reason) == reason
 
 
 def test_no_file_is_named(broker):

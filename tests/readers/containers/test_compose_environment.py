@@ -56,7 +56,9 @@ class TestInherited:
     def test_bare_name_inherits_from_shell(self, broker, environment):
         value = broker(environment).settings["broker.rack"]
         assert value.is_unknown
-        assert value.reason == "KAFKA_BROKER_RACK comes from the shell that runs `docker compose`"
+        assert (
+            str(value.reason) == "KAFKA_BROKER_RACK comes from the shell that runs `docker compose`"
+        )
 
     def test_bare_name_inherits_from_project(self, broker):
         node = broker("environment:\n- KAFKA_BROKER_RACK", others={".env": "KAFKA_BROKER_RACK=a"})
@@ -139,11 +141,11 @@ class TestEnvFiles:
 
     def test_missing_env_file_makes_values_unknown(self, broker):
         node = broker("env_file: secret.env\nenvironment:\n  KAFKA_BROKER_ID: 1")
-        assert node.partial == "its env file secret.env does not exist"
+        assert str(node.partial) == "its env file secret.env does not exist"
         assert settings(node)["broker.id"] == "1"
 
     def test_optional_env_file_may_be_missing(self, broker):
-        assert broker("env_file:\n- path: local.env\n  required: false").partial == ""
+        assert str(broker("env_file:\n- path: local.env\n  required: false").partial) == ""
 
     def test_unreadable_env_file_is_reported(self, read):
         reading = read(
@@ -155,4 +157,4 @@ class TestEnvFiles:
         assert [(notice.kind, notice.path) for notice in reading.notices] == [
             ("unreadable", "k.env")
         ]
-        assert reading.clusters[0].nodes[0].partial == "its env file k.env cannot be read"
+        assert str(reading.clusters[0].nodes[0].partial) == "its env file k.env cannot be read"

@@ -19,7 +19,7 @@ def names(reading):
 def test_files_of_one_directory_are_one_deployment(read):
     reading = read({"kafka.yml": BROKER, "zookeeper.yml": ENSEMBLE})
     assert names(reading) == [["broker", "zk"]]
-    assert reading.clusters[0].gaps.unknown_nodes_reason == ""
+    assert str(reading.clusters[0].gaps.unknown_nodes_reason) == ""
 
 
 def test_other_directories_need_a_network_in_common(read):

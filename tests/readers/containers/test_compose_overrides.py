@@ -156,7 +156,7 @@ class TestOverlay:
         ]
         assert least == ["2", "1"]
         assert len({cluster.id for cluster in reading.clusters}) == 2
-        assert all(kafka(cluster).partial == "" for cluster in reading.clusters)
+        assert all(str(kafka(cluster).partial) == "" for cluster in reading.clusters)
 
     def test_base_is_found_from_requested_overlay(self, read):
         files = {"docker-compose.yml": BROKER, "docker-compose.prod.yml": self.PROD}
@@ -173,9 +173,12 @@ class TestOverlay:
     def test_omitted_values_are_unknown_without_base(self, read):
         cluster = only(read({"docker-compose.prod.yml": self.PROD}))
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
-        assert kafka(cluster).partial == "this is an override file, and its base file was not read"
         assert (
-            cluster.gaps.unknown_nodes_reason
+            str(kafka(cluster).partial)
+            == "this is an override file, and its base file was not read"
+        )
+        assert (
+            str(cluster.gaps.unknown_nodes_reason)
             == "this is an override file, and its base file was not read"
         )
 
@@ -203,7 +206,7 @@ class TestOverlay:
         }
         both = next(c for c in read(files).clusters if len(c.files) > 1)
         assert [node.name for node in both.nodes] == ["kafka", "zookeeper"]
-        assert both.gaps.unknown_nodes_reason == ""
+        assert str(both.gaps.unknown_nodes_reason) == ""
 
     def test_missing_base_may_add_nodes(self, read):
         text = BROKER.replace(
@@ -211,10 +214,10 @@ class TestOverlay:
         )
         cluster = only(read({"kafka.yml": text}))
         assert (
-            cluster.gaps.unknown_nodes_reason
+            str(cluster.gaps.unknown_nodes_reason)
             == "this is an override file, and its base file was not read"
         )
-        assert kafka(cluster).partial == ""
+        assert str(kafka(cluster).partial) == ""
 
     def test_overlay_of_unrelated_services_is_ignored(self, read):
         files = {
@@ -304,7 +307,8 @@ class TestInclude:
     def test_a_file_that_is_not_here_may_hold_more_nodes(self, read):
         reading = read({"compose.yml": f"include: [more.yml]\n{BROKER}"})
         assert (
-            only(reading).gaps.unknown_nodes_reason == "more.yml, named in include, does not exist"
+            str(only(reading).gaps.unknown_nodes_reason)
+            == "more.yml, named in include, does not exist"
         )
         assert [(n.kind, n.line) for n in reading.notices] == [("unresolved", 1)]
 
@@ -388,7 +392,7 @@ class TestExtends:
             """
         reading = read({"compose.yml": text})
         assert [notice.message for notice in reading.notices] == [message]
-        assert kafka(only(reading)).partial == message.removeprefix("kafka: ")
+        assert str(kafka(only(reading)).partial) == message.removeprefix("kafka: ")
 
     def test_a_circle_over_files_ends(self, read):
         service = (

@@ -39,7 +39,7 @@ class TestPorts:
         (port,) = broker(f"ports: ['{written}']").container.ports
         assert port.target.data == 9092
         assert port.published.is_unknown
-        assert port.published.reason == "${PORT} has no value in these files"
+        assert str(port.published.reason) == "${PORT} has no value in these files"
 
     def test_host_address_alone_may_be_unknown(self, broker):
         (port,) = broker("ports: ['${IP}:9092:9092']").container.ports

@@ -74,7 +74,7 @@ def test_unreadable_fallback_hides_settings_only_if_it_is_used(start):
     ],
 )
 def test_mounted_template_makes_defaults_unknown(start, image, path):
-    assert path in start(image, f"./other.properties:{path}", VARIABLE).partial
+    assert path in str(start(image, f"./other.properties:{path}", VARIABLE).partial)
 
 
 def test_bitnami_prefers_the_file_in_its_installation(start):

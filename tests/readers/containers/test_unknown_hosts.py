@@ -70,7 +70,7 @@ def test_zookeeper_at_a_placeholder_may_serve_more_brokers(tmp_path: Path, host:
     (cluster,) = read(
         tmp_path, {"zk": ZOOKEEPER, "kafka": broker(zookeeper_connect=f"{host}:2181")}
     )
-    assert "may be on any host" in cluster.gaps.unknown_nodes_reason
+    assert "may be on any host" in str(cluster.gaps.unknown_nodes_reason)
 
 
 def test_voter_at_a_placeholder_may_be_another_machine(tmp_path: Path) -> None:
@@ -80,7 +80,7 @@ def test_voter_at_a_placeholder_may_be_another_machine(tmp_path: Path) -> None:
     )
     service["ports"] = ["9093:9093"]
     (cluster,) = read(tmp_path, {"kafka": service})
-    assert "<second>" in cluster.gaps.unknown_nodes_reason
+    assert "<second>" in str(cluster.gaps.unknown_nodes_reason)
 
 
 @pytest.mark.parametrize(("second_id", "count"), [("2", 1), ("1", 2)])

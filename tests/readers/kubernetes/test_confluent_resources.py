@@ -53,7 +53,7 @@ def test_controllers_of_another_resource_are_the_quorum(check: Check) -> None:
 def test_a_quorum_that_is_not_here_is_unknown(check: Check) -> None:
     (cluster,) = check(beside="").clusters
 
-    assert cluster.gaps.unknown_nodes_reason == "its KRaftController is not in these files"
+    assert str(cluster.gaps.unknown_nodes_reason) == "its KRaftController is not in these files"
 
 
 def test_brokers_of_another_data_center_are_unknown(check: Check) -> None:

@@ -91,7 +91,7 @@ class TestSettings:
 
         assert value.data == 7
         assert value.provenance is Provenance.KAFKA
-        assert value.reason == "Kafka defaults to num.partitions=7"
+        assert str(value.reason) == "Kafka defaults to num.partitions=7"
         assert not settings.is_set(node, "num.partitions")
 
     def test_null_and_unrecognised_settings_are_absent(self) -> None:
@@ -153,7 +153,7 @@ class TestABrokerThatDoesNotShowItsSettings:
         value = settings.effective(node, "log.retention.ms")
 
         assert value.is_unknown
-        assert "DescribeConfigs on the cluster" in value.reason
+        assert "DescribeConfigs on the cluster" in str(value.reason)
 
     def test_metadata_supplies_rack_and_id(self, node: Node) -> None:
         assert rack(node).data == "rack-1"
@@ -163,7 +163,7 @@ class TestABrokerThatDoesNotShowItsSettings:
         together = Refusal("DescribeConfigs", "2 brokers", "timeout", "late", count=2)
         node = first(broker(configs=None), refusals=(together,))
 
-        assert "timed out" in settings.effective(node, "log.retention.ms").reason
+        assert "timed out" in str(settings.effective(node, "log.retention.ms").reason)
 
     def test_only_connected_listener_is_known(self, node: Node) -> None:
         spoken, rest = listeners(node)
@@ -416,13 +416,13 @@ class TestTheRest:
         assert found.name == "allow User:app read topic prefix orders- from 10.0.0.1"
 
     def test_without_an_authorizer_there_are_no_acls(self) -> None:
-        assert of(broker(), acls=(), authorizer=False).gaps.unknown_acls_reason == ""
+        assert str(of(broker(), acls=(), authorizer=False).gaps.unknown_acls_reason) == ""
 
     def test_acls_that_may_not_be_read_are_not_disclosed(self) -> None:
         refused = Refusal("DescribeAcls", "cluster", "permission", "no", "Describe on the cluster")
 
-        assert (
-            "Describe on the cluster" in of(broker(), refusals=(refused,)).gaps.unknown_acls_reason
+        assert "Describe on the cluster" in str(
+            of(broker(), refusals=(refused,)).gaps.unknown_acls_reason
         )
 
     def test_an_empty_snapshot_is_a_cluster_of_which_nothing_is_known(self) -> None:
@@ -449,7 +449,7 @@ class TestTopicsThatAreNotShown:
         assert survives_broker_loss(of(*members, topics=())).data is True
         hidden = of(*members, topics=(), refusals=(self.REFUSED,))
         assert survives_broker_loss(hidden).is_unknown
-        assert "Describe on them" in survives_broker_loss(hidden).reason
+        assert "Describe on them" in str(survives_broker_loss(hidden).reason)
 
 
 def test_node_without_visible_settings_or_quorum_is_a_broker() -> None:

@@ -269,7 +269,7 @@ def test_topics_are_judged_with_their_own_settings() -> None:
     judged.answers["kafka", "DescribeTopic"] = refused()
     found = report(judged)
     assert "min-isr-too-low" not in rules(found)
-    assert any("kafka:DescribeTopic" in said.reason for said in found.undecided)
+    assert any("kafka:DescribeTopic" in str(said.reason) for said in found.undecided)
 
 
 def test_throttling_loses_only_unanswered_requests() -> None:

@@ -7,6 +7,7 @@ image's own and win over their KAFKA_ counterparts. From Kafka 4.0 on it is KRaf
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value
 from kafkalint.knowledge import versions
@@ -82,7 +83,7 @@ def _set_ids(draft: ImageConfiguration, kraft: bool) -> None:
         draft.settings[key] = number.map(str.strip)
     directory = number.map(lambda text: f"/kafka/data/{text.strip()}")
     if directory.is_known:
-        reason = f"{draft.family.title} stores data in a directory named after NODE_ID"
+        reason = as_reason(f"{draft.family.title} stores data in a directory named after NODE_ID")
         directory = Value(directory.data, directory.origins, Provenance.IMAGE, reason)
     draft.settings["log.dirs"] = directory
 

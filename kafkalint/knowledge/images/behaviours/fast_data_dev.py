@@ -6,6 +6,7 @@ tags like cp3.3.0, the box edited Confluent's file and read none of these variab
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import variable_names
@@ -51,7 +52,7 @@ def apply(draft: ImageConfiguration) -> None:
         distribution.load_sample(draft, "server.properties")
         draft.supply("listeners", listener)
         _advertise(draft, number)
-        draft.partial = f"{draft.family.title} of this version adds settings of its own"
+        draft.partial = as_reason(f"{draft.family.title} of this version adds settings of its own")
     else:
         _write(draft, listener, number)
     _read_options(draft)

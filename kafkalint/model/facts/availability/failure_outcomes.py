@@ -11,7 +11,7 @@ from collections import Counter
 from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Undecided, Value, all_of, all_origins, derive, known, unknown
 from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.model.facts import fact, once
@@ -92,7 +92,7 @@ def _broker_loss_cause(topic: Topic) -> Value[str]:
     return derive(_cause, replication_factor(topic), min_isr(topic), unclean_election(topic))
 
 
-def _cause(rf: int, m: int, unclean: bool) -> str:
+def _cause(rf: int, m: int, unclean: bool) -> Reason:
     if rf < 2:
         return phrase("loss.one-replica", replicas=rf)
     if m >= rf:
@@ -101,7 +101,7 @@ def _cause(rf: int, m: int, unclean: bool) -> str:
         return phrase("loss.unclean-election")
     if m < 2:
         return phrase("loss.low-min-isr", replicas=rf, min_isr=m)
-    return ""
+    return NO_REASON
 
 
 @fact
@@ -251,11 +251,11 @@ class Outcome(NamedTuple):
     """The effect of one failure on a topic or on the quorum."""
 
     failure: str  # "any broker", "any voter", "the machine", "any zone"
-    subject: str  # "topic orders", "the controller quorum"
+    subject: Reason  # "topic orders", "the controller quorum"
     writes: Value[bool]
     reads: Value[bool]
     durable: Value[bool]
-    cause: str
+    cause: Reason
     topic: Topic | None = None
 
 
@@ -282,14 +282,14 @@ def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
         )
     for name, topic in possible.items():
         writes, reads = writes_survive_zone_loss(topic), reads_survive_zone_loss(topic)
-        cause = _zone_loss_cause(topic) if writes.or_else(True) is False else ""
+        cause = _zone_loss_cause(topic) if writes.or_else(True) is False else NO_REASON
         result.append(Outcome("any zone", name, writes, reads, is_durable(topic), cause, topic))
     if votes is not None and brokers(cluster):
         result.append(_quorum_outcome(votes, "any zone", survives_zone_loss(votes)))
     return tuple(result)
 
 
-def _subject(topic: Topic) -> str:
+def _subject(topic: Topic) -> Reason:
     if topic.kind == "default":
         return phrase("subject.default-topics")
     return phrase("subject.topic", name=topic.name)
@@ -301,7 +301,7 @@ def _lacks_brokers(topic: Topic) -> bool:
     return topic.cluster.running is None and needed > present > 0
 
 
-def _zone_loss_cause(topic: Topic) -> str:
+def _zone_loss_cause(topic: Topic) -> Reason:
     rf, lost, _ = min(_zone_concentration(topic).data, key=lambda spread: spread.survivors)
     zones = room_by_zone(topic.cluster).or_else({})
     there = len(rack_names(topic.cluster) if topic.placement.is_known else zones)
@@ -315,7 +315,7 @@ def _zone_loss_cause(topic: Topic) -> str:
 
 
 def _quorum_outcome(votes: Quorum, what: str, survives: Value[bool]) -> Outcome:
-    size, cause = votes.size.or_else(0), ""
+    size, cause = votes.size.or_else(0), NO_REASON
     if survives.or_else(True) is False:
         cause = phrase("loss.too-few-voters", majority=failure.majority(size), total=size)
         cause = phrase("loss.only-voter") if size == 1 else cause

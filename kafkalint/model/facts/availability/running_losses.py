@@ -11,6 +11,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
@@ -304,7 +305,7 @@ def quorum_left(
 
     `maybe` are voters whose location is unknown, so that they may fail with the nodes `lost`.
     """
-    running = cluster.running or Running(quorum_error="the cluster is not running")
+    running = cluster.running or Running(quorum_error=as_reason("the cluster is not running"))
     if not has_active_controller(cluster).or_else(True):
         return known(False, cluster.anchor)
     if not running.has_quorum:

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from kafkalint.core.phrases import Reason
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.availability import running_losses
 from kafkalint.model.facts.availability.failure_formulas import OFFLINE, REFUSES
@@ -96,14 +97,14 @@ def evaluate(cluster: Cluster, names: Collection[str], except_topics: Collection
         tuple(sorted(added[REFUSES])),
         tuple(sorted(unclean)),
         not quorum.or_else(True),
-        tuple(dict.fromkeys(filter(None, reasons))),
+        tuple(dict.fromkeys(str(reason) for reason in reasons if reason)),
         excepted,
     )
 
 
 def _missing_data(
     cluster: Cluster, names: Collection[str], excepted: Collection[str]
-) -> Iterator[str]:
+) -> Iterator[Reason | str]:
     yield cluster.gaps.unknown_nodes_reason
     yield cluster.gaps.unknown_topics_reason
     if not all(

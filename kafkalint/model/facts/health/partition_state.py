@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value, all_origins, known, unknown
 from kafkalint.model import Cluster, Entity, Node, Partition, Topic
@@ -87,10 +87,10 @@ def brokers_down(cluster: Cluster) -> frozenset[int]:
     return frozenset(broker_id(node) for node in down)
 
 
-def stale_metadata_reason(cluster: Cluster) -> str:
+def stale_metadata_reason(cluster: Cluster) -> Reason:
     """Return why more partitions may have a problem than the metadata shows, or ""."""
     is_stale = cluster.running is not None and cluster.running.is_metadata_stale
-    return phrase("unknown.stale-metadata") if is_stale else ""
+    return phrase("unknown.stale-metadata") if is_stale else NO_REASON
 
 
 def broker_id(node: Node) -> int:

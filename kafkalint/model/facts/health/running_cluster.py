@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import NamedTuple
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, absent, derive, known, unknown
 from kafkalint.model import Cluster, ConsumerGroup, Directory, Member, Node, Partition, Running
 from kafkalint.model.facts import fact, once, subject
@@ -190,10 +190,10 @@ def broker_load(cluster: Cluster) -> BrokerLoad:
 
 
 @once
-def unread_placement_reason(cluster: Cluster) -> str:
+def unread_placement_reason(cluster: Cluster) -> Reason:
     """Return why some partitions of a running cluster are unknown, or ""."""
     reasons = (t.placement.reason for t in cluster.declared_topics if t.placement.is_unknown)
-    return cluster.gaps.unknown_topics_reason or next(reasons, "")
+    return cluster.gaps.unknown_topics_reason or next(reasons, NO_REASON)
 
 
 def _share(node: Node, counts: Counter[int]) -> Value[int]:
@@ -298,7 +298,7 @@ def total_lag(group: ConsumerGroup) -> Value[int]:
     return _lower_bound(group, sum(lag.or_else(0) for lag in group.lag.values()))
 
 
-def unread_lag_reason(group: ConsumerGroup) -> str:
+def unread_lag_reason(group: ConsumerGroup) -> Reason:
     """Return why the lag of some of its partitions is unknown, or ""."""
     return next((lag.reason for lag in group.lag.values() if lag.is_unknown), group.partial)
 
@@ -389,7 +389,7 @@ class State:
     worst_lag: int | None
     worst_lag_group: str | None
     reassignments: int | None
-    incomplete: dict[str, str]
+    incomplete: dict[str, Reason]
     source: str = "brokers"
     age_seconds: int | None = None
 
@@ -474,7 +474,7 @@ def _controller_state(cluster: Cluster, running: Running) -> ControllerState:
     )
 
 
-def _gaps(cluster: Cluster) -> dict[str, str]:
+def _gaps(cluster: Cluster) -> dict[str, Reason]:
     running = cluster.running or Running()
     stale = stale_metadata_reason(cluster)
     usages = [broker_state(node).disk_used_percent for node in brokers(cluster)]
@@ -483,8 +483,8 @@ def _gaps(cluster: Cluster) -> dict[str, str]:
         "brokers": cluster.gaps.unknown_nodes_reason,
         "controllers": has_active_controller(cluster).reason,
         "partitions": unread_placement_reason(cluster) or stale,
-        "disks": "" if usages and None not in usages else phrase("unknown.some-brokers"),
-        "lag": running.unknown_groups_reason or next(unread_lags, ""),
+        "disks": NO_REASON if usages and None not in usages else phrase("unknown.some-brokers"),
+        "lag": running.unknown_groups_reason or next(unread_lags, NO_REASON),
         "reassignments": running.moving.reason,
     }
     return {part: reason for part, reason in gaps.items() if reason}

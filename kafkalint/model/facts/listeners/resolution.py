@@ -16,8 +16,8 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.missing_inputs import because, invalid_value
-from kafkalint.core.phrases import phrase
+from kafkalint.core.missing_inputs import invalid_value, not_set_here
+from kafkalint.core.phrases import Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
@@ -144,7 +144,7 @@ def listeners_setting(node: Node) -> Value[str]:
     if written is not None:
         return written
     if node.partial:
-        return unknown(because("listeners is not set here", node.partial), node.anchor)
+        return unknown(not_set_here("listeners", node.partial), node.anchor)
     older = _legacy_listener(node, ("host.name",), ("port",))
     if older is not None:
         return older
@@ -208,7 +208,7 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
     )
     if shown is None:
         if node.partial:
-            reason = because("advertised.listeners is not set here", node.partial)
+            reason = not_set_here("advertised.listeners", node.partial)
             return unknown(reason, node.anchor), unknown(reason, node.anchor)
         return _part(point.host, bound), _port(point.port, bound)
     if shown.is_unknown:
@@ -411,7 +411,7 @@ def protocol_map(node: Node) -> Value[dict[str, str]]:
     value = node.settings.get(PROTOCOL_MAP)
     if value is None:
         if node.partial:
-            return unknown(because(f"{PROTOCOL_MAP} is not set here", node.partial), node.anchor)
+            return unknown(not_set_here(PROTOCOL_MAP, node.partial), node.anchor)
         return absent(node.anchor)
     return value.map(_parse_protocol_map)
 
@@ -444,12 +444,12 @@ def protocol_of(node: Node, name: str, bound: Value[str], names: Sequence[str]) 
     if name in PROTOCOLS:
         return _named_after_protocol(node, name, bound)
     if name in _plaintext_by_default(node, names):
-        reason = "KRaft maps controller listeners to PLAINTEXT by default"
+        reason = as_reason("KRaft maps controller listeners to PLAINTEXT by default")
         return Value("PLAINTEXT", bound.origins, Provenance.KAFKA, reason)
     return unknown(_unmapped_reason(name), *bound.origins)
 
 
-def _unmapped_reason(name: str) -> str:
+def _unmapped_reason(name: str) -> Reason:
     return invalid_value(f"listener {name} has no entry in {PROTOCOL_MAP}", PROTOCOL_MAP)
 
 

@@ -8,8 +8,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 from typing import Any
 
-from kafkalint.core.missing_inputs import Reason, inputs_of
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, known, negate, unknown
 from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform_of
@@ -75,7 +74,7 @@ def configured_log_directories(node: Node) -> tuple[Directory, ...]:
     return (*log_directories, *_configured_directory(node, "metadata.log.dir", "metadata"))
 
 
-def _provenance_fields(value: Value[Any]) -> tuple[tuple[Origin, ...], Provenance, str]:
+def _provenance_fields(value: Value[Any]) -> tuple[tuple[Origin, ...], Provenance, Reason]:
     return value.origins, value.provenance, value.reason
 
 
@@ -185,10 +184,8 @@ def _container_storage(directory: Directory, container: Container) -> Value[str]
         return unknown(container.partial, directory.node.anchor)
     targets = [other.target for other in container.mounts if not other.target.is_known]
     if mount is None and targets:
-        reason = Reason(
-            phrase("unknown.no-value", name="a mount's target"), inputs_of(targets[0].reason)
-        )
-        return unknown(reason, directory.node.anchor)
+        reason = phrase("unknown.no-value", name="a mount's target")
+        return unknown(reason.with_inputs(targets[0].reason.inputs), directory.node.anchor)
     if mount is None:
         text = "anonymous" if deepest else "container"
         # where a mount would be written

@@ -19,6 +19,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget
 from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
 from kafkalint.knowledge.secrets.detection import is_distinct
@@ -319,8 +320,8 @@ def _call_intrinsic(name: str, argument: Node, scope: StackContext, place: Locat
         return unknown(f"{name} makes pieces of what is concealed", *place.origins)
     value = function(*values)
     if value is None:
-        reason = next((operand.reason for operand in values if operand.reason), "")
-        return unknown(reason or f"{name} has invalid arguments", *place.origins)
+        cause = next((operand.reason for operand in values if operand.reason), NO_REASON)
+        return unknown(cause or f"{name} has invalid arguments", *place.origins)
     return used_at(value, *place.origins)
 
 

@@ -9,6 +9,7 @@ from typing import Any
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.model.cluster import StackState
@@ -129,9 +130,9 @@ def _build_stack(scopes: list[StackContext]) -> Stack:
     missing = [f"{s.prefix}{name}" for s in scopes for name, inner in s.stacks.items() if not inner]
     macros = [name for scope in scopes for name in scope.template.macros]
     custom = [name for name in macros if not name.startswith("AWS::Serverless")]  # of SAM
-    partial = f"{custom[0]} may add resources at deployment" if custom else ""
+    partial = as_reason(f"{custom[0]} may add resources at deployment") if custom else NO_REASON
     if missing:
-        partial = f"the template of nested stack {missing[0]} is not in these files"
+        partial = as_reason(f"the template of nested stack {missing[0]} is not in these files")
     name = posixpath.basename(template.path)
     return Stack(
         name=name.split(".")[0] or name,
@@ -174,11 +175,11 @@ def _resources(scope: StackContext) -> Iterator[Resource]:
             address=address,
             anchor=anchor,
             arguments=arguments,
-            partial=held.reason if held.is_unknown else "",
+            partial=held.reason if held.is_unknown else NO_REASON,
             related=decided.origins,
             identities=identities(arguments),
             guards=guards,
-            uncertain=decided.reason if decided.is_unknown else "",
+            uncertain=decided.reason if decided.is_unknown else NO_REASON,
         )
 
 

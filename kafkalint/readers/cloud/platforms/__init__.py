@@ -17,6 +17,7 @@ from functools import cache
 from typing import Protocol, cast
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Alert, Cluster, Gaps, Unit
@@ -109,7 +110,7 @@ def _vacated(stack: Stack) -> Iterator[Cluster]:
             stack.anchor,
             id=f"{stack.name}#kafka",
             platform="kafka",
-            gaps=Gaps(unknown_nodes_reason="the stack no longer describes the cluster"),
+            gaps=Gaps(unknown_nodes_reason=as_reason("the stack no longer describes the cluster")),
             files=stack.files,
         )
 

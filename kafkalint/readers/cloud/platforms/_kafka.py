@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
@@ -25,8 +26,8 @@ from kafkalint.readers.cloud.typed_arguments import (
     text,
 )
 
-ELSEWHERE = "the cluster is described elsewhere"
-MORE_ACLS = "other files may show more ACLs"
+ELSEWHERE = as_reason("the cluster is described elsewhere")
+MORE_ACLS = as_reason("other files may show more ACLs")
 _RESOURCE_PLACEHOLDER = regex(
     r"[\w:.-]*\$\{(?!var\.|local\.|each\.|data\.|module\.)"
     r'\w+\.[\w-]+(?:\[(?:\d+|\*|"[^"]*")\])?\.\w+\}'
@@ -59,7 +60,9 @@ def topic(
         manager=resource.type,
         declared_as=resource.address,
         provisioned=provisioned(resource),
-        unnamed="" if known_name.is_known else known_name.reason or "the name is not known",
+        unnamed=NO_REASON
+        if known_name.is_known
+        else known_name.reason or as_reason("the name is not known"),
     )
 
 
@@ -142,7 +145,7 @@ def all_brokers(anchor: Origin, settings: dict[str, Value[str]]) -> Node:
 
 
 def with_listener(
-    cluster: Cluster, protocol: str, port: int, reason: str, named: str = ""
+    cluster: Cluster, protocol: str, port: int, reason: Reason | str, named: str = ""
 ) -> Cluster:
     """Return the cluster with the platform's only listener; `reason` explains its protocol."""
     (node,) = cluster.nodes
@@ -151,9 +154,9 @@ def with_listener(
     return replace(cluster, nodes=(replace(node, explicit_listeners=(opened,)),))
 
 
-def by_platform(data: Any, reason: str, *origins: Origin) -> Value[Any]:
+def by_platform(data: Any, reason: Reason | str, *origins: Origin) -> Value[Any]:
     """Return a value marked as set by the platform."""
-    return Value(data, origins, Provenance.PLATFORM, reason)
+    return Value(data, origins, Provenance.PLATFORM, as_reason(reason))
 
 
 def external_cluster_fields(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import platforms, versions
@@ -59,7 +60,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
     node = replace(
         node,
         version=version.map(versions.minor),
-        partial="Aiven's defaults are not known",
+        partial=as_reason("Aiven's defaults are not known"),
         open_keys=platforms.platform(_SERVICE).keys | {_REMOTE},
     )
     cluster = Cluster(

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Value
 from kafkalint.model import Acl, Cluster, Gaps, RelatedService
 from kafkalint.model.managed import Managed
@@ -55,7 +56,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
             quotas=dict(chain.from_iterable(map(_quotas, stack.of_type("kafka_quota")))),
             acls=tuple(map(_acl, stack.of_type("kafka_acl"))),
             gaps=Gaps(
-                unknown_nodes_reason="the brokers are described elsewhere",
+                unknown_nodes_reason=as_reason("the brokers are described elsewhere"),
                 unknown_acls_reason=_kafka.MORE_ACLS,
             ),
         )

@@ -23,6 +23,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.package_data import json_table
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
@@ -212,7 +213,7 @@ class Program:
                 address=name,
                 anchor=anchor,
                 arguments=arguments,
-                partial=held.reason if held.is_unknown else "",
+                partial=held.reason if held.is_unknown else NO_REASON,
                 identities=identities(arguments),
                 guards=dict(self._guards(body)),
                 ignored_changes=" ".join(map(snake, _option(body, "ignoreChanges"))) or None,
@@ -466,7 +467,7 @@ def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
                     items[index] = Value(Reference(source.name, "id"), items[index].origins)
         return Value(tuple(items), (origin,))
     if not isinstance(node, Scalar) or node.text == "[secret]":
-        return Value(None, (origin,), Provenance.UNKNOWN, "a secret of the stack", True)
+        return Value(None, (origin,), Provenance.UNKNOWN, as_reason("a secret of the stack"), True)
     if node.text == _UNKNOWN:
         return _computed(name, origin, sources)
     if not node.style:
@@ -478,7 +479,7 @@ def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
 
 def _computed(name: str, origin: Origin, sources: list[State]) -> Value[object]:
     """Return an unknown property; its only dependency identifies a value, but not a whole list."""
-    reason = "known only after deployment"
+    reason = as_reason("known only after deployment")
     if len(sources) != 1:
         return unknown(reason, origin)
     reference: Value[object] = Value(Reference(sources[0].name, "id"), (origin,))

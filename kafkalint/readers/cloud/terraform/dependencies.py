@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from kafkalint.core.missing_inputs import InputKind, inputs_of
+from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
@@ -132,7 +132,7 @@ def _targets(platform: str, stack: Stack) -> list[Value[object]]:
 
 def _sources(values: Iterable[Value[object]], unit: Unit) -> list[Dependency]:
     """Return the dependencies from whose outputs the values are computed."""
-    missing = [item for value in values for item in inputs_of(value.reason)]
+    missing = [item for value in values for item in value.reason.inputs]
     labels = {item.name for item in missing if item.kind is InputKind.DEPENDENCY}
     return [dependency for dependency in unit.dependencies if dependency.label in labels]
 
@@ -148,7 +148,7 @@ def _used_outputs(dependency: Dependency, stack: Stack) -> list[Value[object]]:
 def _is_exported(cluster: Cluster, outputs: Iterable[Value[object]]) -> bool:
     """Return whether an output is an attribute of the cluster, or is computed from one."""
     for value in outputs:
-        attribute = str(value.data) if isinstance(value.data, Reference) else value.reason
+        attribute = str(value.data) if isinstance(value.data, Reference) else str(value.reason)
         if attribute.startswith(f"{_local_id(cluster)}."):
             return True
     return False

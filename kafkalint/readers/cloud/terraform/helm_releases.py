@@ -8,6 +8,7 @@ from typing import Any
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
@@ -36,10 +37,12 @@ def clusters(stack: Stack, notices: list[Notice]) -> Iterator[Cluster]:
                 notices.append(installations.unknown_chart(release.anchor, _advice(release)))
             continue
         values = Mapping(release.anchor.path, release.anchor.span or _ANYWHERE)
-        unseen = ""
+        unseen = NO_REASON
         for layer in _layers(release):
             if layer is None:
-                unseen = f"values of {release.address} that cannot be resolved may set it"
+                unseen = as_reason(
+                    f"values of {release.address} that cannot be resolved may set it"
+                )
             else:
                 values = chart_values.merged(values, layer)
         place = release.anchor

@@ -13,6 +13,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -99,7 +100,9 @@ class RootModule:
         self.deciding_switches: dict[Origin, None] = {}  # those on which `left_out` depends
         self.inverted: set[Origin] = set()  # the switches to evaluate with the opposite value
         self.always_on: set[str] = set()  # the addresses of clusters that need no inverted switch
-        self.partial = "other units of Terragrunt may have more" if in_units else ""
+        self.partial = (
+            as_reason("other units of Terragrunt may have more") if in_units else NO_REASON
+        )
         self.modules = 0
         self.remote_calls: list[Resource] = []  # of Kafka modules whose source is unavailable
         self.environments: dict[str, str] = {}  # by the address prefix of a module, outermost first
@@ -349,8 +352,8 @@ class Module(EvaluationContext):
         if value is None and default is not None and not may_be_set_by_unit:
             value = self._default(name, default)
         if value is None:
-            why = f"{self.published} may change it" if self.published else ""
-            reason = why or f"var.{name} is set when Terraform runs"
+            why = as_reason(f"{self.published} may change it") if self.published else NO_REASON
+            reason = why or as_reason(f"var.{name} is set when Terraform runs")
             if self.call_arguments is None:
                 reason = lacking(reason, InputKind.PARAMETER, name)
             return tf.unknown_from(reason).at(self._place(block))
@@ -369,7 +372,7 @@ class Module(EvaluationContext):
                 self.root.switches[default.origin] = f"var.{name}"
                 value = Value(other) if default.origin in self.root.inverted else value
             return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
-        reason, at = f"{self.published} sets {name}", self.shown_at
+        reason, at = as_reason(f"{self.published} sets {name}"), self.shown_at
         return map_values(
             value,
             lambda held: (
@@ -585,7 +588,7 @@ def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
     may_be_cluster = "broker" in words or mentions_kafka(words.encode("utf-8", "replace"))
     inputs = " ".join(attribute.source for attribute in block.body.attributes.values())
     if not module.published and (may_be_cluster or _MSK_NAMESPACE in inputs):  # may define an alarm
-        module.root.partial = module.root.partial or why
+        module.root.partial = module.root.partial or as_reason(why)
     if _deploys_kafka(module, block):
         message = f"module {block.labels[0]} is not evaluated: {why}"
         if not is_local_source(call_source(block)):

@@ -9,6 +9,7 @@ from typing import TypeVar
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.readers.cloud.terraform import is_configuration, is_override, is_variables
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import hcl, json, scalar
@@ -49,7 +50,7 @@ class Configuration:
         ] = {}  # from the directory's own files of variables
         self.private: set[str] = set()  # set by a file that Git ignores
         self.notices: list[Notice] = []
-        self.partial = ""
+        self.partial = NO_REASON
         self.has_backend = False
 
     @property
@@ -165,7 +166,9 @@ def _read(path: str, workspace: Workspace, configuration: Configuration) -> Body
         return hcl.read(text)
     except InputError as problem:
         configuration.notices.append(Notice("unreadable", path, problem.line, problem.message))
-        configuration.partial = f"{posixpath.basename(path)} in the same directory cannot be read"
+        configuration.partial = as_reason(
+            f"{posixpath.basename(path)} in the same directory cannot be read"
+        )
         return None
 
 

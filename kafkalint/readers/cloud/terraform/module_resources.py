@@ -9,6 +9,7 @@ from itertools import islice
 
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
 from kafkalint.model.cluster import StackState, without_keys
@@ -168,7 +169,7 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
         guards=_guards(module, block, scope),
         module=module.release,
         ignored_changes=_ignored_changes(block),
-        uncertain=uncertain.reason if uncertain is not None else "",
+        uncertain=uncertain.reason if uncertain is not None else NO_REASON,
     )
 
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value
 from kafkalint.knowledge.secrets.detection import (
@@ -169,7 +170,7 @@ def as_uncommitted(value: Value[Any]) -> Value[Any]:
     """Mark a value from a Git-ignored file as supplied rather than committed."""
     if not value.is_known:
         return value
-    return Value(value.data, value.origins, Provenance.SUPPLIED, "", value.sensitive)
+    return Value(value.data, value.origins, Provenance.SUPPLIED, NO_REASON, value.sensitive)
 
 
 def _data(text: str) -> Any:

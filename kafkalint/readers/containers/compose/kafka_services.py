@@ -7,6 +7,7 @@ from pathlib import PurePosixPath
 from posixpath import basename
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
@@ -38,8 +39,8 @@ from kafkalint.syntax.tree_node import Entry, Mapping
 # Conventional variable names; Compose has no standard one for the environment.
 _ENVIRONMENT_VARIABLES = ("ENVIRONMENT", "DEPLOY_ENV", "ENV")
 
-OVERLAY = "this is an override file, and its base file was not read"
-_GUESSED = "the image is only assumed to come from the Dockerfile of the same name"
+OVERLAY = as_reason("this is an override file, and its base file was not read")
+_GUESSED = as_reason("the image is only assumed to come from the Dockerfile of the same name")
 
 _CONFIG_FILE = regex(r"(?i)\.(?:ya?ml|toml|conf|properties|alloy|river)(?:\Z|[\s\"'])")
 _SERVERS = regex(
@@ -102,7 +103,7 @@ def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Clust
         files=(*(path for path, _ in stack.layers), *env_files),
         environment=next((value.text for value in declared if not value.is_doubtful), ""),
     )
-    reason = f"COMPOSE_FILE in {stack.env_file} lists a file that could not be loaded"
+    reason = as_reason(f"COMPOSE_FILE in {stack.env_file} lists a file that could not be loaded")
     unread = (
         (UnreadInput(reason, "add that file", default_files=frozenset(unit.files)),)
         if stack.is_incomplete
@@ -186,8 +187,8 @@ def _read_members(project: Project) -> list[ContainerMember]:
             continue
         if container.role in SOFTWARE:
             if len(servers) == MAX_SERVERS:
-                project.partial = f"only the first {MAX_SERVERS} nodes are checked"
-                project.cut_short(project.partial, service.key)
+                project.partial = as_reason(f"only the first {MAX_SERVERS} nodes are checked")
+                project.cut_short(str(project.partial), service.key)
                 break
             servers.append(reader.node)
         described.append((reader, container))
@@ -358,7 +359,7 @@ def _member(reader: Reader, described: DescribedContainer) -> ContainerMember:
         links=tuple(_links(reader)),
         incomplete=OVERLAY
         if described.missing == OVERLAY or services.has_undefined_dependency(reader)
-        else "",
+        else NO_REASON,
     )
     if member.node is None:
         return member
@@ -377,7 +378,7 @@ def _definition(reader: Reader, described: DescribedContainer, container: Contai
     for network in pairs(reader.node.get("networks")):
         fields[f"networks.{network.key.text}"] = Value("", network.origins)
     for mount in container.mounts:
-        source = mount.source.or_else(mount.source.reason).removeprefix(f"{project.name}_")
+        source = mount.source.or_else(str(mount.source.reason)).removeprefix(f"{project.name}_")
         text = f"{source}:{mount.read_only}"
         fields[f"volumes.{mount.target.or_else('')}"] = Value(text, (mount.origin,))
     ports = (f"{p.host_ip.data}:{p.published.data}:{p.target.data}" for p in container.ports)
@@ -385,12 +386,12 @@ def _definition(reader: Reader, described: DescribedContainer, container: Contai
     return Definition("service", reader.name, project.name, fields, bool(container.partial))
 
 
-def _incomplete_reason(project: Project, reader: Reader) -> str:
+def _incomplete_reason(project: Project, reader: Reader) -> Reason:
     """Return why the service's definition is incomplete, or ""."""
     lost = project.missing.get(reader.name)
     if lost:
-        return lost
-    return OVERLAY if _is_bare(reader) else ""
+        return as_reason(lost)
+    return OVERLAY if _is_bare(reader) else NO_REASON
 
 
 def _is_bare(reader: Reader) -> bool:

@@ -10,6 +10,7 @@ from typing import NamedTuple, TypeVar
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -79,7 +80,7 @@ class Project:
         self.headings: dict[str, Origin] = {}
         self.overlay = ""
         self.stack = False
-        self.partial = ""
+        self.partial = NO_REASON
         self.missing: dict[str, str] = {}
         self.extended: set[str] = set()
         self.used: set[str] = set()
@@ -340,8 +341,8 @@ class _Builder:
         if len(self.project.scopes) < _MAX_LAYERS:
             root = self.documents.load(name)
         if root is None:
-            self.project.partial = f"{path.text}, named in include, does not exist"
-            self._report_unresolved(path, self.project.partial)
+            self.project.partial = as_reason(f"{path.text}, named in include, does not exist")
+            self._report_unresolved(path, str(self.project.partial))
         return root
 
     def _variables(self, directory: str, env_files: Node | None, scope: FileContext) -> Variables:

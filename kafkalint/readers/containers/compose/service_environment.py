@@ -5,8 +5,9 @@ from __future__ import annotations
 import posixpath
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.missing_inputs import InputKind, MissingInput, Reason
+from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.readers.containers.compose.interpolation import Variables, VariableValue
@@ -20,7 +21,7 @@ _SERVER_HINT = regex(r"(?i)kafka|broker|controller|zoo|zk|confluent|cp-")
 _REFERENCE = regex(r"\$(?:\{[^${}]*+\}|\w+)")
 
 
-def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
+def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], Reason]:
     """Return a container's variables in order, and why there may be more (or "").
 
     Unresolved references remain as `${X}`. A name without a value is inherited from the shell
@@ -28,7 +29,7 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
     """
     node = service.value
     if not isinstance(node, Mapping):
-        return {}, ""
+        return {}, NO_REASON
     entry, inline = node.entries.get("environment"), dict[str, Value[str]]()
     written = pairs(entry.value if entry else None)
     is_afforded = project.affords(len(written.entries), written)
@@ -43,7 +44,7 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
     for name, value in inline.items():
         variables[name] = _over_env_file(name, value, variables.pop(name, None))
     if not is_afforded and entry is not None:
-        missing = missing or "its environment takes too many steps to evaluate"
+        missing = missing or as_reason("its environment takes too many steps to evaluate")
     return variables, missing
 
 
@@ -97,13 +98,13 @@ def _inherited(project: Project, item: Entry, origins: tuple[Origin, ...]) -> Va
 
 def _env_files(
     project: Project, service: str, node: Node | None, inline: dict[str, Value[str]]
-) -> tuple[dict[str, Value[str]], str]:
+) -> tuple[dict[str, Value[str]], Reason]:
     """Return the variables of a service's env files, and why any are missing.
 
     A file that is listed twice is applied at its first position.
     """
     variables: dict[str, Value[str]] = {}
-    missing = ""
+    missing = NO_REASON
     listed: dict[tuple[str, str], tuple[Node, Scalar]] = {}
     for item in node.items if isinstance(node, Sequence) else [node] if node is not None else []:
         path = item.get("path") if isinstance(item, Mapping) else item
@@ -139,7 +140,7 @@ def _load_env_file(
     path: Scalar,
     variables: dict[str, Value[str]],
     inline: dict[str, Value[str]],
-) -> str:
+) -> Reason:
     """Add an env file's variables to `variables`; return the reason on failure, or "".
 
     References resolve to the project's variables, then `inline`, then those of env files
@@ -154,7 +155,11 @@ def _load_env_file(
         )
         where = "has no value here" if placeholder(written) else "does not exist"
         inputs = variables_in(written) or [MissingInput(InputKind.FILE, name or written)]
-        return "" if optional else Reason(f"its env file {written} {where}", inputs)
+        return (
+            NO_REASON
+            if optional
+            else as_reason(f"its env file {written} {where}").with_inputs(inputs)
+        )
     is_raw = project.plain(item.get("format")) == "raw"
     file_variables = project.env_files.get((text.path, is_raw))
     if file_variables is None or "$" in text.content:
@@ -167,12 +172,12 @@ def _load_env_file(
         except InputError as problem:
             notice = Notice("unreadable", text.path, problem.line, problem.message)
             project.documents.notices.append(notice)
-            return f"its env file {written} cannot be read"
+            return as_reason(f"its env file {written} cannot be read")
         project.env_files[text.path, is_raw] = file_variables
     if not project.affords(
         sum(2 + len(value.origins) for value in file_variables.values() if value), path
     ):
-        return f"its env file {written} takes too many steps to evaluate"
+        return as_reason(f"its env file {written} takes too many steps to evaluate")
     used_by = path.origin
     for key, value in project.first(file_variables.items(), "variables", path):
         logical = f"services.{service}.env_file.{key}"
@@ -183,4 +188,4 @@ def _load_env_file(
         first, *rest = value.origins
         entry_origin = Origin(first.path, first.span, logical)
         variables[key] = Value(value.text, (entry_origin, *rest, used_by))
-    return ""
+    return NO_REASON

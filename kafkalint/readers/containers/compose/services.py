@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from kafkalint.core.hosts import is_address
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
@@ -141,7 +141,7 @@ def container(
     reader: Reader,
     image: Image | None,
     mounts: tuple[Mount, ...],
-    partial: str = "",
+    partial: Reason = NO_REASON,
 ) -> Container:
     """Build a `Container` from the service's runtime options."""
     options: dict[str, Any] = dict.fromkeys(_SCALAR_FIELDS, reader.nothing)
@@ -269,7 +269,7 @@ class _PortRange(NamedTuple):
     """The ports of "9092" or "9092-9094"; None where they are not known."""
 
     ports: list[int] | None
-    reason: str = ""
+    reason: Reason = NO_REASON
 
 
 def _published_ports(project: Project, service: str, node: Node | None) -> tuple[Port, ...]:
@@ -370,7 +370,7 @@ def _port_range(text: str) -> _PortRange:
     first, dash, last = text.partition("-")
     low, high = number(first), number(last if dash else first)
     if low is None or high is None or high < low or high > 65535:
-        return _PortRange(None, f"{text} is not a port")
+        return _PortRange(None, as_reason(f"{text} is not a port"))
     if high - low > MAX_PORT_RANGE:
         return _PortRange([low, high])
     return _PortRange(list(range(low, high + 1)))

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Topic
@@ -87,9 +88,11 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         for resource in resources
         if resource.kind == "Connect" and _connects_to(resource, kafka, resources)
     ]
-    reason = "" if beside else f"its {kind} is not in these files"
+    reason = NO_REASON if beside else as_reason(f"its {kind} is not in these files")
     if _FIRST_ID in kafka.annotations:
-        reason = f"{_FIRST_ID} is set, so other Kafka resources have brokers of the same cluster"
+        reason = as_reason(
+            f"{_FIRST_ID} is set, so other Kafka resources have brokers of the same cluster"
+        )
     members = [kafka, beside] if beside else [kafka]
     nodes = tuple(_node(member, is_kraft) for member in members)
     return Cluster(
@@ -146,7 +149,7 @@ def _connect(resource: KubernetesObject) -> RelatedService:
         place,
         role="connect",
         settings=settings,
-        partial="the operator adds settings of its own",
+        partial=as_reason("the operator adds settings of its own"),
     )
 
 
@@ -206,7 +209,7 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
         software=software,
         definition=lambda: node_parts.definition("cfk", resource, {"spec": spec}),
         settings=settings,
-        partial="the operator adds settings of its own",
+        partial=as_reason("the operator adds settings of its own"),
         supplied=_SUPPLIED,
         version=node_parts.kafka_version(parse_image(spec.get("image", "application").text())),
         replicas=node_parts.replicas_or_unknown(replicas.integer()),

@@ -11,8 +11,8 @@ from functools import cache, cached_property, lru_cache, reduce
 from itertools import islice, product
 from pathlib import Path
 
-from kafkalint.core.missing_inputs import Reason
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts, images
@@ -144,7 +144,7 @@ def in_release(values: ChartValues, release: Release) -> ChartValues:
     """Return the values with the release's unit; unset ones are unknown if a layer is missing."""
     unseen = release.missing and f"{release.missing} may set it, and is not in these files"
     return values._replace(
-        unseen=Reason(unseen, release.missing_inputs),
+        unseen=as_reason(unseen).with_inputs(release.missing_inputs),
         unit=release.unit,
         name=release.name,
         namespace=release.namespace,
@@ -304,7 +304,10 @@ class _Directory:
 
 def _stacked(chart: Chart | None, layers: Sequence[Layer], over: Mapping) -> Iterator[ChartValues]:
     available = [layer.values for layer in layers if layer.values is not None]
-    unseen = next((f"{name} cannot be parsed" for name, values in layers if values is None), "")
+    unseen = next(
+        (as_reason(f"{name} cannot be parsed") for name, values in layers if values is None),
+        NO_REASON,
+    )
     if available:
         paths, written = tuple(layer.name for layer in layers), reduce(merged, available)
         unit = Unit(" + ".join(paths), paths[-1], paths)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import charts
@@ -39,7 +40,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def cluster(values: ChartValues) -> Cluster | None:
     """Build the cluster of a release, or return None if it has no nodes."""
     if not values.chart.is_covered:
-        values = values._replace(unseen=f"kafkalint has no data for {values.chart.title}")
+        values = values._replace(
+            unseen=as_reason(f"kafkalint has no data for {values.chart.title}")
+        )
     nodes = tuple(_nodes(values))
     if not nodes:
         return None
@@ -172,7 +175,7 @@ def _zookeeper_node(values: ChartValues, path: str, count: str, directory: str) 
         None,
         [values.directory(f"{path}.", directory)],
         software="zookeeper",
-        partial="ZooKeeper's own chart writes zoo.cfg",
+        partial=as_reason("ZooKeeper's own chart writes zoo.cfg"),
         replicas=replicas,
         definition=lambda: role_definition(values, f"{path}."),
         files=values.files,

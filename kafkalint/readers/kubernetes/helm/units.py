@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 
 from kafkalint.core import crashes, render_commands
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.missing_inputs import Reason
 from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
@@ -381,13 +381,12 @@ class Units:
         origin = self._known.defaults(directory).origin
         return Release(ChartReference(directory=directory), origin, tuple(stack), unit)
 
-    def _unread_release(self, result: _Result) -> tuple[str, str, str] | None:
+    def _unread_release(self, result: _Result) -> tuple[str, Reason, str] | None:
         """Return the file, the reason and the hint if the deployed values are not all known."""
         release = result.release
         if release.missing:
-            reason = Reason(
-                f"the values of {release.missing} are unavailable", release.missing_inputs
-            )
+            reason = as_reason(f"the values of {release.missing} are unavailable")
+            reason = reason.with_inputs(release.missing_inputs)
             return release.origin.path, reason, "pass them with --values"
         directory = release.chart.directory
         is_conventional = release.unit.uses_defaults or release.unit.values
@@ -587,11 +586,13 @@ class Units:
         release, chart, known, problems = result
         # Known charts make each value unknown that a missing layer may set.
         unread = None if known and release.missing else self._unread_release(result)
-        self._add_clusters(release, known, unread[1] if unread and release.layers else "")
-        for path, reason in problems:
+        self._add_clusters(release, known, unread[1] if unread and release.layers else NO_REASON)
+        for path, problem in problems:
             advice = release.advice(self._known.prerequisites(chart.directory))
-            self._report(path, f"{reason}; pass its values with --values, or {advice}")
-            self._output.unread[release.unit] = UnreadInput(f"{path} is not fully rendered", advice)
+            self._report(path, f"{problem}; pass its values with --values, or {advice}")
+            self._output.unread[release.unit] = UnreadInput(
+                as_reason(f"{path} is not fully rendered"), advice
+            )
         if unread and result.fingerprint():
             path, reason, hint = unread
             defaults = {*self._index.below(chart.directory), *chart.templates}
@@ -638,7 +639,7 @@ class Units:
                     yield reader, text
 
     def _add_clusters(
-        self, release: Release, known: Sequence[ChartValues], unseen: str = ""
+        self, release: Release, known: Sequence[ChartValues], unseen: Reason = NO_REASON
     ) -> None:
         for values in known:
             bound = installations.in_release(values, release)
@@ -651,8 +652,8 @@ def _configures_brokers(manifest: Text) -> bool:
     return workloads.SERVER_FILE in content or bool(known_dependencies.BROKER.search(content))
 
 
-def _unevaluated_reason(path: str) -> str:
-    return f"the releases of {path} could not be evaluated"
+def _unevaluated_reason(path: str) -> Reason:
+    return as_reason(f"the releases of {path} could not be evaluated")
 
 
 def _installs(installer: Installer, release: Release) -> bool:

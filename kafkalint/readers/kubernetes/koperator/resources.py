@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, Pod, RelatedService
@@ -51,7 +52,11 @@ def _cluster(resource: KubernetesObject) -> Cluster:
         platform="koperator",
         nodes=nodes,
         related_services=(RelatedService("the JMX exporter", spec.place, role="exporter"),),
-        gaps=Gaps(unknown_nodes_reason="" if nodes else "its brokers are not in these files"),
+        gaps=Gaps(
+            unknown_nodes_reason=NO_REASON
+            if nodes
+            else as_reason("its brokers are not in these files")
+        ),
         files=(resource.root.path,),
     )
 

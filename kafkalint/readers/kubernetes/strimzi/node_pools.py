@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from ipaddress import IPv4Network
 
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Origin, Provenance, Value, absent, derive, known, unknown
 from kafkalint.knowledge import strimzi_operator, versions
@@ -64,7 +65,7 @@ _V1BETA1_LISTENERS = {"plain": (9092, False), "tls": (9093, True), "external": (
 """The port and default TLS setting of each fixed listener in v1beta1."""
 
 _SECURITY = "strimzi.io/internal-cluster-security"
-_OPERATOR_TLS_REASON = "Strimzi secures it with certificates of its own"
+_OPERATOR_TLS_REASON = as_reason("Strimzi secures it with certificates of its own")
 _WHY = "Strimzi sets it"
 _TOKEN_HANDLER = "oauthbearer.sasl.server.callback.handler.class"
 _VALIDATOR = "io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler"
@@ -106,7 +107,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             _directories("kafka", pool.field.get("storage")),
             definition=partial(_definition, cluster, kafka, pool.field),
             settings=settings,
-            partial="a template adds settings" if config.is_open else "",
+            partial=as_reason("a template adds settings") if config.is_open else NO_REASON,
             supplied=_SUPPLIED | ({"broker.rack"} & settings.keys()),
             version=_kafka_version(kafka),
             patch_release=_patch_release(kafka),

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
@@ -76,7 +77,7 @@ def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Clu
                 file = SourceFile(config_map.root.path, entry.text)
                 members += server_files.broker_files(file, workspace, resources.notices)
     for member in members:
-        member.file.partial = "the pods that use the ConfigMap may add settings"
+        member.file.partial = as_reason("the pods that use the ConfigMap may add settings")
         member.file.is_open = True
     host = HostFiles(workspace)
     for group in file_grouping.grouped(members):
@@ -143,7 +144,7 @@ def _clusters(resources: Resources) -> list[Cluster]:
         if resource.kind in workloads.WORKLOADS
     ]
     members: list[ContainerMember] = []
-    partial = ""
+    partial = NO_REASON
     variables = 0
     servers: set[int] = set()
     pods = (pod for workload in started for pod in workloads.pods(workload))
@@ -152,7 +153,7 @@ def _clusters(resources: Resources) -> list[Cluster]:
     )
     for workload, member in read:
         if len(members) == MAX_SERVERS or variables > _MAX_VARIABLES:
-            partial = f"only the first {len(members)} nodes are checked"
+            partial = as_reason(f"only the first {len(members)} nodes are checked")
             place = member.described.anchor
             resources.notices.append(Notice("unreadable", place.path, place.line, partial))
             break

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
@@ -102,7 +103,7 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
             member = member._replace(
                 node=node,
                 workload=f"{workload.resource.kind} {workload.resource.name}",
-                incomplete="" if _LINKS & node.settings.keys() else described.missing,
+                incomplete=NO_REASON if _LINKS & node.settings.keys() else described.missing,
                 metadata=metadata,
             )
         yield member
@@ -226,13 +227,15 @@ def _as_word(text: str) -> str:
     return _TAG.sub("{{template}}", text)
 
 
-def _missing_file(volumes: Volumes, line: str) -> str:
+def _missing_file(volumes: Volumes, line: str) -> Reason:
     """Return why a configuration file in `line` is unavailable, or an empty string."""
     reasons = {**volumes.missing}
     for target in volumes.shared:
-        text = f"an init container may write its configuration to {target}"
+        text = as_reason(f"an init container may write its configuration to {target}")
         reasons.setdefault(target, text)
-    return next((reason for target, reason in reasons.items() if target.rstrip("/") in line), "")
+    return next(
+        (reason for target, reason in reasons.items() if target.rstrip("/") in line), NO_REASON
+    )
 
 
 def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources) -> None:

@@ -14,6 +14,7 @@ from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from kafkalint.core.missing_inputs import missing_file, unrendered
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model.kubernetes.objects import Field
@@ -69,7 +70,7 @@ class Environment(NamedTuple):
     """
 
     variables: dict[str, Value[str]]
-    missing: str = ""
+    missing: Reason = NO_REASON
     shared: frozenset[str] = frozenset()
     unresolved: tuple[tuple[str, Value[str]], ...] = ()
 
@@ -157,9 +158,9 @@ def _shell_reference(value: Value[str], names: Collection[str]) -> str:
     return next((match[0] for match in references if (match[1] or match[2]) in names), "")
 
 
-def _env_from(field: Field, pod: Pod, resources: Resources) -> tuple[dict[str, Value[str]], str]:
+def _env_from(field: Field, pod: Pod, resources: Resources) -> tuple[dict[str, Value[str]], Reason]:
     variables: dict[str, Value[str]] = {}
-    missing = "a template adds sources of variables" if field.is_open else ""
+    missing = as_reason("a template adds sources of variables") if field.is_open else NO_REASON
     room = _MAX_SHARED
     for item in field.items():
         prefix = item.get("prefix").word
@@ -174,7 +175,9 @@ def _env_from(field: Field, pod: Pod, resources: Resources) -> tuple[dict[str, V
                 continue
             room -= len(entries)
             if room < 0:
-                return variables, f"more than {_MAX_SHARED} variables come from ConfigMaps"
+                return variables, as_reason(
+                    f"more than {_MAX_SHARED} variables come from ConfigMaps"
+                )
             for variable, entry in entries.items():
                 value = entry.value
                 variables[prefix + variable] = value.at((*value.origins, reference.place))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.model import Port
@@ -78,7 +79,7 @@ def service_ports(
         if service is None and "." not in host:
             if (other := resources.named("Service", host, "")) and pod.namespace:
                 place = root(other).place
-                by_host[host] = Value((), (place,), Provenance.ABSENT, other.namespace)
+                by_host[host] = Value((), (place,), Provenance.ABSENT, as_reason(other.namespace))
             elif is_served:
                 by_host[host] = absent(pod.workload.resource.root.origin)
         if service is None or spec is None or selector is None or not selector.is_filled:

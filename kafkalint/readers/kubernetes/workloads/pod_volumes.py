@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import missing_file
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Mount
@@ -79,7 +80,7 @@ class Volumes(NamedTuple):
 
     mounts: tuple[Mount, ...]
     files: PodFiles
-    missing: dict[str, str]
+    missing: dict[str, Reason]
     shared: tuple[str, ...]
 
 
@@ -94,7 +95,8 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
         for other in _other_containers(container, pod)
         for mount in other.get("volumeMounts").items()
     }
-    files, missing = PodFiles(), dict[str, str]()
+    files = PodFiles()
+    missing: dict[str, Reason] = {}
     mounts, shared = [], []
     for item in container.get("volumeMounts").items():
         name, inside = item.get("name").word, item.get("subPath").word
@@ -122,7 +124,9 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
                 _copies(name, inside, container, pod, resources) if is_empty else ({}, False)
             )
             if is_extended and target.is_known:
-                missing[target.data] = f"an init container adds settings in {target.data}"
+                missing[target.data] = as_reason(
+                    f"an init container adds settings in {target.data}"
+                )
             if copies:
                 kind, source = "config", known(name, item.place)
                 files.entries.update(copies)
@@ -227,9 +231,9 @@ def is_written_by_command(name: str, pod: Pod) -> bool:
     return any(name in word.text for item in containers for _, word in command_words(item))
 
 
-def _add_files(files: PodFiles, name: str, volume: Field, pod: Pod, resources: Resources) -> str:
+def _add_files(files: PodFiles, name: str, volume: Field, pod: Pod, resources: Resources) -> Reason:
     """Add a volume's files, and return the reason if its ConfigMap or Secret is missing."""
-    reason = ""
+    reason = NO_REASON
     sources = volume.get("projected", "sources").items()
     for part in sources or [volume]:
         for key, kind in _FILES.items():

@@ -10,6 +10,7 @@ import msgspec
 
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
@@ -287,7 +288,7 @@ class ClusterReader:
             f"{self.region.name}",
             _logical_origin(self.name),
             tuple(resources),
-            partial="; ".join(notice.message for notice in self.notices),
+            partial=as_reason("; ".join(notice.message for notice in self.notices)),
         )
         return DescribedCluster(
             self.name, self.region, stack, tuple(self.notices), self._bootstrap()
@@ -392,7 +393,7 @@ class ClusterReader:
         try:
             seen = self.region.fetch("topic", ClusterArn=self.arn, TopicName=name)
         except Refused as refused:
-            return replace(api.topic(self.arn, seen, here), partial=str(refused))
+            return replace(api.topic(self.arn, seen, here), partial=as_reason(str(refused)))
         return api.topic(self.arn, seen, here)
 
     def _watched(self) -> Iterable[Resource]:

@@ -13,7 +13,7 @@ from msgspec import structs
 
 from kafkalint.core.crashes import notice, skip_crash
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import platforms, versions
@@ -34,7 +34,7 @@ _PROVISIONING_FIELDS = (
 )
 """Provisioning options that brokers do not report."""
 
-NOT_KAFKA = "this server is not Apache Kafka"
+NOT_KAFKA = as_reason("this server is not Apache Kafka")
 _BASIC_REQUESTS = frozenset({"ListGroups", "DescribeConfigs", "DescribeLogDirs"})
 """Requests that Kafka has offered in both modes since their introduction."""
 _MODE_KEYS = frozenset({"process.roles", "zookeeper.connect"})
@@ -58,7 +58,7 @@ def readable_cluster(snapshot: Snapshot, notices: list[Notice]) -> Cluster:
 
 def cluster(snapshot: Snapshot) -> Cluster:
     """Build the cluster of a snapshot. Missing data becomes unknown values with a reason."""
-    partial = NOT_KAFKA if is_other_server(snapshot) else ""
+    partial = NOT_KAFKA if is_other_server(snapshot) else NO_REASON
     if partial:
         snapshot = without_kafka_assumptions(snapshot)
     name = snapshot.cluster_id or ",".join(snapshot.bootstrap) or "the cluster"
@@ -68,7 +68,7 @@ def cluster(snapshot: Snapshot) -> Cluster:
         identity = f"{snapshot.cloudwatch.region}/{name}"
     anchor = logical_origin(f"cluster {name}")
     shown = snapshot.acls is not None or snapshot.authorizer is False
-    refused = running_state.refusal(snapshot, "DescribeAcls") or "ACLs were not read"
+    refused = running_state.refusal(snapshot, "DescribeAcls") or as_reason("ACLs were not read")
     liveness = assess(snapshot)
     service = _managed_service(snapshot)
     members = live_nodes.nodes(snapshot, liveness, partial)
@@ -82,12 +82,16 @@ def cluster(snapshot: Snapshot) -> Cluster:
         nodes=members,
         declared_topics=topics.topics(snapshot, liveness),
         gaps=Gaps(
-            unknown_nodes_reason="" if snapshot.brokers is not None else phrase("unknown.brokers"),
+            unknown_nodes_reason=NO_REASON
+            if snapshot.brokers is not None
+            else phrase("unknown.brokers"),
             unknown_topics_reason=topics.unknown_topics_reason(snapshot),
-            unknown_acls_reason="" if shown else refused,
+            unknown_acls_reason=NO_REASON if shown else refused,
         ),
         acls=topics.acls(snapshot),
-        monitoring=Monitoring(unknown_alerts_reason="alerts cannot be read from a cluster"),
+        monitoring=Monitoring(
+            unknown_alerts_reason=as_reason("alerts cannot be read from a cluster")
+        ),
         quotas=dict(running_state.quotas(snapshot)),
         consumer_groups=topics.groups(snapshot),
         managed=_managed(service, members, anchor),
@@ -113,7 +117,7 @@ def _managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
     if not name:
         return None
     platform = platforms.platform(name)
-    hint = platform.hidden_provisioning_reason
+    hint = as_reason(platform.hidden_provisioning_reason)
     open_: Value[Any] = unknown(hint, here)
     decides = bool(platform.hidden_settings_reason)  # how many brokers there are, and where
     ordered: dict[str, Any] = dict.fromkeys(_PROVISIONING_FIELDS, open_)
@@ -129,7 +133,7 @@ def _managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
 def _with_platform_settings(name: str, node: Node, snapshot: Snapshot) -> Node:
     """Return the node with the documented settings of a cloud whose brokers do not report them."""
     platform = platforms.platform(name or "live")
-    if not (why := platform.hidden_settings_reason):
+    if not (why := as_reason(platform.hidden_settings_reason)):
         return node
     documented = platforms.settings(platform, absent(), absent(), node.anchor)
     node = replace(node, settings={**documented, **node.settings}, partial=why)

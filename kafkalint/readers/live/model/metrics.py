@@ -8,7 +8,7 @@ from datetime import datetime
 
 from msgspec import structs
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge import msk_metrics, platforms
@@ -157,15 +157,15 @@ class _RecentData:
         latest = self._latest(metric)
         return {series.broker: value for series, value in latest if series.broker is not None}
 
-    def _broker_gap(self, metric: str) -> str:
+    def _broker_gap(self, metric: str) -> Reason:
         count = len(self._by_broker(metric))
         if not count:
             return self._missing_reason(metric)
         if count < self._cloudwatch.brokers:
             return phrase("metrics.some-brokers", count=count, total=self._cloudwatch.brokers)
-        return ""
+        return NO_REASON
 
-    def _lag_gap(self) -> str:
+    def _lag_gap(self) -> Reason:
         metric = msk_metrics.LAG
         count = len(self._latest(metric))
         if not count:
@@ -173,7 +173,7 @@ class _RecentData:
         is_truncated = any(refusal.scope == metric for refusal in self._cloudwatch.refusals)
         if is_truncated or count < len(self._series[metric]):
             return phrase("metrics.some-groups")
-        return ""
+        return NO_REASON
 
     def _latest(self, metric: str) -> list[tuple[MetricSeries, int]]:
         """Return the last value, rounded up, of each series that has not stopped."""
@@ -192,7 +192,7 @@ class _RecentData:
                 return series.points
         return {}
 
-    def _missing_reason(self, metric: str) -> str:
+    def _missing_reason(self, metric: str) -> Reason:
         if self._cloudwatch.platform in platforms.names():
             platform = platforms.platform(self._cloudwatch.platform)
             if not msk_metrics.is_published(metric, platform):

@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
@@ -41,7 +41,7 @@ _LEAST_LEAD = 3
 _OLDEST_CANDIDATE = "2.0"
 
 
-def nodes(snapshot: Snapshot, liveness: Liveness, partial: str = "") -> tuple[Node, ...]:
+def nodes(snapshot: Snapshot, liveness: Liveness, partial: Reason = NO_REASON) -> tuple[Node, ...]:
     """Return every node that any response mentions, brokers first, by id.
 
     `partial` is the reason, if any, why Kafka's defaults do not apply to the brokers.
@@ -57,7 +57,7 @@ def nodes(snapshot: Snapshot, liveness: Liveness, partial: str = "") -> tuple[No
     return tuple(brokers.values())
 
 
-def _broker(broker: Broker, snapshot: Snapshot, liveness: Liveness, partial: str) -> Node:
+def _broker(broker: Broker, snapshot: Snapshot, liveness: Liveness, partial: Reason) -> Node:
     name = f"broker {broker.id}"
     anchor = logical_origin(name)
     is_registered = not broker.fenced or _came_back(broker.id, snapshot)
@@ -106,15 +106,19 @@ def _without_twin(configs: dict[str, Config]) -> dict[str, Config]:
 
 
 def _broker_without_configs(
-    broker: Broker, snapshot: Snapshot, settings: dict[str, Value[str]], up: Value[bool], why: str
+    broker: Broker,
+    snapshot: Snapshot,
+    settings: dict[str, Value[str]],
+    up: Value[bool],
+    why: Reason,
 ) -> Node:
     """Build a node from metadata alone, for a broker whose settings are unavailable."""
     name = f"broker {broker.id}"
     unconnected = running_state.unreachable_brokers(snapshot).get(broker.id, "")
-    why = unconnected or why or running_state.refusal(snapshot, "DescribeConfigs", name)
-    why = why or "its settings were not read"
+    why = as_reason(unconnected) or why or running_state.refusal(snapshot, "DescribeConfigs", name)
+    why = why or as_reason("its settings were not read")
     if broker.fenced:
-        why = "it is not serving requests, so its settings cannot be read"
+        why = as_reason("it is not serving requests, so its settings cannot be read")
     node = Node(
         name,
         logical_origin(name),
@@ -141,7 +145,7 @@ def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
     return {"process.roles": Value(text, (logical_origin(f"broker {number}"),))}
 
 
-def _listener(name: str, node: Node, why: str, **known_fields: Any) -> Listener:
+def _listener(name: str, node: Node, why: Reason, **known_fields: Any) -> Listener:
     """Build a listener whose other fields are unknown for the reason `why`."""
     fields = ("protocol", "host", "port", "advertised_host", "advertised_port")
     roles = ("is_controller", "is_inter_broker", "is_client")
@@ -150,7 +154,7 @@ def _listener(name: str, node: Node, why: str, **known_fields: Any) -> Listener:
     return Listener(name, node.anchor, node=node, **values)
 
 
-def connected_listener(node: Node, broker: Broker, snapshot: Snapshot, why: str) -> Listener:
+def connected_listener(node: Node, broker: Broker, snapshot: Snapshot, why: Reason) -> Listener:
     """Return the listener that the audit used; `why` explains its unknown fields."""
     spoken = snapshot.security_protocol
     return _listener(
@@ -240,7 +244,11 @@ def _lost_broker(number: int, snapshot: Snapshot) -> Node:
     up: Value[bool] = Value(_came_back(number, snapshot), (anchor,))
     if snapshot.brokers is None:
         up = unknown(phrase("unknown.brokers"), anchor)
-    why = "the broker is down" if up.or_else(True) is False else "its settings were not read"
+    why = (
+        as_reason("the broker is down")
+        if up.or_else(True) is False
+        else as_reason("its settings were not read")
+    )
     node = Node(name, anchor, partial=why, is_up=up)
     node.settings["node.id"] = Value(str(number), (anchor,))
     node.settings["process.roles"] = Value("broker", (anchor,))
@@ -266,7 +274,7 @@ def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
     node = Node(
         name,
         anchor,
-        partial="kafkalint does not ask controllers for their settings",
+        partial=as_reason("kafkalint does not ask controllers for their settings"),
         host=_controller_host(member, snapshot, name),
         is_up=running_state.is_up(member, snapshot, anchor),
         version=unknown("kafkalint does not ask controllers for their version", anchor),

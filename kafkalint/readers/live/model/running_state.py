@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import TypeVar
 
-from kafkalint.core.phrases import joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.core.visible import visible
@@ -28,14 +28,14 @@ SNAPSHOTS = (".json", ".yaml")
 """Suffixes that identify `config_file` as a snapshot rather than client properties."""
 
 
-def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> str:
+def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> Reason:
     """Describe why `call` failed for `scope`; "" if no failure is recorded."""
     for refused in snapshot.refusals:
         if refused.call == call and (
             refused.scope in (scope, "cluster") or _counts(refused, scope)
         ):
             return joined(" ", (refused.call, refused.outcome))
-    return ""
+    return NO_REASON
 
 
 def _counts(refused: Refusal, scope: str) -> bool:
@@ -68,13 +68,13 @@ def _unresponsive(snapshot: Snapshot) -> dict[int, BrokerStatus]:
     return statuses
 
 
-def _unknown_groups_reason(snapshot: Snapshot) -> str:
+def _unknown_groups_reason(snapshot: Snapshot) -> Reason:
     for refused in snapshot.refusals:
         if refused.call == "ListGroups":
             return joined(" ", (refused.call, refused.outcome))
     if unreachable_brokers(snapshot).keys() - {b.id for b in snapshot.brokers or () if b.fenced}:
         return phrase("unknown.some-brokers")  # each lists only the groups that it coordinates
-    return phrase("unknown.groups") if snapshot.groups is None else ""
+    return phrase("unknown.groups") if snapshot.groups is None else NO_REASON
 
 
 def _has_controller(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Value[bool]:

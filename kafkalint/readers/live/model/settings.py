@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
 from kafkalint.knowledge.definitions.settings import default_reason
 from kafkalint.model import OverriddenSetting
@@ -53,8 +54,8 @@ def _value(owner: str, key: str, config: Config) -> Value[str]:
     return Value(config.value, (origin,))
 
 
-def _hidden(key: str) -> str:
-    return f"Kafka does not show {key}"
+def _hidden(key: str) -> Reason:
+    return as_reason(f"Kafka does not show {key}")
 
 
 class Defaults(Mapping[str, Value[str]]):

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from functools import partial
 from typing import Any
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model import Acl, ConsumerGroup, Partition, Topic
@@ -57,10 +57,10 @@ def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partit
     )
 
 
-def unknown_topics_reason(snapshot: Snapshot) -> str:
+def unknown_topics_reason(snapshot: Snapshot) -> Reason:
     """Return why the topic list may be incomplete, or ""."""
     refusals = (running_state.refusal(snapshot, call, "topics") for call in TOPIC_CALLS)
-    if (reason := next(filter(None, refusals), "")) or snapshot.topics is not None:
+    if (reason := next(filter(None, refusals), NO_REASON)) or snapshot.topics is not None:
         return reason or hidden_topics_reason(snapshot)
     return phrase("unknown.topics")
 
@@ -93,13 +93,15 @@ def _topic(
         kind="internal" if seen.name in INTERNAL else "declared",
         placement=Value(parts, (anchor,)) if parts else _unseen(snapshot, owner),
         defaults=live_settings.Defaults(owner, "Kafka", configs) if configs is not None else None,
-        partial=_unread_settings_reason(snapshot, owner) if configs is None else "",
+        partial=_unread_settings_reason(snapshot, owner) if configs is None else NO_REASON,
     )
 
 
-def _unread_settings_reason(snapshot: Snapshot, owner: str) -> str:
+def _unread_settings_reason(snapshot: Snapshot, owner: str) -> Reason:
     calls = ("DescribeConfigs", "topic settings")  # the request, and the task if time ran out
-    return next(filter(None, (running_state.refusal(snapshot, call, owner) for call in calls)), "")
+    return next(
+        filter(None, (running_state.refusal(snapshot, call, owner) for call in calls)), NO_REASON
+    )
 
 
 def _unseen(snapshot: Snapshot, owner: str) -> Value[Any]:
@@ -167,7 +169,7 @@ def _group(group: Group) -> ConsumerGroup:
         near_start=_sums(
             anchor, [(o.topic, _retained_lag(o)) for o in offsets if _is_near_start(o)]
         ),
-        partial=phrase("unknown.committed-offsets") if group.offsets is None else "",
+        partial=phrase("unknown.committed-offsets") if group.offsets is None else NO_REASON,
     )
 
 

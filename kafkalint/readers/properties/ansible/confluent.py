@@ -11,6 +11,7 @@ from posixpath import dirname, join
 from typing import Any
 
 from kafkalint.core.errors import UnreadableError
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Provenance, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.properties.ansible.hosts import Host, Site
@@ -192,7 +193,12 @@ class _Server(Host):
             return unknown("its variables have no value in these files", self._file.anchor)
         if result.origins:
             return Value(result.data, result.origins, Provenance.SUPPLIED)
-        return Value(result.data, (self._file.anchor,), Provenance.PLATFORM, "cp-ansible's default")
+        return Value(
+            result.data,
+            (self._file.anchor,),
+            Provenance.PLATFORM,
+            as_reason("cp-ansible's default"),
+        )
 
     def _set(self, key: str, source: str, **local: Resolved) -> None:
         value = self._rendered(source, local)
@@ -219,7 +225,10 @@ class _Server(Host):
             number = self.text(f"{{{{ peer.zookeeper_id | default({index}) }}}}", {"peer": peer})
             ports = ":{{ zookeeper_peer_port | d(2888) }}:{{ zookeeper_leader_port | d(3888) }}"
             self._set(f"server.{number}", f"{{{{ {_ADDRESS} }}}}{ports}", peer=peer)
-        self._file.partial, self._file.is_open = "cp-ansible may add security settings", True
+        self._file.partial, self._file.is_open = (
+            as_reason("cp-ansible may add security settings"),
+            True,
+        )
 
     def _listeners(self, group: str) -> dict[str, dict[str, Any]]:
         prefix = f"{group}_" if group == CONTROLLERS else ""

@@ -8,6 +8,7 @@ from posixpath import basename, dirname, splitext
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
@@ -231,10 +232,12 @@ def _cluster(site: Site, name: str, servers: Sequence[_Placed], beside: HostFile
     )
 
 
-def _unknown_nodes_reason(files: Sequence[PropertyFile]) -> str:
+def _unknown_nodes_reason(files: Sequence[PropertyFile]) -> Reason:
     roles = [file.text("process.roles") for file in files]
     voters = sum("controller" in role for role in roles)
     voters += sum(_kind(file) == "zookeeper" for file in files)
     if voters < max(1, *(len(BrokerFile(file).peers) for file in files)):
-        return "the playbooks do not configure all controllers or ZooKeeper servers"
-    return "the playbooks configure no broker" if {*roles} == {"controller"} else ""
+        return as_reason("the playbooks do not configure all controllers or ZooKeeper servers")
+    return (
+        as_reason("the playbooks configure no broker") if {*roles} == {"controller"} else NO_REASON
+    )

@@ -9,6 +9,7 @@ from posixpath import basename
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
@@ -148,13 +149,13 @@ def cluster(
     )
 
 
-def _unknown_nodes_reason(members: Sequence[BrokerFile]) -> str:
+def _unknown_nodes_reason(members: Sequence[BrokerFile]) -> Reason:
     """Return why the cluster may have more nodes, which property files never rule out."""
     if len(members) > 1:
-        return f"these {len(members)} files may not be all nodes of the cluster"
+        return as_reason(f"these {len(members)} files may not be all nodes of the cluster")
     if members[0].file.is_rendered:
-        return "the template is rendered for an unknown number of nodes"
-    return "one server.properties describes only one node of the cluster"
+        return as_reason("the template is rendered for an unknown number of nodes")
+    return as_reason("one server.properties describes only one node of the cluster")
 
 
 class NearbyZooKeeper:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from posixpath import basename, join, normpath
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Gaps, RelatedService
 from kafkalint.model.clients import add_connector_protocols, add_worker_defaults
@@ -35,7 +36,7 @@ def _clusters(file: SourceFile, workspace: Workspace) -> Iterator[Cluster]:
             program.anchor,
             id=file.path,
             related_services=(program,),
-            gaps=Gaps(unknown_nodes_reason="the brokers are described elsewhere"),
+            gaps=Gaps(unknown_nodes_reason=as_reason("the brokers are described elsewhere")),
             files=(file.path,),
         )
 

@@ -8,6 +8,7 @@ from functools import cached_property
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.model import Cluster, Gaps, Node
@@ -64,12 +65,12 @@ def _ensemble(servers: Sequence[Server]) -> Cluster:
     )
 
 
-def _unknown_nodes_reason(servers: Sequence[Server]) -> str:
+def _unknown_nodes_reason(servers: Sequence[Server]) -> Reason:
     if servers[0].file.is_rendered:
-        return "the template is rendered for an unknown number of servers"
+        return as_reason("the template is rendered for an unknown number of servers")
     if len(servers[0].peers) <= len(servers):
-        return ""
-    return (
+        return NO_REASON
+    return as_reason(
         f"these files describe {len(servers)} of the {len(servers[0].peers)} servers of the "
         f"ensemble"
     )
@@ -163,14 +164,16 @@ def read_server(text: Text, workspace: Workspace) -> Server:
     directory = file.path.rpartition("/")[0]
     _read_id(file, directory, workspace)
     if not file.partial and f"{directory}/Dockerfile".lstrip("/") in workspace.list(directory):
-        file.partial = "the image with this file may set it"
+        file.partial = as_reason("the image with this file may set it")
         file.prefixes += _IMAGE_PREFIXES
     dynamic = file.text("dynamicConfigFile")
     if not dynamic:
         return Server(file)
     beside = read_or_none(workspace, f"{directory}/{_file_name(dynamic)}".lstrip("/"))
     if beside is None:  # it has no other keys (QuorumPeerConfig)
-        file.partial = file.partial or f"its dynamicConfigFile {dynamic} is not in these files"
+        file.partial = file.partial or as_reason(
+            f"its dynamicConfigFile {dynamic} is not in these files"
+        )
         file.prefixes += _MEMBERSHIP
         return Server(file)
     members = read_settings(beside, workspace)

@@ -106,7 +106,7 @@ def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str
     name = read(named(expression, PARAMETERS, MAPPINGS, CONDITIONS)).name()
 
     assert name.is_unknown
-    assert reason in name.reason
+    assert reason in str(name.reason)
     assert "hunter2" not in f"{name.data}"
 
 

@@ -115,9 +115,9 @@ def test_conditions_leave_resources_out(read: Read) -> None:
     stack = read(HEAD + CONDITIONAL)
 
     assert stack.resources.keys() == {"There", "Alarm"}
-    assert "has no default" in stack.resources["There"].uncertain
+    assert "has no default" in str(stack.resources["There"].uncertain)
     assert (
-        stack.resources["Alarm"].value("alarm_name").reason
+        str(stack.resources["Alarm"].value("alarm_name").reason)
         == "Left is not created, because of its condition"
     )
 
@@ -209,16 +209,18 @@ def test_stacks_within_are_part_of_the_one_around_them(read: Read) -> None:
     assert plain(cluster.value("cluster_name")) == "orders"
     assert plain(cluster.value("broker_node_group_info", "client_subnets")) == ["→Network.A.id"]
     assert around.files == ("root.yaml", "network.yaml", "kafka/msk.yaml")
-    assert around.partial == ""
+    assert str(around.partial) == ""
 
 
 def test_a_stack_whose_template_is_elsewhere_leaves_the_estate_partial(read: Read) -> None:
     template = ROOT.replace("./network.yaml", "https://bucket.s3.amazonaws.com/network.yaml")
     stack = read({"root.yaml": HEAD + template, "kafka/msk.yaml": HEAD + INNER})
 
-    assert stack.stacks[0].partial == "the template of nested stack Network is not in these files"
+    assert (
+        str(stack.stacks[0].partial) == "the template of nested stack Network is not in these files"
+    )
     subnets = stack.resources["Kafka.Cluster"].value("broker_node_group_info", "client_subnets")
-    assert "is not in these files" in subnets.data[0].reason
+    assert "is not in these files" in str(subnets.data[0].reason)
 
 
 def test_cdk_metadata_locates_nested_template(read: Read) -> None:
@@ -295,8 +297,8 @@ def test_names_a_macro_may_define_are_accepted(read: Read, transform: str, parti
 
     assert stack.notices == []
     changes = "may change it" if transform.startswith("Company") else "may create FunctionRole"
-    assert changes in stack.name().reason
-    assert stack.stacks[0].partial.startswith(partial)
+    assert changes in str(stack.name().reason)
+    assert str(stack.stacks[0].partial).startswith(partial)
     assert bool(stack.stacks[0].partial) is bool(partial)
 
 

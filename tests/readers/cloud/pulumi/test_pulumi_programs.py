@@ -86,7 +86,7 @@ def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str
     name = read(named(expression, VARIABLES)).name()
 
     assert name.is_unknown
-    assert reason in name.reason
+    assert reason in str(name.reason)
 
 
 def test_value_points_at_its_line_and_inputs(read: Read) -> None:

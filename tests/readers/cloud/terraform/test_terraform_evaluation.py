@@ -125,7 +125,7 @@ def test_unknown_value_has_a_reason(source: str, reason: str, evaluate: Evaluate
     value = evaluate(source, DECLARED)
 
     assert value.is_unknown, value
-    assert reason in value.reason
+    assert reason in str(value.reason)
     assert value.origins[0].line == 2
 
 
@@ -192,7 +192,7 @@ resource "aws_msk_cluster" "x" {
         "brokers": 3, "name": "orders", "logs": {"s3": True}, "zone": None,
     }  # fmt: skip
     assert found.data(cluster, "clusters") == {"a": {"brokers": 3}, "b": {"brokers": 6}}
-    assert found.value(cluster, "wrong").reason.startswith("var.wrong: expected a number")
+    assert str(found.value(cluster, "wrong").reason).startswith("var.wrong: expected a number")
     assert found.data(cluster, "set") == ["a", "b"]
     assert found.data(cluster, "null") == 3
     assert found.data(cluster, "old") == 1
@@ -266,7 +266,7 @@ locals {
 def test_heredoc_lines_keep_their_locations(read: Read) -> None:
     value = read({"main.tf": HEREDOC}).value("aws_msk_configuration.x", "server_properties")
 
-    assert value.is_unknown and value.reason == "var.unknown is set when Terraform runs"
+    assert value.is_unknown and str(value.reason) == "var.unknown is set when Terraform runs"
     assert isinstance(value.data, LocatedText)
     lines = {
         text.strip(): value.data.line(number, value.origins[0])

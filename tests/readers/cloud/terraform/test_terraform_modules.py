@@ -133,7 +133,7 @@ def test_uncalled_module_is_a_root_with_defaults(read: Read) -> None:
 
     assert found.stack.name == "modules/msk"
     assert found.data("aws_msk_cluster.this", "number_of_broker_nodes") == 3
-    assert name.is_unknown and name.reason == "var.name is set when Terraform runs"
+    assert name.is_unknown and str(name.reason) == "var.name is set when Terraform runs"
     assert (name.origins[-1].path, name.origins[-1].line) == ("modules/msk/variables.tf", 1)
 
 
@@ -234,7 +234,7 @@ output "name" {
     assert found.data("aws_sns_topic.x", "name") == "kafka-eu,kafka-us"
     assert found.data("aws_sns_topic.x", "other") == "kafka-1"
     perhaps = found["module.perhaps[*].aws_msk_cluster.x"]
-    assert perhaps.uncertain == "var.wanted is set when Terraform runs"
+    assert str(perhaps.uncertain) == "var.wanted is set when Terraform runs"
     assert found.data(perhaps.address, "cluster_name") == "perhaps"
 
 
@@ -285,7 +285,10 @@ resource "aws_sns_topic" "x" {
         "aws_sns_topic.x",
     ]
     assert found.data('aws_msk_cluster.each["big"]', "number_of_broker_nodes") == 6
-    assert found["aws_msk_cluster.perhaps[*]"].uncertain == "var.unknown is set when Terraform runs"
+    assert (
+        str(found["aws_msk_cluster.perhaps[*]"].uncertain)
+        == "var.unknown is set when Terraform runs"
+    )
     assert not found["aws_msk_cluster.count[0]"].uncertain
     assert found.data("aws_sns_topic.x", "all") == ["a", "b"]
     assert found.data("aws_sns_topic.x", "none") == "none"
@@ -519,10 +522,10 @@ def test_malformed_file_is_reported_and_others_are_audited(read: Read) -> None:
 
     assert found.addresses == ["aws_msk_cluster.x"]
     assert found.said[0].startswith("unreadable broken.tf:2 ")
-    assert found.stack.partial == "broken.tf in the same directory cannot be read"
+    assert str(found.stack.partial) == "broken.tf in the same directory cannot be read"
     value = found.value("aws_msk_cluster.x", "n")
     assert (
-        value.reason
+        str(value.reason)
         == "local.brokers is not declared: broken.tf in the same directory cannot be read"
     )
 
@@ -555,8 +558,8 @@ resource "aws_msk_cluster" "x" {
         }
     )
 
-    assert "refers to itself" in found.value("aws_msk_cluster.x", "n").reason
-    assert "refers to itself" in found.value("aws_msk_cluster.x", "next").reason
+    assert "refers to itself" in str(found.value("aws_msk_cluster.x", "n").reason)
+    assert "refers to itself" in str(found.value("aws_msk_cluster.x", "next").reason)
     assert found.addresses == ["aws_msk_cluster.x", "module.kafka.module.kafka.x.y"]
 
 
@@ -623,7 +626,7 @@ resource "aws_msk_cluster" "x" {
         "unreadable main.tf:8 module missing is not evaluated: no module in modules/msk; "
         "correct its source",
     ]
-    assert "is not installed" in found.value("aws_msk_cluster.x", "subnets").reason
+    assert "is not installed" in str(found.value("aws_msk_cluster.x", "subnets").reason)
 
 
 def test_user_variables_take_precedence(read: Read) -> None:

@@ -73,7 +73,7 @@ def test_module_defaults_are_platform_defaults(read: Read) -> None:
 
     assert firehose.data is False
     assert firehose.provenance is Provenance.PLATFORM
-    assert firehose.reason.startswith("terraform-aws-modules/msk-kafka-cluster/aws sets ")
+    assert str(firehose.reason).startswith("terraform-aws-modules/msk-kafka-cluster/aws sets ")
     assert [origin.line for origin in firehose.origins] == [1]
     assert found.value(CLUSTER, *IN_TRANSIT, "in_cluster").is_absent
     assert found.value(CLUSTER, *IN_TRANSIT, "client_broker").provenance is Provenance.EXPLICIT
@@ -234,7 +234,7 @@ def test_modules_can_define_alarms(read: Read) -> None:
     alarm = "module.alarm.aws_cloudwatch_metric_alarm.this[0]"
     assert found.data(alarm, "metric_name") == "OfflinePartitionsCount"
     assert found.data(alarm, "dimensions") == {"Cluster Name": "orders"}
-    assert found.stack.partial == ""
+    assert str(found.stack.partial) == ""
     found = read({"main.tf": several})
     alarm = 'module.alarm.aws_cloudwatch_metric_alarm.this["a"]'
     assert found.data(alarm, "alarm_name") == "offlinea"
@@ -246,7 +246,7 @@ def test_a_module_that_is_not_known_may_make_alarms(read: Read) -> None:
     found = read({"main.tf": unknown})
 
     assert (
-        found.stack.partial
+        str(found.stack.partial)
         == "example/alarms/aws is not installed: run `terraform init` to fetch it"
     )
     assert found.said == []
@@ -333,7 +333,7 @@ def test_fetched_module_is_read_and_located_at_the_call(read: Read) -> None:
     assert (brokers.data, [(o.path, o.line) for o in brokers.origins]) == (6, [("live/main.tf", 4)])
     name = resource.value("cluster_name")
     assert (name.data, name.provenance) == ("orders", Provenance.PLATFORM)
-    assert resource.value("storage_mode").reason == "set by example/kafka/aws"
+    assert str(resource.value("storage_mode").reason) == "set by example/kafka/aws"
     topic = next(held for held in stack.resources if held.type == "aws_sns_topic")
     assert topic.value("name").data == "orders"
     assert not any("not looked into" in said for said in found.said)

@@ -210,7 +210,7 @@ def test_unconfigured_attribute_is_not_set(read: Read) -> None:
 def test_a_block_that_may_be_dynamic_is_unknown(read: Read) -> None:
     answer = read(planned({"logging_info": True}, configured(cluster_name={"constant_value": "x"})))
 
-    assert answer.value("logging_info").reason == "known after apply"
+    assert str(answer.value("logging_info").reason) == "known after apply"
 
 
 def test_without_a_configuration_it_is_unknown(read: Read) -> None:
@@ -234,7 +234,7 @@ def test_sensitive_values_are_never_shown(read: Read) -> None:
         )
     )
 
-    assert answer.value("secret_string", of=version).reason.startswith("sensitive")
+    assert str(answer.value("secret_string", of=version).reason).startswith("sensitive")
     assert answer.value("nested", "password", of=version).is_unknown
     assert answer.value("cluster_name").is_unknown
     assert "hunter2" not in repr([each.arguments for each in answer.resources.values()])
@@ -320,7 +320,7 @@ def test_a_plan_that_failed_may_leave_things_out(read: Read) -> None:
     answer = read(plan(resource(CLUSTER, {"cluster_name": "orders"}), errored=True))
 
     assert answer.stack is not None
-    assert answer.stack.partial == "Terraform could not finish the plan"
+    assert str(answer.stack.partial) == "Terraform could not finish the plan"
     assert plain(answer.value("cluster_name")) == "orders"
 
 

@@ -115,7 +115,7 @@ KEY_PATH = ("encryption_info", "encryption_at_rest_kms_key_arn")
 def test_state_does_not_determine_key_owner(read: Read) -> None:
     value = read(state(ENCRYPTED), "terraform.tfstate").value(*KEY_PATH)
 
-    assert value.reason == "an AWS managed key has the same form of ARN"
+    assert str(value.reason) == "an AWS managed key has the same form of ARN"
 
 
 def test_a_key_of_the_same_state_is_the_customers(read: Read) -> None:

@@ -276,7 +276,7 @@ def test_partly_rendered_chart_is_not_reported_as_broken() -> None:
     assert "broken" in {finding.impact for finding in audit(template).findings}
     report = audit(template + '{{- include "lib.more" . | nindent 6 }}\n')
     assert "broken" not in {finding.impact for finding in report.findings}
-    assert "not fully rendered" in report.clusters[0].gaps.unread[0].reason
+    assert "not fully rendered" in str(report.clusters[0].gaps.unread[0].reason)
 
 
 @pytest.mark.parametrize(

@@ -233,4 +233,4 @@ def test_missing_values_of_a_rendered_chart_are_an_unread_input() -> None:
     write(Path(), {"helmfile.yaml": "releases: [{name: a, chart: events, values: [site.yaml]}]"})
     report = audit_paths(["."], Options())
     assert report.incomplete
-    assert "site.yaml" in report.clusters[0].gaps.unread[0].reason
+    assert "site.yaml" in str(report.clusters[0].gaps.unread[0].reason)

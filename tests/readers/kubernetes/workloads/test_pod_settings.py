@@ -36,7 +36,7 @@ def test_each_replica_is_a_node_with_its_own_id_and_address(
     assert [node.name for node in cluster.nodes] == ["kafka-0", "kafka-1", "kafka-2"]
     assert settings(cluster, "node.id") == ["0", "1", "2"]
     assert settings(cluster, "advertised.listeners")[1] == "PLAINTEXT://kafka-1.kafka:9092"
-    assert cluster.gaps.unknown_nodes_reason == ""
+    assert str(cluster.gaps.unknown_nodes_reason) == ""
 
 
 def test_pods_without_a_name_are_called_after_their_container(
@@ -136,7 +136,7 @@ def test_external_variables_make_other_settings_unknown(
 ) -> None:
     cluster = read_one(stateful_set(container=f"envFrom: [{{{kind}: {{name: elsewhere}}}}]"))
 
-    assert "elsewhere is not in these files" in cluster.nodes[0].partial
+    assert "elsewhere is not in these files" in str(cluster.nodes[0].partial)
 
 
 def test_mounted_server_properties_are_read_at_their_lines(
@@ -156,7 +156,7 @@ def test_mounted_server_properties_are_read_at_their_lines(
 
     value = cluster.nodes[0].settings["num.partitions"]
     assert (value.data, value.origins[0].path, value.origins[0].line) == ("7", "config.yaml", 9)
-    assert cluster.nodes[0].partial == ""
+    assert str(cluster.nodes[0].partial) == ""
 
 
 def test_config_written_by_init_container_is_unknown(
@@ -178,7 +178,7 @@ def test_config_written_by_init_container_is_unknown(
         image="apache/kafka:4.1.0",
     )
 
-    assert "init container" in read_one(manifest).nodes[0].partial
+    assert "init container" in str(read_one(manifest).nodes[0].partial)
 
 
 def test_init_container_copies_the_files_of_a_config_map(read_one: Callable[..., Cluster]) -> None:

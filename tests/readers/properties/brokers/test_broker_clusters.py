@@ -48,7 +48,7 @@ class TestOneCluster:
             "hosts/alpha/etc/server.properties",
             "other/gamma.properties",
         ]
-        assert "may not be all nodes" in cluster.gaps.unknown_nodes_reason
+        assert "may not be all nodes" in str(cluster.gaps.unknown_nodes_reason)
 
     def test_the_order_of_the_voters_does_not_matter(self, read):
         turned = ",".join(reversed(THREE.split(",")))

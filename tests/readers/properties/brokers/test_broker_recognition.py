@@ -251,7 +251,7 @@ def test_endless_value_is_unknown(read):
     endless = ",".join(f"L{number}://:{number}" for number in range(1000))
     (cluster,) = read({"server.properties": f"{ZOOKEEPER_BROKER}listeners={endless}\n"}).clusters
     listeners = cluster.nodes[0].settings["listeners"]
-    assert (listeners.is_known, listeners.reason) == (False, "longer than 10,000 characters")
+    assert (listeners.is_known, str(listeners.reason)) == (False, "longer than 10,000 characters")
 
 
 def test_a_brokers_file_of_few_settings_is_reported_where_other_lines_make_it_too_long(read):

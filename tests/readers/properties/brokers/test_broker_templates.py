@@ -51,7 +51,10 @@ def test_positions_survive_the_statements(read):
 
 def test_a_setting_on_one_line_with_its_condition(read):
     found = settings(read, "{% if x %}num.partitions=3{% endif %}\n")
-    assert found["num.partitions"].reason == "num.partitions depends on conditions of the template"
+    assert (
+        str(found["num.partitions"].reason)
+        == "num.partitions depends on conditions of the template"
+    )
 
 
 def test_a_setting_with_a_value_for_each_branch_is_unknown(read):
@@ -136,14 +139,16 @@ def test_ansible_drops_the_line_end_behind_a_statement(read):
     node = only_node(read({ROLE: CERTAIN + template}))
     assert node.settings["zookeeper.connect"].is_unknown
     assert node.settings["port"].data == "1"
-    assert node.partial == ""
+    assert str(node.partial) == ""
     elsewhere = only_node(read({"server.properties.jinja": CERTAIN + template}))
-    assert elsewhere.partial == "line 4 is a placeholder for settings that are not in these files"
+    assert (
+        str(elsewhere.partial) == "line 4 is a placeholder for settings that are not in these files"
+    )
 
 
 def test_whitespace_control_between_statements_glues_nothing(read):
     found = settings(read, "{% for a in b -%}\n{% if c -%}\nport=1\n{% endif -%}\n{% endfor -%}\n")
-    assert found["port"].reason == "port depends on conditions of the template"
+    assert str(found["port"].reason) == "port depends on conditions of the template"
 
 
 def test_continued_value_with_statements_is_unknown(read):
@@ -167,24 +172,24 @@ def test_continued_value_with_statements_is_unknown(read):
 )
 def test_lines_that_may_set_anything_make_a_template_partial(read, line):
     node = only_node(read({ROLE: CERTAIN + line}))
-    assert node.partial.startswith(("line 3 ", "line 4 "))
+    assert str(node.partial).startswith(("line 3 ", "line 4 "))
     assert set(node.settings) == {"broker.id", "log.dirs"}
 
 
 def test_ansible_managed_line_sets_nothing(read):
     node = only_node(read({ROLE: "{{ ansible_managed | comment }}\n" + CERTAIN}))
-    assert node.partial == ""
+    assert str(node.partial) == ""
 
 
 def test_a_template_without_them_is_complete(read):
     node = only_node(read({ROLE: CERTAIN + "{% if a %}\nport={{ b }}\n{% endif %}\n"}))
-    assert node.partial == ""
+    assert str(node.partial) == ""
 
 
 def test_a_template_is_filled_in_for_an_unknown_number_of_nodes(read):
     reading = read({ROLE: "broker.id={{ id }}\nlog.dirs=/data\n"})
     assert only_node(reading).replicas.is_unknown
-    assert "unknown number of nodes" in reading.clusters[0].gaps.unknown_nodes_reason
+    assert "unknown number of nodes" in str(reading.clusters[0].gaps.unknown_nodes_reason)
 
 
 def test_go_templates_are_read_like_jinja(read):
@@ -441,7 +446,7 @@ class TestConditions:
     def test_a_loop_over_nothing_writes_nothing(self, read):
         template = "{% for k, v in extra.items() %}\n{{ k }}={{ v }}\n{% endfor %}\n"
         node = only_node(read({ROLE: CERTAIN + template, DEFAULTS: "extra: {}\n"}))
-        assert node.partial == ""
+        assert str(node.partial) == ""
 
     def test_undefined_variable_may_be_defined_elsewhere(self, read):
         found = settings(read, "{% if rack is defined %}\nbroker.rack=a\n{% endif %}\n")

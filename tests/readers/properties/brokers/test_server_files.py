@@ -44,14 +44,14 @@ def test_a_plain_file_is_complete_and_shows_one_node_of_an_unknown_number(read):
     reading = read({"infra/server.properties": "broker.id=1\nlog.dirs=/a\n"})
     (cluster,) = reading.clusters
     node = only_node(reading)
-    assert node.partial == ""
+    assert str(node.partial) == ""
     assert node.replicas.is_absent
     assert (cluster.id, cluster.platform, cluster.files) == (
         "infra/server.properties",
         "vm",
         ("infra/server.properties",),
     )
-    assert "only one node" in cluster.gaps.unknown_nodes_reason
+    assert "only one node" in str(cluster.gaps.unknown_nodes_reason)
     assert node.anchor.line == 1
 
 
@@ -80,7 +80,7 @@ def test_a_bare_word_that_a_script_replaces_is_text(read):
 def test_format_placeholders_are_unknown(read):
     node = only_node(read({"s.properties": "broker.id={broker_id}\nlog.dirs={tmp}/data\n"}))
     assert node.settings["log.dirs"].is_unknown
-    assert "{tmp}" in node.settings["log.dirs"].reason
+    assert "{tmp}" in str(node.settings["log.dirs"].reason)
 
 
 def test_principal_mapping_is_not_a_placeholder(read):
@@ -92,7 +92,7 @@ def test_principal_mapping_is_not_a_placeholder(read):
 
 def test_a_line_that_is_filled_in_may_set_anything(read):
     node = only_node(read({"s.properties": "broker.id=1\nlog.dirs=/a\n${EXTRA_SETTINGS}\n"}))
-    assert node.partial == "line 3 is a placeholder for settings that are not in these files"
+    assert str(node.partial) == "line 3 is a placeholder for settings that are not in these files"
 
 
 def test_settings_that_a_script_uncomments_are_unknown(read):

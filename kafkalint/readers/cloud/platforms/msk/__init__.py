@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms, versions
@@ -124,7 +125,7 @@ def _provisioned_cluster(stack: Stack, resource: Resource, alone: bool) -> Clust
         ),
         declared_topics=parts.topics,
         related_services=parts.users,
-        gaps=Gaps(unknown_nodes_reason="" if brokers.is_known else _unknown_reason(brokers)),
+        gaps=Gaps(unknown_nodes_reason=NO_REASON if brokers.is_known else _unknown_reason(brokers)),
         files=paths(filter(None, (resource, *parts.resources, chosen.resource))),
         monitoring=attached.alarms(stack, name, resource, alone),
         managed=managed,
@@ -132,8 +133,8 @@ def _provisioned_cluster(stack: Stack, resource: Resource, alone: bool) -> Clust
     )
 
 
-def _unknown_reason(value: Value[Any]) -> str:
-    return value.reason or "the number of brokers is not known"
+def _unknown_reason(value: Value[Any]) -> Reason:
+    return value.reason or as_reason("the number of brokers is not known")
 
 
 def _nodes(

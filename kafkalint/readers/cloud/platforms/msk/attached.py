@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from typing import Any, NamedTuple
 
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, any_of, known, unknown
 from kafkalint.model import Alert, Cluster, Gaps, Monitoring, RelatedService, Topic
@@ -63,7 +64,7 @@ class Parts(NamedTuple):
 
     topics: tuple[Topic, ...] = ()
     credentials: tuple[Credential, ...] = ()
-    unknown_credentials_reason: str = ""
+    unknown_credentials_reason: Reason = NO_REASON
     grants: tuple[Grant, ...] = ()
     connectors: tuple[Connector, ...] = ()
     users: tuple[RelatedService, ...] = ()
@@ -128,10 +129,10 @@ def collect_parts(stack: Stack, cluster: Resource | None, alone: bool) -> Parts:
     )
 
 
-def _secrets(stack: Stack, associations: list[Resource]) -> tuple[list[Resource], str]:
+def _secrets(stack: Stack, associations: list[Resource]) -> tuple[list[Resource], Reason]:
     """Return the associated SCRAM secrets, and the reason why there may be more."""
     secrets: list[Resource] = []
-    reason = ""
+    reason = NO_REASON
     for association in associations:
         several = association.value("secret_arn_list")
         value = association.value("secret_arn") if several.is_absent else several
@@ -140,7 +141,7 @@ def _secrets(stack: Stack, associations: list[Resource]) -> tuple[list[Resource]
             if secret is not None:
                 secrets.append(secret)
             else:
-                reason = reason or item.reason or "a secret is not in these files"
+                reason = reason or item.reason or as_reason("a secret is not in these files")
     return secrets, reason
 
 
@@ -248,7 +249,7 @@ def bootstrap_references(stack: Stack, cluster: Resource) -> dict[str, tuple[Ori
     places: dict[str, list[Origin]] = {}
     for reader in (*stack.resources, *stack.outputs):
         for value in walk_values(Value(reader.arguments, (reader.anchor,))):
-            read = str(value.data) if isinstance(value.data, Reference) else value.reason
+            read = str(value.data) if isinstance(value.data, Reference) else str(value.reason)
             if not read.startswith(cluster.address):
                 continue
             suffix = read.removeprefix(cluster.address).partition(" ")[0]
@@ -328,7 +329,7 @@ def external_cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Clu
     configurations = () if described else [*stack.of_type("aws_msk_configuration")]
     nodes = tuple(broker_settings.rejected_configuration_nodes(configurations))
     if any((nodes, parts.topics, parts.users, parts.grants, parts.credentials, parts.connectors)):
-        reason = parts.unknown_credentials_reason or "the cluster is elsewhere"
+        reason = parts.unknown_credentials_reason or as_reason("the cluster is elsewhere")
         parts = parts._replace(unknown_credentials_reason=reason)
         yield Cluster(
             **_kafka.external_cluster_fields(
@@ -465,7 +466,7 @@ def alarms(stack: Stack, named: Value[str], cluster: Resource, alone: bool) -> M
         for part in _metrics(resource)
         if _watches(part, named, cluster, alone)
     )
-    reason = stack.partial or ("" if alerts else "these files define no alarms")
+    reason = stack.partial or (NO_REASON if alerts else as_reason("these files define no alarms"))
     return Monitoring(alerts, reason)
 
 
@@ -522,9 +523,9 @@ def _alert(resource: Resource, part: dict[str, Value[Any]], composite: str) -> A
         metric=text(argument_of("metric_name")),
         namespace=text(argument_of("namespace")),
         dimensions={key: name(value) for key, value in held.items()},
-        unknown_dimensions_reason=(dimensions.reason or "filled in elsewhere")
+        unknown_dimensions_reason=(dimensions.reason or as_reason("filled in elsewhere"))
         if dimensions.is_unknown
-        else "",
+        else NO_REASON,
         statistic=text(
             argument_of("stat") if argument_of("statistic").is_absent else argument_of("statistic")
         ),

@@ -10,6 +10,7 @@ import base64
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms
@@ -41,7 +42,7 @@ class Configuration(NamedTuple):
     """
 
     settings: dict[str, Value[str]]
-    partial: str
+    partial: Reason
     own: Value[bool]
     resource: Resource | None = None
     written: dict[str, Value[str]] = {}  # noqa: RUF012
@@ -60,13 +61,13 @@ def read_configuration(
     arn = cluster.value("configuration_info", "arn")
     if blocks.is_absent or (blocks.is_known and blocks.data == ()):
         defaults = platforms.settings(platform, zones, is_tiered, *cluster.places)
-        return Configuration(defaults, "", known(False, *cluster.places))
+        return Configuration(defaults, NO_REASON, known(False, *cluster.places))
     own = known(True, *blocks.origins) if blocks.is_known else blocks
     resource = stack.find(arn, "aws_msk_configuration")
     if resource is None:
         state = f"unknown ({arn.reason})" if arn.is_unknown and arn.reason else "not in these files"
         fixed = platforms.fixed_settings(platform, *arn.origins[:1])
-        return Configuration(fixed, f"the MSK configuration is {state}", own)
+        return Configuration(fixed, as_reason(f"the MSK configuration is {state}"), own)
     text = resource.value("server_properties")
     written, partial = _parse_properties(text)
     places = dict.fromkeys((*(text.origins[:1] or (resource.anchor,)), *resource.related))
@@ -89,7 +90,10 @@ def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator
     for resource in configurations:
         settings, _ = _parse_properties(resource.value("server_properties"))
         if any(key not in accepted for key in settings):
-            name, reason = f"configuration {resource.address}", "the cluster is elsewhere"
+            name, reason = (
+                f"configuration {resource.address}",
+                as_reason("the cluster is elsewhere"),
+            )
             yield Node(
                 name=name,
                 anchor=resource.anchor,
@@ -107,7 +111,7 @@ def _parse_properties(text: Value[str]) -> Settings:
     if text.is_known and _is_base64(str(text.data)):
         origins = tuple(origin._replace(logical=platforms.ENCODED) for origin in text.origins)
         rejected = {platforms.ENCODED: Value("", origins)}
-        return Settings(rejected, "MSK rejects a configuration in Base64")
+        return Settings(rejected, as_reason("MSK rejects a configuration in Base64"))
     return read_settings(text, "server_properties")
 
 

@@ -219,7 +219,7 @@ def text_part(value: Value[Any], placeholder: str = "") -> TextPart:
 
 def _placeholder_of(value: Value[Any]) -> str:
     """Return a `${...}` placeholder from the first word of an unknown value's reason."""
-    words = "".join(c if c.isalnum() or c in "._-" else " " for c in value.reason).split()
+    words = "".join(c if c.isalnum() or c in "._-" else " " for c in str(value.reason)).split()
     return "${" + (words[0] if words else "unknown") + "}"
 
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 from unicodedata import normalize
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, all_origins
 from kafkalint.readers.cloud.resource import Reference, walk_values
@@ -54,10 +54,10 @@ def known_from(data: Any, *values: Value[Any]) -> Value[Any]:
     return Value(data, places(values), sensitive=any(value.sensitive for value in values))
 
 
-def unknown_from(reason: str, *values: Value[Any], data: Any = None) -> Value[Any]:
+def unknown_from(reason: Reason | str, *values: Value[Any], data: Any = None) -> Value[Any]:
     """Return an unknown value that inherits the origins and sensitivity of `values`."""
     hide = any(value.sensitive for value in values)
-    return Value(data, places(values), Provenance.UNKNOWN, reason, hide)
+    return Value(data, places(values), Provenance.UNKNOWN, as_reason(reason), hide)
 
 
 def places(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:

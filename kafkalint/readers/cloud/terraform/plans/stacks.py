@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Span, Value, known, unknown
 from kafkalint.model.cluster import StackState, without_keys
@@ -112,7 +113,7 @@ def _state(document: Document, stack: Stack) -> StackState:
     deleted = {instance.address for instance in document.prior if "delete" in instance.actions}
     references = References(document.configuration, list(document.prior))
     resources = tuple(
-        _resource(instance, "", Text(path, json.dumps(instance.values)), None, references)
+        _resource(instance, NO_REASON, Text(path, json.dumps(instance.values)), None, references)
         for instance in document.prior
     )
     deployed = replace(stack, resources=resources, state=StackState("terraform", path))
@@ -127,7 +128,7 @@ def _state(document: Document, stack: Stack) -> StackState:
 
 def _resource(
     instance: ResourceInstance,
-    partial: str,
+    partial: Reason,
     part: Text,
     block: Block | None,
     references: References,
