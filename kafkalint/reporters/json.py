@@ -11,6 +11,7 @@ from typing import Any, TextIO
 
 from kafkalint import __version__
 from kafkalint.core.crashes import contained
+from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.advice import recommendations
@@ -43,9 +44,16 @@ def as_dict(report: Report) -> dict[str, Any]:
         "changes": [change_as_dict(change, report) for change in report.changes],
         **acceptance_as_dict(report),
         **({} if report.affected is None else {"affected": [x.id for x in report.affected]}),
-        "notices": [
-            {**notice._asdict(), "line": notice.line or None} for notice in report.notices_and_hints
-        ],
+        "notices": [_notice(notice) for notice in report.notices_and_hints],
+    }
+
+
+def _notice(notice: Notice) -> dict[str, object]:
+    return {
+        "kind": notice.kind,
+        "path": notice.path,
+        "line": notice.line or None,
+        "message": notice.message,
     }
 
 
@@ -136,9 +144,11 @@ def _state(cluster: Cluster) -> dict[str, object]:
         taken = cluster.running.taken_at
     else:
         return {}
+    state = current_state(cluster)
+    incomplete = {part: str(reason) for part, reason in state.incomplete.items()}
     return {
         "read_at": taken and datetime.fromtimestamp(taken, UTC).isoformat(),
-        "state": asdict(current_state(cluster)),
+        "state": asdict(state) | {"incomplete": incomplete},
     }
 
 
@@ -167,6 +177,7 @@ def _survival(cluster: Cluster) -> dict[str, Any]:
             "remedies": [
                 {
                     **remedy._asdict(),
+                    "text": str(remedy.text),
                     "survives": list(remedy.survives),
                     "topics": list(remedy.topics),
                 }

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from kafkalint.core.errors import FileError
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent, unknown
 from kafkalint.engine import evaluation, vocabulary
 from kafkalint.engine.findings import Finding
@@ -426,12 +427,14 @@ class TestBrokenNeedsProof:
         return judge(positive, of=cluster(nodes=(node,)))
 
     def test_overridable_setting_is_undecided_with_reason_and_hint(self) -> None:
-        result = self.evaluate("broken", UnreadInput("run.sh is missing", "add it"))
+        result = self.evaluate("broken", UnreadInput(as_reason("run.sh is missing"), "add it"))
         assert (result.findings, result.passed) == ([], [])
         assert [str(check.reason) for check in result.undecided] == ["run.sh is missing; add it"]
 
     def test_input_that_overrides_other_keys_does_not_matter(self) -> None:
-        assert self.evaluate("broken", UnreadInput("a loop", keys=frozenset({"log.dirs"}))).findings
+        assert self.evaluate(
+            "broken", UnreadInput(as_reason("a loop"), keys=frozenset({"log.dirs"}))
+        ).findings
 
     def test_other_impacts_are_reported(self) -> None:
-        assert self.evaluate("outage", UnreadInput("run.sh is missing")).findings
+        assert self.evaluate("outage", UnreadInput(as_reason("run.sh is missing"))).findings

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value
 from kafkalint.engine.findings import Finding, Passed, Report, Undecided
 from kafkalint.engine.problem_type import Severity
@@ -126,7 +127,7 @@ def report(**given: Any) -> Report:
                 rule("broker-rack-missing"),
                 orders,
                 "broker kafka1",
-                "RACK is not set in any file here",
+                as_reason("RACK is not set in any file here"),
                 (place(10, 26, 33),),
             ),
         ),

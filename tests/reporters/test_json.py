@@ -11,6 +11,7 @@ import pytest
 from jsonschema import Draft202012Validator
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin
 from kafkalint.engine.findings import Report, Undecided
 from kafkalint.reporters import load
@@ -98,7 +99,9 @@ def test_suppressed_finding_has_reason_and_is_not_counted() -> None:
 def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> None:
     origin = Origin("kafka/server.properties")
     orders = cluster(node("kafka1", 2))
-    undecided = Undecided(rule("broker-rack-missing"), orders, "broker 1", "why", (origin,))
+    undecided = Undecided(
+        rule("broker-rack-missing"), orders, "broker 1", as_reason("why"), (origin,)
+    )
     notice = Notice("skipped", "kafka/values.yaml", 0, "a template")
     data = written(report(undecided=(undecided,), notices=(notice,)))
     assert data["undecided"][0]["locations"][0]["line"] is None
@@ -108,7 +111,9 @@ def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> 
 
 def test_locations_are_deduplicated() -> None:
     orders = cluster(node("kafka1", 2))
-    undecided = Undecided(rule("a-rule"), orders, "s", "r", (place(3, 1, 2), place(3, 1, 2)))
+    undecided = Undecided(
+        rule("a-rule"), orders, "s", as_reason("r"), (place(3, 1, 2), place(3, 1, 2))
+    )
     assert len(written(report(undecided=(undecided,)))["undecided"][0]["locations"]) == 1
 
 

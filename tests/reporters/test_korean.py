@@ -64,8 +64,8 @@ def test_translation_does_not_restore_a_redacted_value() -> None:
     notices = [Notice("unresolved", "", 0, no_value(text)) for text in texts]
     report = Redaction((), {}).report(Report("production", "", notices=notices))
     with _language.use_language("ko"):
-        assert "Xk29fQ7zLp" not in _language.localize(report.notices[0].message)
-        assert not _language.localize(report.notices[1].message).isascii()
+        assert "Xk29fQ7zLp" not in _language.localize(report.notices[0].text)
+        assert not _language.localize(report.notices[1].text).isascii()
 
 
 def test_warning_about_data_loss_is_translated(

@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 from at import unresolved, unset, written
 
-from kafkalint.core.sentences import joined_reasons
+from kafkalint.core.phrases import as_reason
+from kafkalint.core.sentences import defaults_to, joined_reasons
 from kafkalint.engine.expression import ExpressionError, Template
 from kafkalint.engine.expression.expression import environment
 
@@ -60,8 +61,9 @@ def test_two_phrases_are_joined_as_in_a_sentence() -> None:
 
 
 def test_defaults_of_one_origin_are_named_together() -> None:
-    reasons = ["Kafka defaults to a=1", "no volume", "Kafka defaults to b=2", "no volume"]
-    assert joined_reasons(reasons) == "Kafka defaults to a=1 and b=2; no volume"
+    other = as_reason("no volume")
+    reasons = [defaults_to("Kafka", "a=1"), other, defaults_to("Kafka", "b=2"), other]
+    assert str(joined_reasons(reasons)) == "Kafka defaults to a=1 and b=2; no volume"
 
 
 def test_inline_name_cannot_inject_lines() -> None:

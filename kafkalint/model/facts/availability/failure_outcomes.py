@@ -87,7 +87,7 @@ def is_durable(topic: Topic) -> Value[bool]:
     )
 
 
-def _broker_loss_cause(topic: Topic) -> Value[str]:
+def _broker_loss_cause(topic: Topic) -> Value[Reason]:
     """Return why the topic does not survive the loss of one broker; "" if it does."""
     return derive(_cause, replication_factor(topic), min_isr(topic), unclean_election(topic))
 
@@ -267,7 +267,10 @@ def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
         _subject(topic): topic for topic in used_topics(cluster) if not _lacks_brokers(topic)
     }
     for name, topic in possible.items():
-        writes, cause = writes_survive_broker_loss(topic), _broker_loss_cause(topic).or_else("")
+        writes, cause = (
+            writes_survive_broker_loss(topic),
+            _broker_loss_cause(topic).or_else(NO_REASON),
+        )
         reads, durable = reads_survive_broker_loss(topic), is_durable(topic)
         result.append(Outcome("any broker", name, writes, reads, durable, cause, topic))
     votes = quorum(cluster)
