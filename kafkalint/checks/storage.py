@@ -42,6 +42,7 @@ from kafkalint.model.facts.storage.data_directories import (
 from kafkalint.model.facts.storage.retention import cleanup_policy, retention_bytes, retention_ms
 from kafkalint.model.facts.storage.volumes import shared_with
 from kafkalint.model.facts.topics import topic_setting, topics_by_name
+from kafkalint.model.kinds import StorageKind
 
 _CODES_BY_STORAGE_KIND = {
     "anonymous": "no-volume",
@@ -71,8 +72,8 @@ _OF_IMAGES = regex(
 
 _COMPARES_IDS = "2.4"
 """The first Kafka that compares the ID in meta.properties with ZooKeeper's (KAFKA-7335)."""
-_LOST = ("anonymous", "container", "memory", "pod", "emptied")
-_KEPT = ("volume", "host")
+_LOST: tuple[StorageKind, ...] = ("anonymous", "container", "memory", "pod", "emptied")
+_KEPT: tuple[StorageKind, ...] = ("volume", "host")
 
 # The mount table of a VM is not in the files, but mount points are often named after their type.
 _SHARE = regex(r"/(nfs|efs|cifs|smb|glusterfs|cephfs)(?![a-z])")
@@ -186,13 +187,15 @@ def _loses_cluster_id(node: Node) -> bool:
     """Return whether recreating the container loses the only copy of ZooKeeper's data."""
     is_alone = len(zookeepers(node.cluster)) == 1 and copies(node).or_else(0) == 1
     snapshots = [directory for directory in directories(node) if directory.purpose == "snapshot"]
-    return is_alone and any(storage_kind(directory).or_else("") in _LOST for directory in snapshots)
+    return is_alone and any(
+        storage_kind(directory).or_else(None) in _LOST for directory in snapshots
+    )
 
 
 @once
 def _broker_with_stored_id(cluster: Cluster) -> str:
     for node in brokers(cluster):
-        kinds = [storage_kind(directory).or_else("") for directory in directories(node)]
+        kinds = [storage_kind(directory).or_else(None) for directory in directories(node)]
         is_kept = bool(kinds) and all(kind in _KEPT for kind in kinds)
         if is_kept and versions.at_least(node.version, _COMPARES_IDS).or_else(True):
             return node.name

@@ -15,6 +15,7 @@ from kafkalint.cli import fixing, options, outcome
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.progress import progress
 from kafkalint.core.errors import UsageError
+from kafkalint.core.problems import Effect
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding, Report
@@ -232,7 +233,7 @@ def _summary(fixed: Outcome, consent: Consent, paint: Paint) -> Iterator[str]:
 
 
 def _harm(finding: Finding) -> str:
-    harms = (f.message for f in finding.solution.effects if f.effect != "restarts")
+    harms = (f.message for f in finding.solution.effects if f.effect is not Effect.RESTARTS)
     return next(harms, finding.rule.title)
 
 
@@ -242,7 +243,7 @@ def _warnings(fixed: Outcome, path: str, printed: set[str]) -> Iterator[tuple[Fi
     for finding, review, _ in (edit for edit in fixed.edited if path in edit.paths):
         lines = [f"Effect {line}" for line in review.effect_lines()]
         lines = lines or ["No effect on the running brokers was found."]
-        advice = (change.fix for change in review.effects if change.effect != "restarts")
+        advice = (change.fix for change in review.effects if change.effect is not Effect.RESTARTS)
         if warning := "\n\n".join(filter(None, (review.warning, *advice))):
             lines.append("See the warning above." if warning in earlier else warning)
             printed.add(warning)

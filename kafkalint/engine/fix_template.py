@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafkalint.core import shell_words
 from kafkalint.core.package_data import read_data
@@ -24,8 +24,19 @@ from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import broker_count, brokers, chart_name, is_kraft
 from kafkalint.syntax import checked_yaml
 
-CHANGES = ("set", "override", "service", "argument")
-"""The keys of `fix:` that hold settings, a topic's own, attributes of a service, arguments."""
+FixTarget = Literal[
+    "set",  # a setting of a process
+    "override",  # a topic's own setting
+    "service",  # an attribute of a container
+    "argument",  # an argument of a resource
+    "alert",  # an alert on a signal
+]
+"""What a rule's fix changes: a key of its `fix:`."""
+
+CHANGES: tuple[FixTarget, ...] = ("set", "override", "service", "argument")
+"""The targets that map keys to their new values."""
+_LISTS: dict[FixTarget, str] = {"alert": "alert", "set": "unset"}
+"""The keys of `fix:` that only list names, by their target."""
 
 _TOOLS = {
     "terraform": "terraform",
@@ -51,7 +62,7 @@ class Entry(NamedTuple):
     For the target "alert", `key` is the signal that needs an alert.
     """
 
-    target: str  # one of CHANGES, or "alert"
+    target: FixTarget
     key: str
     new: str | None  # None removes it
     old: str = ""
@@ -60,7 +71,7 @@ class Entry(NamedTuple):
 class _Pattern(NamedTuple):
     """An entry before its expressions are filled in."""
 
-    target: str
+    target: FixTarget
     key: Template
     new: Template | None
     old: Template | None = None
@@ -201,7 +212,7 @@ class FixTemplate:
                     yield _Pattern(target, key, self._template(value))
                 for _, new in value.items():
                     yield _Pattern(target, key, self._template(new), self._template(new.key))
-        for target, name in (("alert", "alert"), ("set", "unset")):
+        for target, name in _LISTS.items():
             for field in field_of(name):
                 yield _Pattern(target, self._template(field), None)
 

@@ -40,7 +40,7 @@ def has_external_listener(finding: Finding) -> bool:
         ("public", "network") if platform_of(finding.cluster).has_open_network else ("public",)
     )
     return any(
-        exposure(listener).or_else("") in external for listener in finding.entities("listener")
+        exposure(listener).or_else(None) in external for listener in finding.entities("listener")
     )
 
 

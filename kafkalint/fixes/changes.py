@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
@@ -33,17 +33,24 @@ _RETENTION_KEY = regex(
     r"(?:log\.)?(?:local\.)?(?:retention|segment|roll)\.(?:bytes|ms|minutes|hours)"
 )
 
+ChangeTarget = Literal[
+    "set",  # a setting of a process
+    "topic",  # a setting of a topic
+    "service",  # an attribute of a container
+    "argument",  # of the cluster's or node's resource
+    "alert",  # on the signal `key`, with the expression `new`
+]
+"""What a change applies to."""
+
 
 class Change(NamedTuple):
     """A change to one key of one entity.
 
-    `target` is "set" (a process setting), "topic", "service" (a container attribute),
-    "argument" (of the cluster's or node's resource) or "alert" (on the signal `key`, with the
-    expression `new`). `new` is None to remove the key; `old` selects a list element. `anchor`
+    `new` is None to remove the key; `old` selects a list element. `anchor`
     identifies the entity after its files are reloaded.
     """
 
-    target: str
+    target: ChangeTarget
     anchor: Origin
     name: str
     key: str

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache
 from types import MappingProxyType
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core import package_data
 from kafkalint.core.missing_inputs import because
@@ -20,6 +20,26 @@ from kafkalint.knowledge import versions
 
 _NOTHING: Mapping[str, Any] = MappingProxyType({})
 
+PlatformName = Literal[
+    "aiven",
+    "cfk",
+    "compose",
+    "confluent-cloud",
+    "helm",
+    "kafka",
+    "koperator",
+    "kubernetes",
+    "live",
+    "msk",
+    "msk-express",
+    "msk-serverless",
+    "strimzi",
+    "swarm",
+    "vm",
+]
+"""The names of the files in schemas/data/platforms, which describe the platforms."""
+
+
 ENCODED = "server_properties"
 """The key that stands for a whole configuration of MSK in Base64."""
 
@@ -27,7 +47,7 @@ ENCODED = "server_properties"
 class Platform(NamedTuple):
     """One way to run Kafka: hosts, an orchestrator, an operator or a managed service."""
 
-    name: str  # as in `Cluster.platform`, reports and the variants of fixes
+    name: PlatformName  # as in `Cluster.platform`, reports and the variants of fixes
     title: str  # "MSK", for messages
     full_title: str = ""  # "Amazon MSK", for headings; `title` if omitted
     family: str = ""  # another platform whose variants of fixes also apply

@@ -16,6 +16,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.certificates import PemCertificate
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.addresses import BootstrapService
@@ -29,7 +30,9 @@ from kafkalint.model.kinds import (
     DirectoryPurpose,
     Guard,
     QuorumKind,
+    Separation,
     Software,
+    StorageKind,
     TopicKind,
 )
 from kafkalint.model.kubernetes.objects import Field
@@ -119,8 +122,7 @@ class Node(Part):
     definition: Callable[[], Definition] | None = None  # lazy: only comparisons need it
     host: Value[str] = absent()  # the machine it runs on, where that is known
     replicas: Value[int] = absent()  # absent means 1
-    separation: Value[str] = absent()
-    """How Kubernetes keeps the replicas on different machines: "required", "preferred", "none"."""
+    separation: Value[Separation] = absent()
     zone_placement: ZonePlacement = ZonePlacement()
     pod: Pod | None = None  # set if a plain Kubernetes manifest describes it
     memory_limit: Value[int] = absent()  # in bytes, if an operator creates the container
@@ -195,7 +197,7 @@ class Directory(Entity):
     purpose: DirectoryPurpose = "log"
     path: Value[str] = absent()
     parent: str = ""  # the parent directory, if only the end of `path` is unknown
-    kept_by: Value[str] = absent()  # "volume", "pod" or "container", if Kubernetes provides it
+    kept_by: Value[StorageKind] = absent()  # only if Kubernetes provides it
     claim: Value[str] = absent()  # an existing claim that all pods of the node share
     file_server: Value[str] = absent()  # "nfs" or the like, where its volume is a directory of one
     is_deleted_with_cluster: Value[bool] = absent()  # its volume is; known on Kubernetes alone
@@ -385,7 +387,7 @@ class Alert(Observer):
     Attributes:
         dimensions: The label filters of the metric.
         functions: The functions applied before the comparison, outermost first.
-        comparison: "gt", "gte", "lt", "lte", "eq" or "ne".
+        comparison: "gt", "gte", "lt", "lte", "eq" or "ne"; CloudWatch's own word for any other.
         condition: A second comparison and threshold, which Grafana applies to the result.
         period: The evaluation period in seconds.
         duration: How many seconds the condition must hold.
@@ -717,7 +719,7 @@ class Cluster(Entity):
     """
 
     id: str = ""
-    platform: str = "vm"  # a file name in schemas/data/platforms; see `platform_of`
+    platform: PlatformName = "vm"  # see `platform_of`
     unit: Unit | None = None  # None for loose files and running clusters
     source: Source = Source()
     configured: Configured = Configured()

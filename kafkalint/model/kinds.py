@@ -68,3 +68,38 @@ BrokerStatus = Literal["up", "hung", "unreachable", "fenced", "down", "unknown"]
 
 TransitionKind = Literal["transition", "removal"]
 """Whether the new version of the files still has a cluster, or removes it."""
+
+NodeRole = Literal[
+    "broker",
+    "controller",
+    "zookeeper",
+    "invalid",  # any other word in process.roles
+]
+"""What a node does in its cluster."""
+
+NODE_ROLES: tuple[NodeRole, ...] = get_args(NodeRole)
+
+StorageKind = Literal[
+    "volume",  # a named volume or a claim
+    "host",  # a directory of the container's host
+    "disk",  # of a machine, without a container
+    "memory",
+    "container",  # the container's own file system
+    "pod",  # an emptyDir
+    "anonymous",  # a volume that is new for each container, such as one that the image declares
+    "hidden",  # such a volume below a mount
+    "renamed",  # the path changes with each container
+    "cleared",  # a temporary directory
+    "emptied",  # deleted by the container's command
+]
+"""What holds a data directory. Only the first three are persistent."""
+
+Separation = Literal["required", "preferred", "none"]
+"""How firmly Kubernetes keeps the pods of a node on different machines."""
+
+Exposure = Literal[
+    "public",  # published beyond the host
+    "network",  # the network of the cluster
+    "loopback",  # only the host
+]
+"""From where a listener can be reached."""

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from kafkalint.core import shell_words
+from kafkalint.core.problems import Effect
 from kafkalint.engine.findings import Finding, Gap, Report
 from kafkalint.model import Cluster
 from kafkalint.reporters._entries import Entry, entries
@@ -141,7 +142,7 @@ def _note(change: Finding) -> str:
         return f"{say('finding.accepted')}: {change.suppressed}"
     if change.is_possible:
         return say("change.possible")
-    return say("effect.irreversible") if change.effect == "irreversible" else ""
+    return say("effect.irreversible") if change.effect is Effect.IRREVERSIBLE else ""
 
 
 def failing_results(report: Report) -> Results:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import islice
-from typing import Any
+from typing import Any, Literal
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
@@ -179,15 +179,21 @@ def restrictions(transition: Transition) -> Problems:
             )
 
 
+UpdateAction = Literal[
+    "restart",  # the process
+    "recreate",  # the container or pod
+    "reject",
+    "shrink",  # a volume
+    "grow",  # a volume
+]
+"""What a platform does when a field or setting of a node changes."""
+
+
 @dataclass(frozen=True)
 class Update:
-    """A changed field or setting.
+    """A changed field or setting."""
 
-    `action` is "restart" (of the process), "recreate" (the container or pod), "reject", or
-    "shrink" or "grow" for the size of a volume.
-    """
-
-    action: str
+    action: UpdateAction
     field: str
     origins: tuple[Origin, ...]
     is_certain: bool = True

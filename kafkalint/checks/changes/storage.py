@@ -234,7 +234,7 @@ def _changed_ids(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
 
 def _is_declared_ephemeral(directory: Directory) -> bool:
     """Return whether the files request temporary storage, rather than just lack a volume."""
-    return storage_kind(directory).or_else("") in ("pod", "memory")
+    return storage_kind(directory).or_else(None) in ("pod", "memory")
 
 
 @fact

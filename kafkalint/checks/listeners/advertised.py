@@ -457,7 +457,7 @@ def _exposed_local_listeners(node: Node) -> list[Listener]:
         return []
     by_protocol: dict[str, list[Listener]] = {}
     for listener in advertised_listeners(node):
-        if exposure(listener).or_else("") in ("public", "network"):
+        if exposure(listener).or_else(None) in ("public", "network"):
             by_protocol.setdefault(listener.protocol.or_else(""), []).append(listener)
     for group in by_protocol.values():
         if all(is_loopback(own.advertised_host.or_else("")) for own in group):

@@ -51,6 +51,7 @@ from kafkalint.model.facts.listeners.resolution import (
 )
 from kafkalint.model.facts.nodes import broker_count, is_broker, is_kraft, roles, runs
 from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.kinds import NodeRole
 from kafkalint.syntax.placeholders import placeholder, split_list
 from kafkalint.syntax.scalar import whole_number
 
@@ -301,7 +302,7 @@ def _controller_listeners(node: Node) -> Problems:
 
 
 def _role_mismatches(
-    own: tuple[str, ...], opened: list[str], listed: list[str], origins: tuple[Origin, ...]
+    own: tuple[NodeRole, ...], opened: list[str], listed: list[str], origins: tuple[Origin, ...]
 ) -> Problems:
     others = [name for name in opened if name not in listed]
     if "controller" not in own:

@@ -119,7 +119,7 @@ def _vulnerabilities(node: Node) -> Value[tuple[Defect, ...]]:
 
 def _exposed_vulnerabilities(node: Node) -> list[Defect]:
     """Return the vulnerabilities that need no credentials, if the node has a public listener."""
-    if not any(exposure(listener).or_else("") == "public" for listener in listeners(node)):
+    if not any(exposure(listener).or_else(None) == "public" for listener in listeners(node)):
         return []
     return [defect for defect in _vulnerabilities(node).or_else(()) if defect.before_login]
 

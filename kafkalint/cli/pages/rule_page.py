@@ -229,6 +229,9 @@ def kind_lines(name: str, subject_class: type, paint: Paint) -> Iterator[str]:
             yield paint(title, "bold")
         for field, kind in fields.items():
             meaning = _meaning(subject_class, field)
+            if members := kind.members or kind.item.members:
+                quoted = ", ".join(f'"{member}"' for member in members)
+                meaning = f"{meaning} Values: {quoted}.".lstrip()
             text = f"{field:<{width}}  {kind}{': ' if meaning else ''}{meaning}"
             yield from paint.wrap(text, 2, 4 + width)
 

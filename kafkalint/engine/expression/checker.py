@@ -9,9 +9,10 @@ import builtins
 import inspect
 import sys
 from collections.abc import Callable, Container, Iterable, Mapping
+from dataclasses import dataclass, field
 from functools import cache
 from types import UnionType
-from typing import Any, Literal, NamedTuple, Union, get_args, get_origin
+from typing import Any, Literal, Union, get_args, get_origin
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.phrases import Reason
@@ -27,15 +28,18 @@ from kafkalint.model import Cluster, Entity, facts
 _ORDERED = frozenset({"int", "double"})
 
 
-class Type(NamedTuple):
+@dataclass(frozen=True)
+class Type:
     """`kind`: int double string bool null list map thing any; `of` what lists and maps hold.
 
-    `thing` is the class of something in the model.
+    `thing` is the class of something in the model. `members` are the possible values of a string
+    from a closed set; they only document it.
     """
 
     kind: str
     of: tuple[Type, ...] = ()
     thing: type | None = None
+    members: tuple[str, ...] = field(default=(), compare=False)
 
     def __str__(self) -> str:
         if self.thing is not None:
@@ -117,7 +121,7 @@ class _Names(dict[str, Any]):
 def _read(annotation: Any) -> Type:
     kind = get_origin(annotation) or annotation
     if kind is Literal:
-        return _read(type(get_args(annotation)[0]))
+        return Type("string", members=get_args(annotation))
     inner = [_read(argument) for argument in get_args(annotation) if argument is not ...]
     if kind in (Union, UnionType):
         some = {choice for choice in inner if choice is not NULL}

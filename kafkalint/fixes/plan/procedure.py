@@ -6,12 +6,14 @@ import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import Literal
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.fixes.plan.placement import REPLICATION_FACTOR, Move, Placement, place
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts.availability.failure_formulas import ZoneSpread, writes_continue
 from kafkalint.model.facts.availability.racks import zone
@@ -104,7 +106,7 @@ class Plan:
     """
 
     cluster: Cluster
-    platform: str
+    platform: Literal[PlatformName, ""]
     placement: Placement
     batches: list[Batch]
     topics: list[TopicPlan]
@@ -210,7 +212,7 @@ def _uncovered(plan: Plan, findings: Sequence[Finding], fixes_defaults: bool) ->
             yield finding
 
 
-def _platform(cluster: Cluster) -> str:
+def _platform(cluster: Cluster) -> Literal[PlatformName, ""]:
     """Return what owns the broker settings, or "" if kafka-configs.sh may change them."""
     if cluster.managed is not None:
         return cluster.platform

@@ -8,7 +8,7 @@ file without a restart of the broker.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple, TypedDict, Unpack
 
 from kafkalint.core import shell_words
 from kafkalint.core.comparison import differs, pair_by_key
@@ -39,13 +39,25 @@ _MIN_ISR = "min.insync.replicas"
 _ALL = "all brokers"
 _ALL_BROKERS_TARGET = "--entity-type brokers --entity-default"
 
+DifferenceKind = Literal[
+    "broker-setting",
+    "stored-min-isr",
+    "topic-setting",
+    "partitions",
+    "replicas",
+    "broker-count",
+    "node",
+    "topic",
+    "acl",
+]
+"""What differs between the files and the running cluster."""
+
 
 class Difference(Entity):
     """A difference between files and cluster: what differs (`name`) and `how`.
 
     `written` is the value in the files, `running` the one in the cluster; absent if not set there.
-    `kind` is "broker-setting", "stored-min-isr", "topic-setting", "partitions", "replicas",
-    "broker-count", "node", "topic" or "acl". `source` is "default" if the running value is the
+    `source` is "default" if the running value is the
     brokers' default. `tool` applies the files (see `deployment_tool`), or is "container" or
     "process" for a broker that has to be restarted. `key` is the setting, and `target` is
     how kafka-configs.sh names what has it ("--entity-type topics --entity-name x"); "" for none.
@@ -55,7 +67,7 @@ class Difference(Entity):
     how: str = CHANGED
     written: Value[Any] = absent()
     running: Value[Any] = absent()
-    kind: str = "broker-setting"
+    kind: DifferenceKind = "broker-setting"
     source: str = ""
     tool: str = ""
     key: str = ""
@@ -68,15 +80,30 @@ class Difference(Entity):
         return applies and self.key in kafka_settings.alternatives(key)
 
 
+class _Details(TypedDict, total=False):
+    """The optional fields of a `Difference`."""
+
+    kind: DifferenceKind
+    source: str
+    tool: str
+    key: str
+    target: str
+    broker: str
+
+
 def difference(
-    name: str, how: str, written: Value[Any], running: Value[Any], **more: str
+    name: str,
+    how: str,
+    written: Value[Any],
+    running: Value[Any],
+    **more: Unpack[_Details],
 ) -> Difference:
     """Create a difference, located in the file if possible."""
     place = _origins(how, written, running)[0]
     return Difference(name, place, how=how, written=written, running=running, **more)
 
 
-def only_written(name: str, entity: Entity, kind: str) -> Difference:
+def only_written(name: str, entity: Entity, kind: DifferenceKind) -> Difference:
     """Create a difference for a topic, ACL or node that exists only in the files."""
     return difference(
         name,
@@ -88,7 +115,7 @@ def only_written(name: str, entity: Entity, kind: str) -> Difference:
     )
 
 
-def only_running(name: str, entity: Entity, kind: str) -> Difference:
+def only_running(name: str, entity: Entity, kind: DifferenceKind) -> Difference:
     """Create a difference for a topic, ACL or node that exists only in the cluster."""
     return difference(name, ONLY_RUNNING, absent(), known(_EXISTS, entity.anchor), kind=kind)
 
@@ -307,7 +334,8 @@ def _differing(
     key, text = actual.key, wanted.value
     if wanted.key != key:
         text = text.map(lambda value: f"{value} ({wanted.key})")
-    how, more = UNAPPLIED, {"tool": _restart_tool(written)}
+    how = UNAPPLIED
+    more: _Details = {"tool": _restart_tool(written)}
     if key == _MIN_ISR and uses_eligible_replicas(running.cluster):
         if _is_stored_from(written, actual):
             return
@@ -317,7 +345,7 @@ def _differing(
     yield difference(f"{key} of {running.name}", how, text, actual.value, **more)
 
 
-def _revert_arguments(actual: _EffectiveSetting, running: Node) -> dict[str, str]:
+def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
     """Return the key and the kafka-configs.sh target needed to revert a dynamic setting."""
     is_shared = any(origin.logical.startswith(f"{_ALL} ") for origin in actual.value.origins)
     own = f"--entity-type brokers --entity-name {running.name.removeprefix('broker ')}"
@@ -341,7 +369,8 @@ def _unwritten(
     is_usual = usual is not None and (not usual.value.is_known or usual.amount == actual.amount)
     if is_usual or (is_kept and _is_stored_from(written, actual)):
         return
-    how, more = ONLY_RUNNING, {"kind": "stored-min-isr" if is_kept else "broker-setting"}
+    how = ONLY_RUNNING
+    more: _Details = {"kind": "stored-min-isr" if is_kept else "broker-setting"}
     if not is_kept and actual.key in running.changed:
         how, more = CHANGED, _revert_arguments(actual, running)
     name, nothing = f"{actual.key} of {running.name}", absent(written.anchor)
@@ -377,7 +406,11 @@ def topic_setting_differences(written: Topic, running: Topic) -> Iterator[Differ
             key, here, "topic"
         ):
             continue
-        more = {"kind": "topic-setting", "tool": tool, "source": "default" if own is None else ""}
+        more: _Details = {
+            "kind": "topic-setting",
+            "tool": tool,
+            "source": "default" if own is None else "",
+        }
         if not tool:  # a deployment tool would revert a manual change
             name = shell_words.quote(visible(written.name))
             more |= {"key": key, "target": f"--entity-type topics --entity-name {name}"}
@@ -387,10 +420,11 @@ def topic_setting_differences(written: Topic, running: Topic) -> Iterator[Differ
 
 def _count_differences(written: Topic, running: Topic) -> Iterator[Difference]:
     """Yield differences in partition and replica counts. Kafka never removes partitions."""
-    for what, key, declared, actual in (
+    counts: tuple[tuple[DifferenceKind, str, Value[int], Value[int]], ...] = (
         ("partitions", "num.partitions", written.partitions, running.partitions),
         ("replicas", "default.replication.factor", written.replicas, running.replicas),
-    ):
+    )
+    for what, key, declared, actual in counts:
         if not differs(declared, actual) or declared.data == -1:
             continue
         defaults = [effective(node, key).or_else(None) for node in brokers(running.cluster)]

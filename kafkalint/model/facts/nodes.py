@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from kafkalint.core.closed_sets import find_member
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import (
     Value,
@@ -22,6 +23,7 @@ from kafkalint.model import Cluster, Node, platform_of
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.kinds import NODE_ROLES, NodeRole
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.syntax.placeholders import partition, split_list
 
@@ -32,19 +34,28 @@ _LAST_WITH_ZOOKEEPER = (3, 9)
 
 
 @fact
-def roles(node: Node) -> Value[tuple[str, ...]]:
-    """Return the roles "broker", "controller" or "zookeeper"; Kafka's default is "broker"."""
+def roles(node: Node) -> Value[tuple[NodeRole, ...]]:
+    """Return its roles; Kafka's default is "broker"."""
     if node.software == "zookeeper":
         return known(("zookeeper",), node.anchor)
     value = effective(node, "process.roles")
     if value.is_unknown:
         return _implied_roles(node) or value
     if value.data:
-        return value.map(lambda names: tuple(sorted({str(name).lower() for name in names})))
+        return value.map(_parse_roles)
     return known(("broker",), *_mode_setting(node).origins)
 
 
-def _implied_roles(node: Node) -> Value[tuple[str, ...]] | None:
+def _parse_roles(words: Iterable[object]) -> tuple[NodeRole, ...]:
+    return tuple(find_member(word, NODE_ROLES) or "invalid" for word in role_words(words))
+
+
+def role_words(words: Iterable[object]) -> list[str]:
+    """Return the distinct words of process.roles, valid or not, sorted and in lower case."""
+    return sorted({str(word).lower() for word in words})
+
+
+def _implied_roles(node: Node) -> Value[tuple[NodeRole, ...]] | None:
     """Return the roles that follow from other settings if process.roles is unknown.
 
     The result is None if none do.

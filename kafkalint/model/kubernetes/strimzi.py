@@ -11,6 +11,7 @@ from kafkalint.core.values import Value, collect, unknown
 from kafkalint.knowledge.strimzi_operator import Operator
 from kafkalint.model import DeclaredResource
 from kafkalint.model.inputs import Unit
+from kafkalint.model.kinds import StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.syntax.placeholders import FROM_RELEASE, may_be_same_name, placeholder
@@ -29,7 +30,7 @@ _LABELLED = (_POOL, "KafkaTopic", "KafkaUser")
 
 KRAFT = "strimzi.io/kraft"
 NODE_POOLS = "strimzi.io/node-pools"
-KEPT_BY = {"ephemeral": "pod", "persistent-claim": "volume"}
+KEPT_BY: dict[str, StorageKind] = {"ephemeral": "pod", "persistent-claim": "volume"}
 """Whether data lives as long as the pod or the volume, by storage type."""
 
 

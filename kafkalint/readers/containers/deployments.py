@@ -12,6 +12,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Topic
 from kafkalint.model.addresses import QUORUM_KEYS, find_addresses, servers
@@ -53,7 +54,7 @@ class Deployment(NamedTuple):
         overlay: The override file, if its base is also audited separately.
     """
 
-    platform: str
+    platform: PlatformName
     files: tuple[str, ...]
     programs: Iterable[Program]
     partial: Reason = NO_REASON
@@ -96,7 +97,7 @@ def clusters(
     ]
 
 
-def _needs_audit_without_brokers(client: ContainerMember, platform: str) -> bool:
+def _needs_audit_without_brokers(client: ContainerMember, platform: PlatformName) -> bool:
     """Return whether a client may be unable to connect, wherever its brokers run."""
     for target in related_services.addresses(client):
         # In a pod, a loopback address may belong to another container.
@@ -120,7 +121,7 @@ def _connects_to_docker_host(client: ContainerMember) -> bool:
 
 def client_only_cluster(
     services: Sequence[RelatedService],
-    platform: str,
+    platform: PlatformName,
     files: tuple[str, ...],
     reason: Reason = NO_BROKERS_REASON,
 ) -> Cluster:

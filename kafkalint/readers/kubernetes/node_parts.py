@@ -26,6 +26,7 @@ from kafkalint.knowledge import images
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
 from kafkalint.model.container import Definition, flatten
+from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes import selectors
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject
 from kafkalint.syntax import properties
@@ -55,11 +56,11 @@ class ListenerSpec(NamedTuple):
 
 
 class DirectorySpec(NamedTuple):
-    """A directory with data; `kept_by` is "volume", "pod" or "container" (no mount)."""
+    """A directory with data."""
 
     name: str
     place: Origin
-    kept_by: Value[str]
+    kept_by: Value[StorageKind]
     size: Value[int] = absent()
     storage_class: Value[str] = absent()
     path: Value[str] = absent()  # where it is not `name`
@@ -241,19 +242,20 @@ def evictable(most: Value[str], least: Value[str], total: Value[int]) -> Value[i
     return written.map(lambda _: number if written is most else max(0, total.data - number))
 
 
-def separation(pod: Field, labels: Mapping[str, str]) -> Value[str]:
-    """Return the anti-affinity of pods with `labels`: "required", "preferred" or "none".
+def separation(pod: Field, labels: Mapping[str, str]) -> Value[Separation]:
+    """Return the anti-affinity of pods with `labels`.
 
     Constraints that do not select these pods are ignored.
     """
-    by_strength: dict[str, list[Value[bool]]] = {}
+    by_strength: dict[Separation, list[Value[bool]]] = {}
     for strength, field, selector in _constraints(pod):
         if field.reason:
             return unknown(field.reason, field.place)
         selects = selectors.selects(selector, labels)
         if selects.or_else(True):
             by_strength.setdefault(strength, []).append(selects.at((field.place,)))
-    for strength in ("required", "preferred"):
+    strongest_first: tuple[Separation, ...] = ("required", "preferred")
+    for strength in strongest_first:
         if strength in by_strength:
             selects = any_of(by_strength[strength])
             return known(strength, selects.origins[0]) if selects.is_known else selects.propagate()
@@ -280,7 +282,7 @@ def zone_placement(
     return ZonePlacement(any_of(spreading), _allowed_zones(pod), rack_label)
 
 
-def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
+def _constraints(pod: Field) -> Iterator[tuple[Separation, Field, Field]]:
     """Yield the strength, field and selector of each spread or anti-affinity constraint."""
     for item in pod.get("topologySpreadConstraints").items():
         strict = item.get("whenUnsatisfiable").text().or_else("DoNotSchedule") == "DoNotSchedule"

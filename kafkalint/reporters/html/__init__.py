@@ -24,7 +24,9 @@ from kafkalint.model.facts.health.running_cluster import broker_state
 from kafkalint.model.facts.listeners.client_connections import reached_listeners
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import brokers, copies, roles
+from kafkalint.model.facts.nodes import brokers, copies, role_words, roles
+from kafkalint.model.facts.settings import effective
+from kafkalint.model.kinds import Exposure, NodeRole
 from kafkalint.reporters import (
     PLAIN,
     Style,
@@ -46,12 +48,12 @@ _PROTECTION: dict[str, tuple[str, Reason | str]] = {
     "SSL": ("half", "TLS"),
     "SASL_SSL": ("safe", phrase("listener.sasl-tls")),
 }
-_REACH = {
+_REACH: dict[Exposure, Reason] = {
     "public": phrase("listener.public"),
     "network": phrase("listener.network"),
     "loopback": phrase("listener.loopback"),
 }
-_NODE_ROLES = {
+_NODE_ROLES: dict[tuple[NodeRole, ...], Reason] = {
     ("broker",): phrase("role.broker"),
     ("controller",): phrase("role.controller"),
     ("broker", "controller"): phrase("role.combined"),
@@ -190,6 +192,8 @@ def _role_names(node: Node) -> str:
     names = roles(node)
     if not names.is_known:
         return say("role.unknown")
+    if "invalid" in names.data:
+        return " and ".join(role_words(effective(node, "process.roles").data))
     return localize(_NODE_ROLES.get(tuple(names.data), " and ".join(names.data)))
 
 
@@ -209,9 +213,9 @@ def _listener_data(listener: Listener, clients: Sequence[str]) -> Printed:
     )
     if protocol == "SSL" and requires_authentication(listener).or_else(False):
         protection, details = "safe", phrase("listener.mutual-tls")
-    reach = exposure(listener)
+    reach = exposure(listener).or_else(None)
     shown = "" if protocol == listener.name else protocol
-    parts = [shown, details, _REACH.get(str(reach.or_else("")), "")]
+    parts = [shown, details, _REACH.get(reach, "") if reach else ""]
     port = str(listener.port.data) if listener.port.is_known else ""
     nodes = {
         say("listener.brokers"): listener.is_inter_broker,

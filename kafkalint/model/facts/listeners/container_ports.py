@@ -26,6 +26,7 @@ from kafkalint.model import (
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, listeners
 from kafkalint.model.facts.nodes import brokers, is_broker
+from kafkalint.model.kinds import Exposure
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
 
@@ -212,8 +213,8 @@ def _listens_only_on_loopback(cluster: Cluster) -> bool:
 
 
 @fact
-def exposure(listener: Listener) -> Value[str]:
-    """Return "public" (published beyond the host), "network", or "loopback" (host only)."""
+def exposure(listener: Listener) -> Value[Exposure]:
+    """Return from where the listener can be reached."""
     bound = is_bound_to_loopback(listener)
     if bound.is_known and bound.data:
         return known("loopback", *bound.origins)

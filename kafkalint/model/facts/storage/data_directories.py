@@ -15,7 +15,7 @@ from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import copies
 from kafkalint.model.facts.settings import effective
-from kafkalint.model.kinds import DirectoryPurpose, MountKind
+from kafkalint.model.kinds import DirectoryPurpose, MountKind, StorageKind
 from kafkalint.syntax.placeholders import placeholder
 
 TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
@@ -154,14 +154,8 @@ def is_writable(directory: Directory) -> Value[bool]:
 
 
 @fact
-def storage_kind(directory: Directory) -> Value[str]:
-    """Return the kind of storage that holds the directory.
-
-    One of "volume", "host", "memory", "container", "disk" (of a VM), "pod" (an emptyDir),
-    "renamed" (the path changes with each container), "anonymous" (a volume that only the image
-    declares, new for each container), "hidden" (such a volume below a mount), "cleared"
-    (a temporary directory) or "emptied" (deleted by the container's command).
-    """
+def storage_kind(directory: Directory) -> Value[StorageKind]:
+    """Return the kind of storage that holds the directory."""
     if not directory.kept_by.is_absent:
         return directory.kept_by
     container = directory.node.container
@@ -172,7 +166,7 @@ def storage_kind(directory: Directory) -> Value[str]:
     return _container_storage(directory, container)
 
 
-def _container_storage(directory: Directory, container: Container) -> Value[str]:
+def _container_storage(directory: Directory, container: Container) -> Value[StorageKind]:
     path = data_file_path(directory)
     mount = mount_of(directory)
     image = [volume for volume in container.volumes_from_image if is_within(path, volume)]
@@ -187,10 +181,10 @@ def _container_storage(directory: Directory, container: Container) -> Value[str]
         reason = phrase("unknown.no-value", name="a mount's target")
         return unknown(reason.with_inputs(targets[0].reason.inputs), directory.node.anchor)
     if mount is None:
-        text = "anonymous" if deepest else "container"
+        kind: StorageKind = "anonymous" if deepest else "container"
         # where a mount would be written
         beside = [other.origin for other in container.mounts[:1]] or _image_line(container)
-        return known(text, directory.node.anchor, *_written_origins(directory), *beside)
+        return known(kind, directory.node.anchor, *_written_origins(directory), *beside)
     if len(deepest) > len(normalize_path(mount.target.data)):
         return known("hidden", mount.origin, directory.node.anchor)
     if mount.kind == "tmpfs":
@@ -234,7 +228,7 @@ def _has_one_mount(directory: Directory, container: Container) -> bool:
     )
 
 
-def _storage_of_unknown_path(directory: Directory, container: Container) -> Value[str]:
+def _storage_of_unknown_path(directory: Directory, container: Container) -> Value[StorageKind]:
     """Return "container" if nothing persistent is mounted, otherwise an unknown value."""
     if container.partial:
         return unknown(container.partial, directory.node.anchor)
@@ -280,7 +274,7 @@ def data_file_path(directory: Directory) -> str:
 def misplaced_mount(directory: Directory) -> Value[str]:
     """Return the target of a mount meant for data that contains no data directory; "" if none."""
     node, container = directory.node, directory.node.container
-    if container is None or storage_kind(directory).or_else("") not in (
+    if container is None or storage_kind(directory).or_else(None) not in (
         "container",
         "anonymous",
         "hidden",

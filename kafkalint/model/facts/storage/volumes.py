@@ -58,7 +58,7 @@ class DataLocation(NamedTuple):
 
 def is_ephemeral(directory: Directory) -> bool:
     """Return whether a new container or pod is known to start without the directory's data."""
-    kind = storage_kind(directory).or_else("")
+    kind = storage_kind(directory).or_else(None)
     if kind in ("anonymous", "hidden"):
         return not platform_of(directory.node.cluster).keeps_anonymous_volumes
     return kind in ("container", "memory", "pod", "renamed", "emptied")
@@ -144,7 +144,7 @@ def shared_with(directory: Directory) -> Value[str]:
             origins = all_origins([_place_value(directory), _place_value(other)])
             if not _is_host_mount(directory) or share_host(node, other_node):
                 return known(other_node.name, *origins)
-            is_apart = node.separation.or_else("") == "required"
+            is_apart = node.separation.or_else(None) == "required"
             if not is_apart and _constraints(node) == _constraints(other_node):
                 result = unknown("the nodes share this path if they run on one host", *origins)
     return result
@@ -250,7 +250,7 @@ def new_mount(directory: Directory) -> Value[str]:
     """
     node, container = directory.node, directory.node.container
     path = kept_path(directory).or_else("") or directory.path.or_else("")
-    is_disk = storage_kind(directory).or_else("") not in ("memory", "emptied", "renamed")
+    is_disk = storage_kind(directory).or_else(None) not in ("memory", "emptied", "renamed")
     if (
         container is None
         or misplaced_mount(directory).or_else("")

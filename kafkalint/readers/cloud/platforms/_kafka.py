@@ -10,6 +10,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, any_of, known
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.knowledge.resource_updates import update_behaviours
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Acl, Cluster, Gaps, Listener, Node, RelatedService, Topic
@@ -172,7 +173,7 @@ def external_cluster_fields(
 
 
 def with_provider_credentials(
-    stack: Stack, provider: str, platform: str, clusters: Iterable[Cluster]
+    stack: Stack, provider: str, platform: PlatformName, clusters: Iterable[Cluster]
 ) -> Iterator[Cluster]:
     """Yield the clusters, attaching the provider's credentials to the first.
 

@@ -9,6 +9,7 @@ from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import platforms, versions
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps
 from kafkalint.model.managed import Managed
 from kafkalint.readers.cloud.platforms import _kafka
@@ -16,7 +17,7 @@ from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.cloud.typed_arguments import boolean, paths, read_settings, refers_to, text
 
 TYPES = frozenset({"aiven_kafka", "aiven_kafka_topic", "aiven_kafka_acl"})
-_SERVICE = "aiven"
+_SERVICE: PlatformName = "aiven"
 _REMOTE = "remote.log.storage.system.enable"  # of tiered_storage, with whatever else it takes
 
 

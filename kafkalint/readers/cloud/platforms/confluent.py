@@ -7,6 +7,7 @@ from typing import Any
 
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import platforms
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps, RelatedService
 from kafkalint.model.managed import Credential, Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
@@ -37,7 +38,7 @@ _SECRET_ARGUMENTS: dict[str, list[tuple[str, ...]]] = {
     "confluent_subject_config": [_SECRET],
 }
 """The paths of the arguments that take an API secret, by resource type."""
-_SERVICE = "confluent-cloud"
+_SERVICE: PlatformName = "confluent-cloud"
 _CLUSTERS = platforms.platform(_SERVICE).cluster_types
 TYPES = frozenset({*_CLUSTERS, "provider.confluent", *_NAMED_BY, *_SECRET_ARGUMENTS})
 _TIERS = ("basic", "standard", "enterprise", "freight", "dedicated")

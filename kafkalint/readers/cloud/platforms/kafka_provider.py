@@ -8,6 +8,7 @@ from typing import Any
 
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Value
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Acl, Cluster, Gaps, RelatedService
 from kafkalint.model.managed import Managed
 from kafkalint.readers.assembly.owners import with_part
@@ -22,7 +23,7 @@ _CONNECTORS = {
     "kafka-connect_connector": "config",
 }
 TYPES = frozenset({*_RESOURCES, *_CONNECTORS, "provider.kafka"})
-_CONFLUENT = "confluent-cloud"
+_CONFLUENT: PlatformName = "confluent-cloud"
 _TOPIC = ("name", "partitions", "replication_factor", "config")
 _OWNER = ("acl_principal", "acl_permission_type", "acl_operation")
 

@@ -13,6 +13,7 @@ from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Topic
+from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import share_namespace
 from kafkalint.readers.containers.image_references import parse_image
@@ -177,7 +178,8 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
     spec = root(resource).get("spec")
     replicas, size = spec.get("replicas"), spec.get("dataVolumeCapacity")
     is_kafka, is_broker = resource.kind != "Zookeeper", resource.kind == "Kafka"
-    kept_by, kind = known("volume", size.place), spec.get("storageClass", "name").text()
+    kept_by: Value[StorageKind] = known("volume", size.place)
+    kind = spec.get("storageClass", "name").text()
     software = "kafka" if is_kafka else "zookeeper"
     settings = dict(node_parts.written_settings(spec.get("configOverrides", "server")))
     racks = spec.get("rackAssignment")
@@ -265,7 +267,7 @@ def _authentication(listener: ListenerSpec, kind: str) -> Iterator[tuple[str, Va
         yield f"{prefix}sasl.enabled.mechanisms", mechanism
 
 
-def _separation(spec: Field, resource: KubernetesObject) -> Value[str]:
+def _separation(spec: Field, resource: KubernetesObject) -> Value[Separation]:
     alone = spec.get("oneReplicaPerNode").boolean()
     if alone.is_unknown or alone.data:
         return alone.map(lambda _: "required")

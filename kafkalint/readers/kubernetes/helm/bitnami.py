@@ -16,6 +16,7 @@ from kafkalint.core.values import Value, absent, all_origins, derive, known, unk
 from kafkalint.knowledge import images, versions
 from kafkalint.model import Container, Image, Node, Pod, Port, Variable
 from kafkalint.model.container import PortProbe
+from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
@@ -84,7 +85,7 @@ _LEGACY_SUPPLIED = frozenset(
 _ROLE_SUPPLIED = _LEGACY_SUPPLIED | {"log.dir", "controller.quorum.bootstrap.servers"}
 
 _DATA = "/bitnami/kafka/data"
-_PRESETS = {"soft": "preferred", "hard": "required", "": "none"}
+_PRESETS: dict[str, Separation] = {"soft": "preferred", "hard": "required", "": "none"}
 _MEBIBYTES = {
     **{"nano": 192, "micro": 384, "small": 768, "medium": 1536},
     **{"large": 3072, "xlarge": 6144, "2xlarge": 12288},
@@ -413,7 +414,7 @@ def _directories(
     if written is None or not written.is_known:
         yield default
         return
-    outside = "pod" if default.kept_by.data == "pod" else "container"
+    outside: StorageKind = "pod" if default.kept_by.data == "pod" else "container"
     for path in filter(None, map(str.strip, written.data.split(","))):
         kept = (
             default.kept_by
@@ -556,7 +557,7 @@ def _rack_label(values: ChartValues) -> Value[str]:
     return absent(values.place)
 
 
-def _spread(values: ChartValues, role: str) -> Value[str]:
+def _spread(values: ChartValues, role: str) -> Value[Separation]:
     """Return the anti-affinity of a role's pods: "required", "preferred" or "none"."""
     preset = values.text(f"{role}podAntiAffinityPreset")
     field = values.field(role[:-1]) if role else values.root

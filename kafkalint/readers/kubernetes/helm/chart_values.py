@@ -24,6 +24,7 @@ from kafkalint.knowledge.charts import Chart
 from kafkalint.model import Image, Unit
 from kafkalint.model.container import Definition, flatten
 from kafkalint.model.inputs import UnreadInput
+from kafkalint.model.kinds import StorageKind
 from kafkalint.model.kubernetes.objects import Field, in_bytes
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
@@ -153,7 +154,7 @@ class ChartValues(NamedTuple):
         keeps = self.flag(enabled)
         if not self.chart.defaults(enabled) and self.field(enabled).is_absent:
             keeps = known(True, *keeps.origins)  # the subcharts enable persistence by default
-        kept_by = keeps.map(lambda is_kept: "volume" if is_kept else "pod")
+        kept_by: Value[StorageKind] = keeps.map(lambda is_kept: "volume" if is_kept else "pod")
         volume, place = self.field(f"{role}persistence"), self.field(enabled).place
         size, kind = volume.get("size").quantity(), volume.get("storageClass").text()
         if size.is_absent:

@@ -11,6 +11,7 @@ from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, Pod, RelatedService
+from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
@@ -148,7 +149,9 @@ def _listener(field: Field, purpose: ListenerPurpose) -> ListenerSpec:
 
 def _directory(item: Field) -> DirectorySpec:
     path = item.get("mountPath").word or "/kafka-logs"
-    kept_by = known("volume" if item.get("emptyDir").is_absent else "pod", item.place)
+    kept_by: Value[StorageKind] = known(
+        "volume" if item.get("emptyDir").is_absent else "pod", item.place
+    )
     claim = item.get("pvcSpec")
     size, kind = claim.get("resources", "requests", "storage"), claim.get("storageClassName")
     return DirectorySpec(f"{path}/kafka", item.place, kept_by, size.quantity(), kind.text())
@@ -158,7 +161,7 @@ def _pod_labels(resource: KubernetesObject) -> dict[str, str]:
     return {"app": "kafka", "kafka_cr": resource.name}
 
 
-def _separation(spec: Field, resource: KubernetesObject) -> Value[str]:
+def _separation(spec: Field, resource: KubernetesObject) -> Value[Separation]:
     alone = spec.get("oneBrokerPerNode").boolean()
     if alone.is_unknown or alone.or_else(False):
         return alone.map(lambda _: "required")

@@ -13,7 +13,7 @@ from kafkalint.core.values import Origin, Provenance, Value, absent, derive, kno
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.model.container import Definition
-from kafkalint.model.kinds import Software
+from kafkalint.model.kinds import Separation, Software
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
     KEPT_BY,
@@ -198,7 +198,9 @@ def _zone_placement(
     return node_parts.zone_placement(template, labels, rack_label)
 
 
-def _separation(pool: Pool, cluster: DescribedKafka, software: Software = "kafka") -> Value[str]:
+def _separation(
+    pool: Pool, cluster: DescribedKafka, software: Software = "kafka"
+) -> Value[Separation]:
     """Return the anti-affinity from the pool's pod template, or else that of the `Kafka`."""
     rack = cluster.kafka.get("rack")
     for owner in (pool.field, cluster.spec.get(software)):

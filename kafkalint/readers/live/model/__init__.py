@@ -17,6 +17,7 @@ from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import platforms, versions
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps, Managed, Monitoring, Node
 from kafkalint.readers.live.model import nodes as live_nodes
 from kafkalint.readers.live.model import running_state, topics
@@ -101,18 +102,18 @@ def cluster(snapshot: Snapshot) -> Cluster:
     return with_metrics(from_brokers, snapshot)
 
 
-def _managed_service(snapshot: Snapshot) -> str:
-    """Return the managed service that the host names indicate, such as "msk", or ""."""
+def _managed_service(snapshot: Snapshot) -> PlatformName | None:
+    """Return the managed service that the host names indicate, such as "msk", or None."""
     hosts = [broker.host.lower().rstrip(".") for broker in snapshot.brokers or ()]
     hosts = hosts or [address.rpartition(":")[0].lower() for address in snapshot.bootstrap]
     for platform in platforms.all_platforms():
         pattern = platform.host_pattern
         if pattern and hosts and all(re.search(pattern, host) for host in hosts):
             return platform.name
-    return ""
+    return None
 
 
-def _managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
+def _managed(name: PlatformName | None, nodes: Iterable[Node], here: Origin) -> Managed | None:
     """Return the record of a managed service, with its provisioning options unknown."""
     if not name:
         return None
@@ -130,7 +131,7 @@ def _managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
     )
 
 
-def _with_platform_settings(name: str, node: Node, snapshot: Snapshot) -> Node:
+def _with_platform_settings(name: PlatformName | None, node: Node, snapshot: Snapshot) -> Node:
     """Return the node with the documented settings of a cloud whose brokers do not report them."""
     platform = platforms.platform(name or "live")
     if not (why := as_reason(platform.hidden_settings_reason)):

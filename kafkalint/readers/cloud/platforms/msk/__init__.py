@@ -9,6 +9,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms, versions
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps, Node
 from kafkalint.model.managed import Managed
 from kafkalint.readers.cloud.platforms import _kafka
@@ -36,7 +37,7 @@ _VOLUME = (_GROUP, "storage_info", "ebs_storage_info")
 _MAX_NODES = 30
 """Above this number, one node represents all brokers of a zone."""
 
-_SERVERLESS = "msk-serverless"
+_SERVERLESS: PlatformName = "msk-serverless"
 _SERVERLESS_REASON = "MSK Serverless has no other"
 
 
@@ -56,7 +57,8 @@ def clusters(stack: Stack) -> Iterable[Cluster]:
 def _provisioned_cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
     """Return the cluster that `resource` defines; `alone` if it is the only one of its stack."""
     instance = text(resource.value(_GROUP, "instance_type"))
-    service = "msk-express" if str(instance.or_else("")).startswith("express.") else "msk"
+    is_express = str(instance.or_else("")).startswith("express.")
+    service: PlatformName = "msk-express" if is_express else "msk"
     platform = platforms.platform(service)
     brokers = integer(resource.value("number_of_broker_nodes"))
     zones = network.zones(stack, resource, brokers, _GROUP, "client_subnets")
