@@ -10,19 +10,16 @@ import click
 from kafkalint import __version__
 from kafkalint.core.errors import did_you_mean
 
-_COMMANDS = (
-    "check",
-    "fix",
-    "live",
-    "plan",
-    "can-stop",
-    "access",
-    "why",
-    "explain",
-    "rules",
-    "init",
-    "lsp",
-)
+_MAIN_COMMANDS = ("check", "fix", "live", "explain", "init")
+_OTHER_COMMANDS = ("plan", "can-stop", "access", "why", "rules", "lsp")
+_COMMANDS = _MAIN_COMMANDS + _OTHER_COMMANDS
+_HELP_SECTIONS = {"Commands": _MAIN_COMMANDS, "Other commands": _OTHER_COMMANDS}
+
+
+def _import_command(name: str) -> click.Command:
+    module = f"kafkalint.cli.{name.replace('-', '_')}"
+    command: click.Command = importlib.import_module(module).command
+    return command
 
 
 class _Commands(click.Group):
@@ -34,19 +31,17 @@ class _Commands(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in _COMMANDS:
             return None
-        module = f"kafkalint.cli.{cmd_name.replace('-', '_')}"
-        command: click.Command = importlib.import_module(module).command
-        return command
+        return _import_command(cmd_name)
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Wrap the summaries, which click would cut at the width of the terminal."""
-        rows = [
-            (name, command.get_short_help_str(limit=sys.maxsize))
-            for name in _COMMANDS
-            if (command := self.get_command(ctx, name))
-        ]
-        with formatter.section("Commands"):
-            formatter.write_dl(rows)
+        """List the commands by section, and wrap the summaries that click would cut."""
+        for heading, names in _HELP_SECTIONS.items():
+            rows = []
+            for name in names:
+                summary = _import_command(name).get_short_help_str(limit=sys.maxsize)
+                rows.append((name, summary))
+            with formatter.section(heading):
+                formatter.write_dl(rows)
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]

@@ -72,6 +72,17 @@ def test_help_has_whole_summaries_in_a_narrow_terminal() -> None:
     assert "..." not in commands
 
 
+def test_help_lists_the_main_commands_before_the_others() -> None:
+    text = kafkalint.get_help(click.Context(kafkalint, terminal_width=200))
+    main, other = text.partition("Commands:\n")[2].split("\nOther commands:\n")
+
+    main_names = [row.split()[0] for row in main.splitlines()]
+    other_names = [row.split()[0] for row in other.splitlines()]
+
+    assert main_names == ["check", "fix", "live", "explain", "init"]
+    assert main_names + other_names == COMMANDS
+
+
 def test_help_groups_all_options_of_check(capsys: pytest.CaptureFixture[str]) -> None:
     run(["check", "--help"])
     sections = dict(part.partition(":\n")[::2] for part in capsys.readouterr().out.split("\n\n"))
