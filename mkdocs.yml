@@ -8,11 +8,18 @@ theme:
     - {media: "(prefers-color-scheme: light)", scheme: default}
     - {media: "(prefers-color-scheme: dark)", scheme: slate}
 hooks: [maintenance/rule_pages.py]
-markdown_extensions: [admonition, toc, pymdownx.superfences, pymdownx.highlight, pymdownx.snippets]
+markdown_extensions: [admonition, md_in_html, toc, pymdownx.superfences, pymdownx.highlight, pymdownx.snippets]
 nav:
   - Overview: index.md
   - Tutorial: tutorial.md
   - Guides:
+      - guides/compose.md
+      - guides/server-properties.md
+      - guides/terraform.md
+      - guides/pulumi.md
+      - guides/kubernetes.md
+      - guides/github-action.md
+      - guides/live.md
       - guides/ci.md
       - guides/nightly.md
       - guides/can-stop.md
@@ -31,8 +38,10 @@ nav:
       - reference/kubernetes.md
       - reference/rendered.md
       - reference/live.md
+      - reference/pull-requests.md
       - reference/changes.md
       - reference/upgrades.md
+      - reference/tested.md
   - Development:
       - Contributing: development.md
       - architecture.md

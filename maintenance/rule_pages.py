@@ -38,6 +38,8 @@ def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
     """Point links to files beside docs/ at this site, and append the requirements to their page."""
     for name in BESIDE:
         markdown = markdown.replace(f"../{name})", f"{name})")
+    # GitHub renders the Markdown inside this element; Python-Markdown needs the attribute.
+    markdown = markdown.replace("<details>", "<details markdown>")
     if page.file.src_uri == "reference/requirements.md":
         return "\n\n".join([markdown, *_requirements()])
     return markdown

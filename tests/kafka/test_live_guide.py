@@ -1,0 +1,41 @@
+"""The guide to live clusters shows the report of real Kafka."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+from confluent_kafka.admin import NewTopic
+from harness import shapes
+from harness.installation import Kafka
+from transcripts import assert_current, output_of, replay
+
+ADDRESS = "localhost:9092"
+SETTINGS = {"default.replication.factor": "3", "min.insync.replicas": "2"}
+VARYING = {
+    r"live at \d\d:\d\d": "live at 09:30",
+    r"node \d is active": "node 1 is active",
+    r". Fullest disk +\d+% used on broker \d": "· Fullest disk   41% used on broker 1",
+}
+"""The parts of the report that differ between runs, and what the guide shows for them."""
+
+
+@pytest.mark.usefixtures("tree")
+def test_guide_shows_the_real_report(
+    newest: Kafka, kept: Path, checkout: Path, update: bool
+) -> None:
+    page = checkout / "docs/guides/live.md"
+    with shapes.three_racks(newest, kept, SETTINGS) as cluster:
+        cluster.make_topics(NewTopic("orders", 3, 3), NewTopic("invoices", 3, 1))
+        address = cluster.bootstrap_servers.split(",")[0]
+
+        def execute(arguments: str) -> str:
+            arguments = arguments.replace(ADDRESS, address)
+            # The machine that runs the tests may have a full disk.
+            output = output_of(f"{arguments} --ignore disk-nearly-full")
+            for pattern, shown in VARYING.items():
+                output = re.sub(pattern, shown, output)
+            return output.replace(address, ADDRESS)
+
+        assert_current(page, replay(page, execute), update)

@@ -1,0 +1,70 @@
+"""The tutorial and the guides show real output. The live guide is tested in tests/kafka."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+from directories import commit, git
+from transcripts import assert_current, output_of, replay
+
+from kafkalint.cli import run
+
+COMMENT = re.compile(r"(?<=<!-- comment -->\n).*(?=<!-- end of comment -->)", re.S)
+DIFF = re.compile(r"^```diff\n(.*?)^```", re.M | re.S)
+
+pytestmark = pytest.mark.usefixtures("tree")
+
+
+def test_tutorial_reaches_ready(checkout: Path, update: bool) -> None:
+    page = checkout / "docs/tutorial.md"
+
+    assert_current(page, replay(page), update)
+    assert run(["check", "--require-ready", "--fail-on", "medium"]) == 0
+
+
+@pytest.mark.parametrize(
+    "guide", ["compose", "server-properties", "terraform", "pulumi", "kubernetes"]
+)
+def test_guide_shows_the_real_report(guide: str, checkout: Path, update: bool) -> None:
+    page = checkout / f"docs/guides/{guide}.md"
+
+    current = replay(page)
+
+    assert "NOT READY" in current
+    assert_current(page, current, update)
+
+
+def test_action_guide_shows_the_real_comment(
+    checkout: Path, update: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delenv("GITHUB_SHA", raising=False)  # with it, locations become links
+    page = checkout / "docs/guides/github-action.md"
+    text = replay(page)
+    base = commit()
+    (change,) = DIFF.findall(text)
+    patch = tmp_path / "change.patch"
+    patch.write_text(change)
+    git("apply", str(patch))
+    commit()
+    workflow = yaml.safe_load(Path(".github/workflows/kafkalint.yml").read_text())
+    inputs = workflow["jobs"]["kafkalint"]["steps"][-1]["with"]
+
+    comment = output_of(
+        f"check {inputs['path']} --env {inputs['env']} --format markdown "
+        f"--since {base} --suppressions-from {base}"
+    )
+
+    assert_current(page, COMMENT.sub(lambda _: f"\n{comment}\n", text), update)
+
+
+def test_action_guide_lists_only_inputs_that_exist(checkout: Path) -> None:
+    guide = (checkout / "docs/guides/github-action.md").read_text(encoding="utf-8")
+    action = yaml.safe_load((checkout / "action.yml").read_text(encoding="utf-8"))
+
+    listed = set(re.findall(r"^\| `([a-z-]+): ", guide, re.M))
+
+    assert listed
+    assert listed <= set(action["inputs"])
