@@ -11,11 +11,11 @@ from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.record import Record, field, replace
 from kafkalint.engine.findings import Environment
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
+from kafkalint.readers.cloud.terraform.layout import TFVARS_ENDINGS
 from kafkalint.readers.cloud.terraform.module_files import read_variables
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.environment_files import TFVARS_ENDINGS
 from kafkalint.workspace.workspace import Files
 
 TF_VAR = "TF_VAR_"

@@ -69,6 +69,7 @@ def read(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Parts:
         beside=not unit.is_exact,
         context=unit.context,
         purpose=environment_of_path,
+        conventions=readers.conventions(),
     )
     parts.add(discovered)
     return parts
@@ -257,7 +258,8 @@ class Parts:
             return Notice(kind, file.path, problem.line, message)
 
         # An undecodable file makes the audit incomplete only if it may concern Kafka.
-        may_deploy = discovery.looks_like_kafka(file.path) or discovery.is_read_by_name(file.path)
+        is_loaded = discovery.is_loaded_by_name(file.path, readers.conventions())
+        may_deploy = is_loaded or discovery.looks_like_kafka(file.path)
         if may_deploy or b"kafka" in file.content.lower():
             return Notice("unreadable", file.path, problem.line, problem.message)
         return Notice("skipped", file.path, problem.line, problem.message)

@@ -211,6 +211,10 @@ class _DeclaredUnits:
         options = self._options
         excluded = Excluded(options.exclude, options.configuration.excluded)
         result = discovery.discover(
-            [self._root], readers.claims([]), excluded, gitignore=options.gitignore
+            [self._root],
+            readers.claims([]),
+            excluded,
+            gitignore=options.gitignore,
+            conventions=readers.conventions(),
         )
         return {report_path(os.path.relpath(file.path)): file.sources for file in result.files}

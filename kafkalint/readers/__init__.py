@@ -19,6 +19,7 @@ from kafkalint.core.values import PIPED
 from kafkalint.readers.cloud import outputs
 from kafkalint.readers.interface import Reading, Renderer, SourceFile, Traits, Workspace
 from kafkalint.syntax.escapes import unescaped
+from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.discovery import Claims
 from kafkalint.workspace.exclusion import is_program
 from kafkalint.workspace.workspace import as_utf8
@@ -87,6 +88,16 @@ def renderers() -> dict[str, Renderer]:
 def traits(source: Source) -> Traits:
     """Return the traits of a reader."""
     return getattr(source, "TRAITS", Traits())
+
+
+def conventions() -> list[FileConventions]:
+    """Return the file conventions of the readers and renderers that have any."""
+    result = []
+    for name in (*_READERS, *_RENDERERS.values()):
+        module = importlib.import_module(f"{__name__}.{name}")
+        if platform := traits(module).conventions:
+            result.append(platform)
+    return result
 
 
 def claims(notices: list[Notice]) -> Claims:

@@ -14,6 +14,7 @@ from kafkalint.core.record import Record
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.model.cluster import Observer
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.discovery import Claims, Discovery
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import DeclaredInputs, Files
@@ -151,6 +152,7 @@ class Traits(Record):
             are the context of a declared cluster.
         binary_notice: Returns the notice kind and message for claimed content that is not text.
         revise_notices: Returns the notices that still hold for the audited clusters.
+        conventions: How its platform names and arranges files, for discovery.
         claims_programs: Whether it is also offered source code.
         needs_clusters: Whether it is skipped if nothing else concerns Kafka.
         may_be_outdated: Whether its files are generated from others, which they must not replace
@@ -168,6 +170,7 @@ class Traits(Record):
         lambda notices, audited: notices
     )
     context: tuple[str, ...] = ()
+    conventions: FileConventions | None = None
     claims_programs: bool = False
     needs_clusters: bool = False
     may_be_outdated: bool = False

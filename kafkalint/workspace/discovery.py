@@ -7,9 +7,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from functools import partial
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError, LimitExceeded, UsageError
@@ -17,8 +16,9 @@ from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.syntax.text import MAX_BYTES
-from kafkalint.workspace import disk, environment_files, exclusion
+from kafkalint.workspace import disk, exclusion
 from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.disk import error_message, is_binary
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.walk import Purpose, Walk, no_purpose
@@ -33,12 +33,6 @@ _KAFKA_BY_NAME = regex(
     re.IGNORECASE,
 )
 
-_READ_BY_NAME = regex(
-    r"(?:^|/)(?:(?:docker-)?compose[^/]*\.ya?ml|kustomization(?:\.ya?ml)?|terragrunt\.hcl"
-    r"|[^/]+\.(?:tf|tofu))\Z",
-    re.IGNORECASE,
-)
-"""File names that deployment tools load by default."""
 _KAFKA = regex(rb"kafka")
 _BROKER_SETTINGS = regex(
     rb"[\r\n][ \t]{0,9}(?:process\.roles|broker\.id|zookeeper\.connect|controller\.quorum\.)"
@@ -48,11 +42,10 @@ _BROKER_SETTINGS = regex(
 
 _LFS_POINTER = b"version https://git-lfs.github.com/spec/"
 _LFS_MESSAGE = "is a pointer of Git LFS, and its content is not here: fetch it with `git lfs pull`"
-_MANIFESTS = (".yaml", ".yml", ".properties", ".tf")
+_COMMON_FORMATS = (".yaml", ".yml", ".properties")
 
 _RENAME = "reports cannot show its name as it is: rename it"
 _IGNORED = "ignored by Git; pass the file itself as PATH to check it"
-_TERRAFORM_FILE = regex(r"\.(?:tf|tofu)(?:\.json)?\Z")
 _MAX_IGNORED = 10
 _MOST_BYTES = 200_000_000
 """The limit on the total size of claimed files: a small repository can hold many copies."""
@@ -103,6 +96,7 @@ def discover(
     beside: bool = True,
     context: Iterable[str] = (),
     purpose: Purpose = no_purpose,
+    conventions: Sequence[FileConventions] = (),
 ) -> Discovery:
     """Find the files at or below `paths` that a reader recognizes.
 
@@ -116,6 +110,7 @@ def discover(
         beside: Whether to add the siblings of single files as context.
         context: More files and directories to add as context.
         purpose: Returns a path's environment. A link duplicates its target unless these differ.
+        conventions: How the platforms name and arrange their files.
 
     Raises:
         UsageError: One of `paths` does not exist.
@@ -123,7 +118,9 @@ def discover(
     paths = list(paths)
     contents = {report_path(path): data for path, data in (contents or {}).items()}
     boundary = boundary or Boundary([*paths, *contents])
-    search = _Search(claims, exclude or Excluded(), contents, gitignore, boundary, purpose)
+    search = _Search(
+        claims, exclude or Excluded(), contents, gitignore, boundary, purpose, conventions
+    )
     search.add_contents()
     for path in paths:
         search.add_path(path)
@@ -149,15 +146,9 @@ def looks_like_kafka(path: str) -> bool:
     return _KAFKA_BY_NAME.search("/".join(path.rsplit("/", 2)[-2:])) is not None
 
 
-def is_read_by_name(path: str) -> bool:
-    """Return whether a deployment tool loads a file of this name by default."""
-    return _READ_BY_NAME.search(path) is not None
-
-
-def _is_broker(path: str) -> bool:
-    """Return whether a file that is too large to be read may describe a broker."""
-    is_written_for_one = path.endswith(".properties") or disk.file_matches(path, _BROKER_SETTINGS)
-    return is_written_for_one or (is_read_by_name(path) and disk.file_matches(path, _KAFKA))
+def is_loaded_by_name(path: str, conventions: Iterable[FileConventions]) -> bool:
+    """Return whether the tool of any platform loads a file of this name by default."""
+    return any(platform.is_loaded_by_name(path) for platform in conventions)
 
 
 class _Search:
@@ -171,7 +162,9 @@ class _Search:
         gitignore: bool,
         boundary: Boundary,
         purpose: Purpose,
+        conventions: Sequence[FileConventions],
     ) -> None:
+        self.conventions = conventions
         self.purpose = purpose
         self.gitignore = gitignore
         self.boundary = boundary
@@ -186,9 +179,6 @@ class _Search:
         self.packed_charts: list[str] = []
         self.seen_files: list[str] = []
         self.size = 0
-        self.layout = environment_files.TfvarsLayout(
-            boundary.files_in, partial(boundary.files_in, or_directories=True)
-        )
 
     def add_contents(self) -> None:
         """Add the files whose contents are in memory."""
@@ -220,7 +210,9 @@ class _Search:
         elif is_directory:
             self._add_directory(shown)
             if shown != "." and not any(file.startswith(f"{shown}/") for file in self.claimed):
-                self.named_files.update(dict.fromkeys(self.layout.below(shown)))
+                for platform in self.conventions:
+                    inputs = platform.input_files_below(shown, self.boundary)
+                    self.named_files.update(dict.fromkeys(inputs))
         else:
             self._read(shown, is_named=True)
             self.named_files.setdefault(visible(shown))
@@ -243,7 +235,7 @@ class _Search:
         """Add the claimed siblings of single files as context.
 
         A claimed file gets the siblings of the same readers. An unclaimed one, such as an env
-        file, gets all of them. A Terraform variable file also gets the files of its modules.
+        file, gets all of them, and the files of the deployments to which it may supply values.
         """
         wanted: dict[str, set[str] | None] = {}
         for path in self.named_files:
@@ -254,8 +246,8 @@ class _Search:
                     others.update(self.claimed[path].sources)
             elif not exclusion.skips_file(path):
                 wanted[directory] = None
-                if path.endswith(environment_files.TFVARS_ENDINGS):
-                    wanted.update(dict.fromkeys(self.layout.modules(path)))
+                for platform in self.conventions:
+                    wanted.update(dict.fromkeys(platform.directories_using(path, self.boundary)))
         for directory, sources in wanted.items():
             for path in self.boundary.files_in(directory):
                 if path not in self.claimed and not exclusion.skips_file(path):
@@ -304,13 +296,12 @@ class _Search:
             own.add(identity)
 
     def _identity(self, path: str) -> tuple[str, str, str]:
-        """Return a key that is equal for a file and the links that deploy it identically.
-
-        Terraform, and Compose with an env file, take their values from the directory of a link.
-        """
-        real, directory = disk.real_path(path), disk.real_path(os.path.dirname(path) or ".")
-        has_values = _TERRAFORM_FILE.search(path) or disk.exists(os.path.join(directory, ".env"))
-        return real, self.purpose(path), directory if has_values else os.path.dirname(real)
+        """Return a key that is equal for a file and the links that deploy it identically."""
+        real = disk.real_path(path)
+        values_directory = os.path.dirname(real)
+        if any(platform.takes_values_from_directory(path) for platform in self.conventions):
+            values_directory = disk.real_path(os.path.dirname(path) or ".")
+        return real, self.purpose(path), values_directory
 
     def report_ignored(self) -> None:
         """Add notices for claimed files that Git ignores."""
@@ -361,24 +352,33 @@ class _Search:
                 self.notices.append(Notice("unreadable", "", 0, _TOO_MUCH))
                 return False
             content = self.boundary.content(path)
-            if content.startswith(_LFS_POINTER) and (
-                looks_like_kafka(path) or path.endswith(_MANIFESTS)
-            ):
-                self._notify(
-                    "unreadable" if looks_like_kafka(path) else "skipped", path, _LFS_MESSAGE
-                )
+            if content.startswith(_LFS_POINTER):
+                self._report_lfs_pointer(path)
             self.seen_files.append(path)
             is_taken = self.take(path, content)
             self.size += min(len(content), MAX_BYTES) if is_taken else 0  # a plan may be larger
             return is_taken
         except InputError as problem:
             is_large = isinstance(problem, LimitExceeded)
-            is_kafka = is_named or looks_like_kafka(path) or (is_large and _is_broker(path))
+            is_kafka = is_named or looks_like_kafka(path) or (is_large and self._is_broker(path))
             if is_kafka or not is_large or disk.file_matches(path, _KAFKA):
                 self._notify("unreadable" if is_kafka else "skipped", path, problem.message)
         except OSError:
             pass  # gone since its directory was listed
         return False
+
+    def _report_lfs_pointer(self, path: str) -> None:
+        has_platform_format = any(platform.has_own_format(path) for platform in self.conventions)
+        if looks_like_kafka(path):
+            self._notify("unreadable", path, _LFS_MESSAGE)
+        elif has_platform_format or path.endswith(_COMMON_FORMATS):
+            self._notify("skipped", path, _LFS_MESSAGE)
+
+    def _is_broker(self, path: str) -> bool:
+        """Return whether a file that is too large to be read may describe a broker."""
+        if path.endswith(".properties") or disk.file_matches(path, _BROKER_SETTINGS):
+            return True
+        return is_loaded_by_name(path, self.conventions) and disk.file_matches(path, _KAFKA)
 
     def _notify(self, kind: NoticeKind, path: str, message: str) -> None:
         self.notices.append(Notice(kind, visible(path), 0, message))

@@ -1,14 +1,9 @@
-"""Environments that paths name, and the conventional locations of Terraform variable files.
-
-They are in the module's directory or below it, or in a directory such as `environments` beside
-the module or beside its parent.
-"""
+"""Environments that paths name, and the conventional locations of their values files."""
 
 from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import Literal
 
@@ -51,16 +46,6 @@ _DIRECTORIES = (
 _List = Callable[[str], Sequence[str]]
 _OWNERS = (".tf", "/Chart.yaml")
 """Files that make a directory a module or chart of its own."""
-
-TFVARS_ENDINGS = (".tfvars", ".tfvars.json")
-TFVARS_DIRECTORIES = frozenset(
-    "env envs environment environments vars tfvars variables config configs params parameters "
-    "values stages workspaces deployments accounts".split()
-)
-_MODULE_FILES = (".tf", ".tofu", "terragrunt.hcl")
-# Our choices: deep enough for envs/prod/eu/, but too near to reach most unrelated projects.
-_MAX_DEPTH = 3
-_MAX_PARENTS = 2
 
 
 @lru_cache(maxsize=4096)
@@ -119,54 +104,3 @@ def _words(paths: Iterable[str], directory: str) -> dict[str, str]:
     """Map each path to the environment word in its part below `directory`."""
     start = posixpath.join(directory, "")
     return {path: environment_word(path.removeprefix(start)).lower() for path in paths}
-
-
-@dataclass(frozen=True)
-class TfvarsLayout:
-    """A directory tree, given by functions that list a directory's files and subdirectories."""
-
-    files: Callable[[str], Sequence[str]]
-    directories: Callable[[str], Sequence[str]]
-
-    def below(self, directory: str, depth: int = _MAX_DEPTH) -> Iterator[str]:
-        """Yield the variable files in and below a directory, except those of other modules."""
-        yield from (path for path in self.files(directory) if path.endswith(TFVARS_ENDINGS))
-        for inner in self._visible(directory) if depth else ():
-            if not self._is_module(inner):
-                yield from self.below(inner, depth - 1)
-
-    def beside(self, module: str) -> Iterator[str]:
-        """Yield the variable files that a module may share with its neighbors."""
-        for parent in _parents(module, _MAX_PARENTS):
-            if self._is_module(parent):
-                return
-            for directory in self.directories(parent):
-                is_around = f"{module}/".startswith(f"{directory}/")
-                is_usual = posixpath.basename(directory) in TFVARS_DIRECTORIES
-                if is_usual and not is_around and not self._is_module(directory):
-                    yield from self.below(directory, _MAX_DEPTH - 1)
-
-    def modules(self, path: str) -> Iterator[str]:
-        """Yield the directories of the modules that a variable file may belong to."""
-        parents = list(_parents(path, _MAX_DEPTH + 1))
-        if owners := list(filter(self._is_module, parents)):
-            yield owners[0]
-            return
-        for parent in parents:
-            if posixpath.basename(parent) in TFVARS_DIRECTORIES:
-                for directory in self._visible(posixpath.dirname(parent)):
-                    yield from filter(self._is_module, (directory, *self._visible(directory)))
-
-    def _visible(self, directory: str) -> list[str]:
-        return [path for path in self.directories(directory) if posixpath.basename(path)[0] != "."]
-
-    def _is_module(self, directory: str) -> bool:
-        return any(path.endswith(_MODULE_FILES) for path in self.files(directory))
-
-
-def _parents(path: str, count: int) -> Iterator[str]:
-    for _ in range(count):
-        if posixpath.basename(path) in ("", ".."):
-            return
-        path = posixpath.dirname(path)
-        yield path

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from directories import git
 
+from kafkalint import readers
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.syntax.text import MAX_BYTES
@@ -439,7 +440,7 @@ class TestUnreadableFiles:
         here = tree({})
         (here / name).write_bytes(content + b" " * (MAX_BYTES + 1))
 
-        discovery = discover(["."], claims)
+        discovery = discover(["."], claims, conventions=readers.conventions())
 
         assert discovery.files == []
         assert [notice.kind for notice in discovery.notices] == kinds

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.platforms import keywords
-from kafkalint.readers.interface import reader
+from kafkalint.readers.cloud.terraform.layout import CONFIGURATION_ENDINGS, TerraformConventions
+from kafkalint.readers.interface import Traits, reader
 from kafkalint.syntax.escapes import has_keyword
 
 NAME = "terraform"
+TRAITS = Traits(conventions=TerraformConventions())
 UNIT = "terragrunt.hcl"
 """The file name of a Terragrunt unit."""
 
-_CONFIGURATION = (".tf", ".tofu", ".tf.json", ".tofu.json")
 _KAFKA_MARKERS = (*map(str.encode, keywords()), b"eventhub")
 _LOCAL_CALL = regex(rb"source[\"']?\s*[=:]\s*\"(\.\.?(?:/[^\"\n]*)?)\"")
 _COMMENT = regex(rb"(?m)(?:^|\s)(?:#|//).*")
@@ -21,7 +22,7 @@ _SOURCE = regex(rb"\bsource\s*=")
 
 def is_configuration(path: str) -> bool:
     """Return whether the path is a non-hidden Terraform or OpenTofu configuration file."""
-    return path.endswith(_CONFIGURATION) and not is_hidden(path)
+    return path.endswith(CONFIGURATION_ENDINGS) and not is_hidden(path)
 
 
 def is_hidden(path: str) -> bool:

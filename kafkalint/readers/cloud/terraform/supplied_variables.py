@@ -23,6 +23,11 @@ from kafkalint.readers.cloud.terraform import is_variables
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
+from kafkalint.readers.cloud.terraform.layout import (
+    TFVARS_DIRECTORIES,
+    TFVARS_ENDINGS,
+    TfvarsLayout,
+)
 from kafkalint.readers.cloud.terraform.module_files import (
     Configuration,
     read_variables,
@@ -109,9 +114,7 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
     offered = [
         _load_file(path, workspace)
         for path in environment_files.for_production(nearby, unit.directory)
-        if path.endswith(environment_files.TFVARS_ENDINGS)
-        and not is_variables(path)
-        and not workspace.var_files()
+        if path.endswith(TFVARS_ENDINGS) and not is_variables(path) and not workspace.var_files()
     ]
     inputs = supplied_values.merge_alternative_files([unit.inputs, *offered])
     return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
@@ -213,7 +216,7 @@ def _candidates(module: Configuration, workspace: Workspace) -> Iterator[tuple[s
     directory, declared = module.directory, module.variables.keys()
     if not declared:
         return
-    layout = environment_files.TfvarsLayout(workspace.list, workspace.directories)
+    layout = TfvarsLayout(workspace.list, workspace.directories)
     own = list(layout.below(directory))
     is_alone = own or "modules" in directory.split("/") or environment_word(directory)
     for path in own if is_alone else _shared_files(directory, layout):
@@ -226,12 +229,12 @@ def _candidates(module: Configuration, workspace: Workspace) -> Iterator[tuple[s
             yield path, values
 
 
-def _shared_files(directory: str, layout: environment_files.TfvarsLayout) -> Iterator[str]:
+def _shared_files(directory: str, layout: TfvarsLayout) -> Iterator[str]:
     """Yield the variable files beside a module, except those named after a neighboring module."""
     parent, name = posixpath.split(directory)
     neighbors = {*map(posixpath.basename, layout.directories(parent))} - {
         name,
-        *environment_files.TFVARS_DIRECTORIES,
+        *TFVARS_DIRECTORIES,
     }
     for path in layout.beside(directory):
         if neighbors.isdisjoint(posixpath.relpath(path, directory).replace(".", "/").split("/")):
@@ -243,7 +246,7 @@ def _combinations(files: Mapping[str, Values], directory: str) -> list[tuple[str
 
     `common.tfvars` goes with every file, and `prod.secrets.tfvars` with those named for `prod`.
     """
-    scopes = {path: _words(path) - _SHARED - environment_files.TFVARS_DIRECTORIES for path in files}
+    scopes = {path: _words(path) - _SHARED - TFVARS_DIRECTORIES for path in files}
     shared = [path for path in files if _words(posixpath.basename(path)) & _SHARED]
     shared.sort(key=lambda path: len(scopes[path]))
     combinations: dict[frozenset[str], tuple[str, ...]] = {}
@@ -261,7 +264,7 @@ def _combinations(files: Mapping[str, Values], directory: str) -> list[tuple[str
 
 def _parts(files: Mapping[str, Values], directory: str, module: str) -> list[str]:
     """Return the files in one environment's directory if they all set different variables."""
-    if directory == module or posixpath.basename(directory) in environment_files.TFVARS_DIRECTORIES:
+    if directory == module or posixpath.basename(directory) in TFVARS_DIRECTORIES:
         return []
     paths = [path for path in files if posixpath.dirname(path) == directory]
     names = [name for path in paths for name in files[path]]

@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import codecs
+import posixpath
 import re
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import reader
+from kafkalint.readers.interface import Traits, reader
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
+from kafkalint.workspace import disk
+from kafkalint.workspace.conventions import FileConventions
 
 _FILE_NAME = regex(
     r"\.ya?ml(?:[.\-_][\w.-]+)?$"
     r"|(?:^|[/.\-_])compose(?:\.(?:j2|tmpl|tpl|template|dist|example|sample|erb|in))?$",
     re.IGNORECASE,
 )
+_DEFAULT_NAME = regex(r"(?i)(?:^|/)(?:docker-)?compose[^/]*\.ya?ml\Z")
 _SECTION = regex(rb"\n(?:[\"']?(?:services|include)|<<|[?!&*])")
 _PREAMBLE = regex(
     rb"(?:[ \t]*(?:#.*)?\r?\n|---[ \t]*(?:#.*)?\r?\n|%.*\n|[ \t]*\{[{%].*[%}]\}[ \t]*\r?\n)*+"
@@ -31,7 +35,18 @@ _KAFKA_HINTS = (
     *("kowl", "akhq", "kafdrop"),
 )
 
+
+class _ComposeConventions(FileConventions):
+    def is_loaded_by_name(self, path: str) -> bool:
+        return _DEFAULT_NAME.search(path) is not None
+
+    def takes_values_from_directory(self, path: str) -> bool:
+        directory = disk.real_path(posixpath.dirname(path) or ".")
+        return disk.exists(posixpath.join(directory, ".env"))
+
+
 NAME = "compose"
+TRAITS = Traits(conventions=_ComposeConventions())
 
 
 def is_named_compose(path: str) -> bool:

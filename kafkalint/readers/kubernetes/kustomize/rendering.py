@@ -10,14 +10,24 @@ from pathlib import PurePosixPath
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import Selection, Workspace, read_or_none
+from kafkalint.readers.interface import Selection, Traits, Workspace, read_or_none
 from kafkalint.readers.kubernetes.kustomize import PATCH_DEPTH, Overlays, mentions_kafka
 from kafkalint.readers.kubernetes.kustomize.gitops import Applications
 from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization
+from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.discovery import Discovery
 
 _MAX_SEARCHED = 3_000  # characters; it is cheaper to parse a longer kustomization
 _PATH = regex(r"(?a)[\w./+@-]+")
+_DEFAULT_NAME = regex(r"(?i)(?:^|/)kustomization(?:\.ya?ml)?\Z")
+
+
+class _KustomizeConventions(FileConventions):
+    def is_loaded_by_name(self, path: str) -> bool:
+        return _DEFAULT_NAME.search(path) is not None
+
+
+TRAITS = Traits(conventions=_KustomizeConventions())
 
 
 def render(
