@@ -15,7 +15,9 @@ from kafkalint.syntax.placeholders import placeholder, split_list
 _SEPARATOR = regex(r"[\s,;/@'\"=|<>()\[\]]+")
 _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
 
-QUORUM_KEYS = ("controller.quorum.voters", "controller.quorum.bootstrap.servers")
+VOTERS_KEY = "controller.quorum.voters"
+BOOTSTRAP_SERVERS_KEY = "controller.quorum.bootstrap.servers"
+QUORUM_KEYS = (VOTERS_KEY, BOOTSTRAP_SERVERS_KEY)
 
 
 class Address(NamedTuple):
@@ -62,6 +64,13 @@ def servers(text: str) -> tuple[list[Address], str]:
     body, slash, chroot = _outside_braces(text).partition("/")
     listed = [_address(part) for part in split_list(text[: len(body)]) if part.strip()]
     return listed, slash + chroot.strip().rstrip("/") if chroot.strip() else ""
+
+
+def voter_host(entry: str) -> str:
+    """Return the host of "id@host:port" or "host:port" as it is written; "" without a port."""
+    _, _, address = entry.rpartition("@")
+    host, _, _ = address.rpartition(":")
+    return host
 
 
 def _outside_braces(text: str) -> str:

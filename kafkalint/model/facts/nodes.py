@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from kafkalint.core.closed_sets import find_member
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import (
+    Origin,
     Value,
     absent,
     all_origins,
@@ -19,10 +20,10 @@ from kafkalint.core.values import (
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.charts import Chart
 from kafkalint.knowledge.images import distribution
-from kafkalint.model import Cluster, Node, platform_of
-from kafkalint.model.addresses import QUORUM_KEYS
+from kafkalint.model import Cluster, Container, Entity, Node, platform_of
+from kafkalint.model.addresses import QUORUM_KEYS, VOTERS_KEY, voter_host
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.model.kinds import NODE_ROLES, NodeRole
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.syntax.placeholders import partition, split_list
@@ -31,6 +32,8 @@ _DISCOVERY_KEYS = ("zookeeper.connect", "advertised.listeners")
 """If both settings use localhost, no broker on another host can join."""
 
 _LAST_WITH_ZOOKEEPER = (3, 9)
+_REQUIRED_BROKERS = 3
+"""The number of brokers that the requirement `quorum` asks for."""
 
 
 @fact
@@ -38,12 +41,12 @@ def roles(node: Node) -> Value[tuple[NodeRole, ...]]:
     """Return its roles; Kafka's default is "broker"."""
     if node.software == "zookeeper":
         return known(("zookeeper",), node.anchor)
-    value = effective(node, "process.roles")
-    if value.is_unknown:
-        return _implied_roles(node) or value
-    if value.data:
-        return value.map(_parse_roles)
-    return known(("broker",), *_mode_setting(node).origins)
+    configured: Value[tuple[str, ...]] = effective(node, "process.roles")
+    if configured.is_unknown:
+        return _implied_roles(node) or configured.propagate()
+    if not configured.data:
+        return known(("broker",), *_zookeeper_connect(node).origins)
+    return configured.map(_parse_roles)
 
 
 def _parse_roles(words: Iterable[object]) -> tuple[NodeRole, ...]:
@@ -56,50 +59,63 @@ def role_words(words: Iterable[object]) -> list[str]:
 
 
 def _implied_roles(node: Node) -> Value[tuple[NodeRole, ...]] | None:
-    """Return the roles that follow from other settings if process.roles is unknown.
+    """Infer the roles from settings other than process.roles, or return None.
 
-    The result is None if none do.
-
-    A node with zookeeper.connect is a broker. Exactly the voters are controllers, or Kafka refuses
+    A node with zookeeper.connect is a broker. Exactly the voters are controllers, or Kafka fails
     to start (KafkaConfig.validateValues).
     """
-    if node.settings.get("zookeeper.connect"):
-        return known(("broker",), *_mode_setting(node).origins)
-    votes = _is_voter(node)
-    if votes.or_else(False):
-        return votes.map(lambda _: ("broker", "controller")) if _must_be_broker(node) else None
-    if votes.is_known or node.settings.get("broker.id"):
-        return known(("broker",), *(votes.origins if votes.is_known else [node.anchor]))
+    if "zookeeper.connect" in node.settings:
+        return known(("broker",), *_zookeeper_connect(node).origins)
+    is_voter = _is_voter(node)
+    if is_voter.is_true:
+        if _must_be_broker(node):
+            return is_voter.with_data(("broker", "controller"))
+        return None
+    if is_voter.is_false:
+        return known(("broker",), *is_voter.origins)
+    if "broker.id" in node.settings:
+        return known(("broker",), node.anchor)
     return None
+
+
+def has_explicit_id(node: Node) -> bool:
+    """Return whether a user set node.id or its synonym broker.id."""
+    return is_set(node, "node.id") or is_set(node, "broker.id")
 
 
 def _is_voter(node: Node) -> Value[bool]:
     """Return whether the node's ID is among the static voters; unknown if either is."""
-    voters, own = node.settings.get(QUORUM_KEYS[0]), effective(node, "node.id")
-    written = is_set(node, "node.id") or is_set(node, "broker.id")
-    if voters is None or not written or not own.is_known:
+    voters = node.settings.get(VOTERS_KEY)
+    own_id = effective(node, "node.id")
+    if voters is None or not has_explicit_id(node) or not own_id.is_known:
         return unknown("process.roles is not known", node.anchor)
-    listed = [entry.strip().partition("@")[0] for entry in (voters.or_else("") or "").split(",")]
-    if not all(entry.isdecimal() for entry in listed):
-        return unknown("the voters have no value in these files", *voters.origins)
-    return known(str(own.data) in listed, *all_origins((own, voters)))
+
+    voter_ids = []
+    for entry in voters.or_else("").split(","):
+        voter_id, _, _ = entry.strip().partition("@")
+        if not voter_id.isdecimal():
+            return unknown("the voters have no value in these files", *voters.origins)
+        voter_ids.append(voter_id)
+    return known(str(own_id.data) in voter_ids, *all_origins((own_id, voters)))
 
 
 def _must_be_broker(node: Node) -> bool:
     """Return whether it must be a broker: it advertises a client listener or is the only node."""
-    text = node.settings.get("advertised.listeners", absent()).or_else("") or ""
-    names = [part.partition("://")[0].strip().upper() for part in text.split(",")]
-    return any(name and "CONTROLLER" not in name for name in names) or _is_alone(node)
+    for entry in setting_text(node, "advertised.listeners").split(","):
+        name, _, _ = entry.partition("://")
+        if name.strip() and "CONTROLLER" not in name.upper():
+            return True
+    return _is_only_kafka_node(node)
 
 
-def _is_alone(node: Node) -> bool:
-    """Return whether the node is the only Kafka node of the cluster."""
-    kafka = [other for other in node.cluster.nodes if other.software == "kafka"]
-    is_whole = not node.cluster.gaps.unknown_nodes_reason and not is_set(node, "process.roles")
-    return kafka == [node] and is_whole
+def _is_only_kafka_node(node: Node) -> bool:
+    """Return whether the node has no explicit roles, and no other Kafka node can exist."""
+    if node.cluster.gaps.unknown_nodes_reason or is_set(node, "process.roles"):
+        return False
+    return kafka_nodes(node.cluster) == [node]
 
 
-def _mode_setting(node: Node) -> Value[object]:
+def _zookeeper_connect(node: Node) -> Value[str]:
     """Return zookeeper.connect, or the location of the node without it."""
     return node.settings.get("zookeeper.connect", absent(node.anchor))
 
@@ -107,19 +123,22 @@ def _mode_setting(node: Node) -> Value[object]:
 @fact
 def is_broker(node: Node) -> Value[bool]:
     """Return whether the node stores partitions and serves clients."""
-    own = roles(node)
-    if own.is_unknown and (not node.is_up.is_absent or _is_alone(node)):
+    node_roles = roles(node)
+    is_live = not node.is_up.is_absent
+    if node_roles.is_unknown and (is_live or _is_only_kafka_node(node)):
         return known(True, node.anchor)
-    return own.map(lambda names: "broker" in names)
+    return node_roles.map(lambda names: "broker" in names)
 
 
 @fact
 def is_controller(node: Node) -> Value[bool]:
     """Return whether the node is a KRaft controller."""
-    own = roles(node)
-    if own.is_unknown and not is_set(node, "process.roles") and (votes := _is_voter(node)).is_known:
-        return votes
-    return own.map(lambda names: "controller" in names)
+    node_roles = roles(node)
+    if node_roles.is_unknown and not is_set(node, "process.roles"):
+        is_voter = _is_voter(node)
+        if is_voter.is_known:
+            return is_voter
+    return node_roles.map(lambda names: "controller" in names)
 
 
 @fact
@@ -133,16 +152,22 @@ def is_kraft(node: Node) -> Value[bool]:
     """Return whether the node uses KRaft instead of ZooKeeper; false on a managed platform."""
     if node.software == "zookeeper" or node.cluster.managed is not None:
         return known(False, node.anchor)
-    value, connect = effective(node, "process.roles"), _mode_setting(node)
-    if value.or_else(()):
-        return value.map(bool)
-    if not value.is_unknown:  # Kafka 4 has no ZooKeeper mode to fall back to
-        is_new = versions.at_least(node.version, "4.0").or_else(False)
-        return known(is_new and connect.is_absent, *connect.origins)
+    process_roles = effective(node, "process.roles")
+    if process_roles.or_else(()):
+        return process_roles.with_data(True)
+
+    connect = _zookeeper_connect(node)
+    if not process_roles.is_unknown:
+        lacks_zookeeper_mode = versions.at_least(node.version, "4.0").is_true
+        return known(lacks_zookeeper_mode and connect.is_absent, *connect.origins)
+
+    # The roles are unknown, but other settings may show the mode.
     for key in QUORUM_KEYS:
         if is_set(node, key):
             return known(True, *node.settings[key].origins)
-    return value if connect.is_absent else known(False, *connect.origins)
+    if not connect.is_absent:
+        return known(False, *connect.origins)
+    return process_roles.propagate()
 
 
 @subject("cluster")
@@ -151,19 +176,28 @@ def the_cluster(cluster: Cluster) -> Iterable[Cluster]:
     return (cluster,)
 
 
+def kafka_nodes(cluster: Cluster) -> list[Node]:
+    """Return the brokers and controllers, without the ZooKeeper servers."""
+    return [node for node in cluster.nodes if node.software == "kafka"]
+
+
 @subject("broker")
 @fact
 def brokers(cluster: Cluster) -> tuple[Node, ...]:
     """Return the nodes that are brokers, or may be because their roles are unknown."""
-    kafka = [node for node in cluster.nodes if node.software == "kafka"]
-    return tuple(node for node in kafka if is_broker(node).or_else(True))
+    return tuple(node for node in kafka_nodes(cluster) if not is_broker(node).is_false)
 
 
 @subject("controller")
 @fact
 def controllers(cluster: Cluster) -> tuple[Node, ...]:
     """Return the nodes that are known to be KRaft controllers, combined ones included."""
-    return tuple(node for node in cluster.nodes if is_controller(node).or_else(False))
+    return tuple(node for node in cluster.nodes if is_controller(node).is_true)
+
+
+def dedicated_controllers(cluster: Cluster) -> list[Node]:
+    """Return the controllers that are known not to be brokers."""
+    return [node for node in controllers(cluster) if is_broker(node).is_false]
 
 
 @subject("zookeeper")
@@ -173,50 +207,74 @@ def zookeepers(cluster: Cluster) -> tuple[Node, ...]:
     return tuple(node for node in cluster.nodes if node.software == "zookeeper")
 
 
+def all_containers(cluster: Cluster) -> list[Container]:
+    """Return the containers of the nodes, followed by those of the related services."""
+    containers = [node.container for node in cluster.nodes if node.container]
+    containers += [service.container for service in cluster.related_services if service.container]
+    return containers
+
+
 def may_run_together(one: Node, other: Node) -> bool:
     """Return whether no Compose profiles keep the two nodes from running together."""
-    mine, theirs = (
-        {*node.container.profiles} if node.container else set() for node in (one, other)
-    )
-    return not mine or not theirs or bool(mine & theirs)
+    if one.container is None or other.container is None:
+        return True
+    profiles = set(one.container.profiles)
+    other_profiles = set(other.container.profiles)
+    if not profiles or not other_profiles:
+        return True  # A service without profiles always runs.
+    return bool(profiles & other_profiles)
 
 
 @fact
 def copies(node: Node) -> Value[int]:
     """Return the number of processes that run from this description."""
-    return known(1, node.anchor) if node.replicas.is_absent else node.replicas
+    if node.replicas.is_absent:
+        return known(1, node.anchor)
+    return node.replicas
 
 
 def process_count(nodes: Sequence[Node]) -> Value[int]:
-    """Return the number of processes that run from the descriptions of some nodes."""
+    """Return the sum of the nodes' `copies`; unknown if one of them is."""
     return collect(map(copies, nodes)).map(sum)
+
+
+def anchors_of(entities: Iterable[Entity]) -> tuple[Origin, ...]:
+    """Return the location of each entity, in order."""
+    return tuple(entity.anchor for entity in entities)
 
 
 @once
 def serving_brokers(cluster: Cluster) -> tuple[Node, ...]:
     """Return the brokers whose settings are in effect: those that are not down, if any."""
-    return tuple(node for node in brokers(cluster) if node.is_up.or_else(True)) or brokers(cluster)
+    serving = tuple(node for node in brokers(cluster) if not node.is_up.is_false)
+    return serving or brokers(cluster)
 
 
 @fact
 def broker_count(cluster: Cluster) -> Value[int]:
     """Return the number of brokers; unknown if more may exist than are described."""
     if cluster.managed is not None:
-        configured = cluster.managed.brokers
-        if not configured.is_absent:
-            return configured
-        return unknown("the platform decides how many brokers there are", cluster.anchor)
-    members = brokers(cluster)
-    if cluster.gaps.unknown_nodes_reason and not (
-        cluster.gaps.has_all_brokers or is_fully_described(cluster)
-    ):
-        return unknown(cluster.gaps.unknown_nodes_reason, *(node.anchor for node in members))
-    for node in members:
-        is_broker(node).need()
-    counted = process_count(members)
-    written = [roles(n) if is_set(n, "process.roles") else copies(n) for n in members]
-    places = dict.fromkeys((*(node.anchor for node in members), *all_origins(written)))
-    return counted.at(tuple(places)) if counted.is_known else counted
+        if cluster.managed.brokers.is_absent:
+            return unknown("the platform decides how many brokers there are", cluster.anchor)
+        return cluster.managed.brokers
+
+    nodes = brokers(cluster)
+    gaps = cluster.gaps
+    if gaps.unknown_nodes_reason and not gaps.has_all_brokers and not is_fully_described(cluster):
+        return unknown(gaps.unknown_nodes_reason, *anchors_of(nodes))
+    for node in nodes:
+        is_broker(node).need()  # A node with unknown roles may not be a broker.
+    count = process_count(nodes)
+    if not count.is_known:
+        return count
+
+    origins = list(anchors_of(nodes))
+    for node in nodes:
+        if is_set(node, "process.roles"):
+            origins.extend(roles(node).origins)
+        else:
+            origins.extend(copies(node).origins)
+    return count.at(tuple(dict.fromkeys(origins)))
 
 
 @fact
@@ -225,26 +283,30 @@ def shown_broker_count(cluster: Cluster) -> Value[int]:
 
     Unknown if the static quorum lists nodes that have no file, or a file is a template.
     """
-    counted, members = broker_count(cluster), brokers(cluster)
-    if counted.is_known or not platform_of(cluster).runs_on_hosts or len(members) < 2:
-        return counted
-    if any(is_combined(node).or_else(True) for node in members):
-        voters = members[0].settings.get(QUORUM_KEYS[0], absent()).or_else("")
-        if len(split_list(voters)) > len(controllers(cluster)):
-            return counted
-    ids = [effective(node, "node.id") for node in members]
-    if not all(value.is_known for value in (*ids, *map(is_broker, members))):
-        return counted
-    return process_count(members).at(tuple(node.anchor for node in members))
+    count = broker_count(cluster)
+    nodes = brokers(cluster)
+    if count.is_known or not platform_of(cluster).runs_on_hosts or len(nodes) < 2:
+        return count
+
+    if any(not is_combined(node).is_false for node in nodes):
+        voters = split_list(setting_text(nodes[0], VOTERS_KEY))
+        if len(voters) > len(controllers(cluster)):
+            return count  # The voters without a file may be brokers too.
+    for node in nodes:
+        if not effective(node, "node.id").is_known or not is_broker(node).is_known:
+            return count
+    return process_count(nodes).at(anchors_of(nodes))
 
 
 @fact
 def proven_broker_count(cluster: Cluster) -> Value[int]:
     """Count the brokers. If more may exist, three or more described ones are a lower bound."""
     count = shown_broker_count(cluster)
-    if not count.is_known and cluster.managed and cluster.managed.min_brokers >= 3:
+    if count.is_known:
+        return count
+    if cluster.managed and cluster.managed.min_brokers >= _REQUIRED_BROKERS:
         return known(cluster.managed.min_brokers, cluster.anchor)
-    if not count.is_known and described_brokers(cluster) >= 3:
+    if described_brokers(cluster) >= _REQUIRED_BROKERS:
         return known(described_brokers(cluster), cluster.anchor)
     return count
 
@@ -252,7 +314,7 @@ def proven_broker_count(cluster: Cluster) -> Value[int]:
 @fact
 def has_one_broker(cluster: Cluster) -> bool:
     """Return whether the cluster is known to have a single broker."""
-    return bool(broker_count(cluster).or_else(0) == 1)
+    return broker_count(cluster).or_else(0) == 1
 
 
 @fact
@@ -261,12 +323,9 @@ def described_brokers(cluster: Cluster) -> int:
     return described_process_count(brokers(cluster))
 
 
-def described_process_count(members: Iterable[Node]) -> int:
-    """Return the number of processes that the nodes stand for.
-
-    One where the number of copies is unknown.
-    """
-    return sum(copies(node).or_else(1) for node in members)
+def described_process_count(nodes: Iterable[Node]) -> int:
+    """Return the sum of the nodes' `copies`, counting an unknown number as 1."""
+    return sum(copies(node).or_else(1) for node in nodes)
 
 
 def is_fully_described(cluster: Cluster) -> bool:
@@ -276,35 +335,56 @@ def is_fully_described(cluster: Cluster) -> bool:
     localhost, nor a broker that has ZooKeeper there and advertises only localhost. If every
     static voter is described here, so is the cluster.
     """
-    members = brokers(cluster)
-    is_alone = len(members) == 1
-    if is_alone and all(_is_local(members[0], key) for key in _DISCOVERY_KEYS):
-        return True
-    if not members or (is_alone and not is_combined(members[0]).or_else(False)):
+    nodes = brokers(cluster)
+    if not nodes:
         return False
-    for key in QUORUM_KEYS if is_alone else QUORUM_KEYS[:1]:
-        for node in members if is_alone else cluster.nodes:
-            if text := node.settings.get(key, absent()).or_else(""):
-                listed = split_list(text)
-                if is_alone:
-                    hosts = (entry.split("@")[-1].rpartition(":")[0] for entry in listed)
-                    return all(map(is_loopback, hosts))
-                are_voters = all(partition(entry, "@")[1] for entry in listed)
-                return are_voters and len(listed) == len(controllers(cluster))
+    if len(nodes) == 1:
+        return _is_confined_to_localhost(nodes[0])
+    return _describes_all_voters(cluster)
+
+
+def _is_confined_to_localhost(broker: Node) -> bool:
+    if all(_has_only_loopback_hosts(broker, key) for key in _DISCOVERY_KEYS):
+        return True
+    if not is_combined(broker).is_true:
+        return False
+    for key in QUORUM_KEYS:
+        text = setting_text(broker, key)
+        if text:
+            return all(is_loopback(voter_host(entry)) for entry in split_list(text))
     return False
 
 
-def _is_local(node: Node, key: str) -> bool:
+def _describes_all_voters(cluster: Cluster) -> bool:
+    for node in cluster.nodes:
+        text = setting_text(node, VOTERS_KEY)
+        if text:
+            entries = split_list(text)
+            return all(map(_has_voter_id, entries)) and len(entries) == len(controllers(cluster))
+    return False
+
+
+def _has_voter_id(entry: str) -> bool:
+    _, separator, _ = partition(entry, "@")
+    return bool(separator)
+
+
+def _has_only_loopback_hosts(node: Node, key: str) -> bool:
     """Return whether all addresses of a setting are on the machine itself."""
-    listed = split_list(node.settings.get(key, absent()).or_else(""))
-    hosts = [address.split("://")[-1].split("/")[0].rpartition(":")[0] for address in listed]
-    return bool(hosts) and all(map(is_loopback, hosts))
+    entries = split_list(setting_text(node, key))
+    for entry in entries:
+        _, _, without_listener = entry.rpartition("://")
+        without_chroot, _, _ = without_listener.partition("/")
+        host, _, _ = without_chroot.rpartition(":")
+        if not is_loopback(host):
+            return False
+    return bool(entries)
 
 
 @fact
 def runs(node: Node) -> bool:
     """Return whether the node is up or operator-managed, so its settings cannot prevent a start."""
-    return node.is_up.or_else(False) is True or is_operated(node.cluster)
+    return node.is_up.is_true or is_operated(node.cluster)
 
 
 @fact
@@ -321,19 +401,23 @@ def is_zookeeper_mode(cluster: Cluster) -> Value[bool]:
 @fact
 def kafka_version(cluster: Cluster) -> Value[str]:
     """Return the version that all nodes run; unknown if one is unknown or they differ."""
-    kafka = [node for node in cluster.nodes if node.software == "kafka"]
-    if cluster.running is not None:  # controllers and brokers that are down do not report it
-        kafka = [node for node in kafka if not node.partial] or kafka
-    known_versions = [node.version for node in kafka]
-    if not kafka:
+    nodes = kafka_nodes(cluster)
+    if not nodes:
         return absent(cluster.anchor)
-    for version in known_versions:
+    if cluster.running is not None:
+        # Controllers, and brokers that are down, do not report their version.
+        reporting = [node for node in nodes if not node.partial]
+        nodes = reporting or nodes
+
+    node_versions = [node.version for node in nodes]
+    for version in node_versions:
         if not version.is_known:
             reason = version.reason or "the Kafka version is not in these files"
             return unknown(reason, *version.origins)
-    if len({version.data for version in known_versions}) > 1:
-        return unknown("the nodes run different versions", *all_origins(known_versions))
-    return known_versions[0].at(all_origins(known_versions))
+    origins = all_origins(node_versions)
+    if len({version.data for version in node_versions}) > 1:
+        return unknown("the nodes run different versions", *origins)
+    return node_versions[0].at(origins)
 
 
 @fact
@@ -369,20 +453,24 @@ def possible_versions(node: Node) -> tuple[str, ...]:
     """
     if node.version.is_known:
         minor = versions.minor(node.version.data)
-        return (minor,) if minor else versions.known_from(versions.OLDEST)
-    protocol = node.settings.get("inter.broker.protocol.version", absent()).or_else("") or ""
-    oldest = versions.minor(protocol) if protocol in versions.released() else ""
-    supported = versions.known_from(oldest or versions.OLDEST)
-    if is_kraft(node).or_else(True):
-        return supported
-    return (
-        tuple(
-            version
-            for version in supported
-            if (versions.parts(version) or ()) <= _LAST_WITH_ZOOKEEPER
-        )
-        or supported
-    )
+        if minor:
+            return (minor,)
+        return versions.known_from(versions.OLDEST)
+
+    oldest = versions.OLDEST
+    protocol = setting_text(node, "inter.broker.protocol.version")
+    if protocol in versions.released():
+        oldest = protocol
+    candidates = versions.known_from(oldest)
+    if not is_kraft(node).is_false:
+        return candidates
+    with_zookeeper = tuple(filter(_has_zookeeper_mode, candidates))
+    return with_zookeeper or candidates
+
+
+def _has_zookeeper_mode(version: str) -> bool:
+    numbers = versions.parts(version)
+    return numbers is None or numbers <= _LAST_WITH_ZOOKEEPER
 
 
 def combine_version_results(texts: Sequence[str], node: Node) -> Value[str]:
@@ -399,7 +487,10 @@ def combine_version_results(texts: Sequence[str], node: Node) -> Value[str]:
 
 def chart_of(cluster: Cluster) -> Chart | None:
     """Return the chart whose values describe the cluster, if any."""
-    return next((item.chart for item in cluster.resources if isinstance(item, HelmRelease)), None)
+    for resource in cluster.resources:
+        if isinstance(resource, HelmRelease):
+            return resource.chart
+    return None
 
 
 @fact

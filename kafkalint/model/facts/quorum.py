@@ -3,25 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.missing_inputs import not_set_here
-from kafkalint.core.phrases import NO_REASON, as_reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
-from kafkalint.model import Cluster, Listener, Node, Quorum, Voter
-from kafkalint.model.addresses import QUORUM_KEYS, servers
-from kafkalint.model.addresses import voters as voters_in
+from kafkalint.model import Cluster, Listener, Node, Quorum, Running, Voter
+from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, VOTERS_KEY, servers
+from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.listeners.container_ports import host_name
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import (
+    anchors_of,
     brokers,
     controllers,
     copies,
     described_brokers,
+    has_explicit_id,
     is_controller,
     is_fully_described,
     is_kraft,
@@ -30,11 +30,14 @@ from kafkalint.model.facts.nodes import (
     process_count,
     zookeepers,
 )
-from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.settings import effective, setting_text
 from kafkalint.model.kinds import QuorumKind
 from kafkalint.syntax.placeholders import no_value, placeholder, split_list
 
-VOTER = regex(r"^\s*(\d{1,10})@(\[[^\]]+\]|[^:@\s]+):(\d+)\s*$")
+UNSET_ID = -1
+"""Kafka's default for node.id and broker.id."""
+
+VOTER = regex(r"^\s*(?P<id>\d{1,10})@(?P<host>\[[^\]]+\]|[^:@\s]+):(?P<port>\d+)\s*$")
 _NUMBERED_VOTER = regex(r"\s*\d+@[^,]+:\d+\s*")
 SERVER = regex(r"^server\.(\d{1,10})$")
 
@@ -45,23 +48,18 @@ def quorum(cluster: Cluster) -> Quorum | None:
     if cluster.managed is not None:
         return None
     if cluster.running is not None and cluster.running.has_quorum:
-        votes = [member for member in cluster.running.members if member.is_voter]
-        voters = [
-            Voter(member.id, member.host.data, str(member.port.data), member.anchor)
-            for member in votes
-            if member.host.is_known
-        ]
-        place = Origin("", None, "controller quorum")
-        return _quorum(cluster, "kraft-running", known(len(votes), place), voters)
+        return _running_quorum(cluster, cluster.running)
     if is_operated(cluster):
-        return _operated(cluster)
-    mode = is_zookeeper_mode(cluster)
-    if not mode.is_known:
-        return None
-    return _ensemble(cluster) if mode.data else _kraft(cluster)
+        return _operated_quorum(cluster)
+    uses_zookeeper = is_zookeeper_mode(cluster)
+    if uses_zookeeper.is_true:
+        return _ensemble(cluster)
+    if uses_zookeeper.is_false:
+        return _kraft_quorum(cluster)
+    return None
 
 
-def _quorum(
+def _build_quorum(
     cluster: Cluster,
     kind: QuorumKind,
     size: Value[int],
@@ -73,130 +71,175 @@ def _quorum(
     return Quorum(name, place, cluster=cluster, kind=kind, size=size, voters=tuple(voters))
 
 
-def _operated(cluster: Cluster) -> Quorum | None:
+def _running_quorum(cluster: Cluster, running: Running) -> Quorum:
+    members = [member for member in running.members if member.is_voter]
+    voters = []
+    for member in members:
+        if member.host.is_known:
+            voters.append(Voter(member.id, member.host.data, str(member.port.data), member.anchor))
+    size = known(len(members), Origin("", logical="controller quorum"))
+    return _build_quorum(cluster, "kraft-running", size, voters)
+
+
+def _operated_quorum(cluster: Cluster) -> Quorum | None:
     """Build the quorum of an operator, in which every controller or ZooKeeper server votes."""
-    members = zookeepers(cluster) or controllers(cluster)
+    ensemble = zookeepers(cluster)
+    if ensemble:
+        return _build_quorum(
+            cluster, "zookeeper", process_count(ensemble), anchor=ensemble[0].anchor
+        )
+
+    members = controllers(cluster)
     if not members:
         return None
-    kind: QuorumKind = "zookeeper" if zookeepers(cluster) else "kraft-static"
-    place = members[0].anchor
+    anchor = members[0].anchor
     size = process_count(members)
-    if cluster.gaps.unknown_nodes_reason and kind != "zookeeper":
-        size = unknown(cluster.gaps.unknown_nodes_reason, place)
-    return _quorum(cluster, kind, size, anchor=place)
+    if cluster.gaps.unknown_nodes_reason:
+        size = unknown(cluster.gaps.unknown_nodes_reason, anchor)
+    return _build_quorum(cluster, "kraft-static", size, anchor=anchor)
 
 
-def _kraft(cluster: Cluster) -> Quorum | None:
-    """Build a static or dynamic KRaft quorum. Bootstrap servers do not count as voters."""
-    members = controllers(cluster)
-    for key in QUORUM_KEYS:
-        for node in (*members, *brokers(cluster)):
-            value = effective(node, key)
-            place = next(iter(value.origins), node.anchor)
-            if key == QUORUM_KEYS[0] and (value.is_unknown or value.data):
-                return _static(cluster, value, node.settings.get(key, value), place)
-            if value.is_known and value.data:
-                reason = "controller.quorum.bootstrap.servers names addresses, not the voters"
-                size: Value[int] = unknown(reason, *value.origins)
-                if members and (
-                    not cluster.gaps.unknown_nodes_reason or is_fully_described(cluster)
-                ):
-                    origins = (*value.origins, *(member.anchor for member in members))
-                    size = process_count(members).at(tuple(dict.fromkeys(origins)))
-                return _quorum(cluster, "kraft-dynamic", size, anchor=place)
+def _kraft_quorum(cluster: Cluster) -> Quorum | None:
+    """Build a static quorum if any node lists voters, or else a dynamic one."""
+    nodes = (*controllers(cluster), *brokers(cluster))
+    for node in nodes:
+        voters = effective(node, VOTERS_KEY)
+        if voters.is_unknown or voters.data:
+            return _static_quorum(cluster, node, voters)
+    for node in nodes:
+        bootstrap_servers = effective(node, BOOTSTRAP_SERVERS_KEY)
+        if bootstrap_servers.or_else(()):
+            return _dynamic_quorum(cluster, node, bootstrap_servers)
     return None
 
 
-def _static(cluster: Cluster, value: Value[Any], written: Value[Any], place: Origin) -> Quorum:
-    entries = [str(entry) for entry in value.or_else(())]
-    matches = filter(None, map(VOTER.match, entries))
-    voters = [Voter(int(match[1]), match[2].strip("[]"), match[3], place) for match in matches]
-    size = value.map(len)
-    if value.is_unknown and placeholder(text := str(written.or_else(""))):
-        listed = split_list(text)
-        if all(map(_NUMBERED_VOTER.fullmatch, listed)):  # only their hosts are unknown
-            size = known(len(listed), *value.origins)
-    return _quorum(cluster, "kraft-static", size, voters, place)
+def _static_quorum(cluster: Cluster, node: Node, setting: Value[tuple[str, ...]]) -> Quorum:
+    anchor = next(iter(setting.origins), node.anchor)
+    voters = []
+    for entry in setting.or_else(()):
+        match = VOTER.match(entry)
+        if match:
+            voters.append(Voter(int(match["id"]), match["host"].strip("[]"), match["port"], anchor))
+
+    size = setting.map(len)
+    text = setting_text(node, VOTERS_KEY)
+    if setting.is_unknown and placeholder(text):
+        entries = split_list(text)
+        if all(map(_NUMBERED_VOTER.fullmatch, entries)):  # Only their hosts are unknown.
+            size = known(len(entries), *setting.origins)
+    return _build_quorum(cluster, "kraft-static", size, voters, anchor)
+
+
+def _dynamic_quorum(cluster: Cluster, node: Node, setting: Value[tuple[str, ...]]) -> Quorum:
+    """Build a quorum of the described controllers. Bootstrap servers do not count as voters."""
+    members = controllers(cluster)
+    has_all_nodes = not cluster.gaps.unknown_nodes_reason or is_fully_described(cluster)
+    if members and has_all_nodes:
+        origins = dict.fromkeys(setting.origins + anchors_of(members))
+        size = process_count(members).at(tuple(origins))
+    else:
+        reason = "controller.quorum.bootstrap.servers names addresses, not the voters"
+        size = unknown(reason, *setting.origins)
+    anchor = next(iter(setting.origins), node.anchor)
+    return _build_quorum(cluster, "kraft-dynamic", size, anchor=anchor)
 
 
 def _ensemble(cluster: Cluster) -> Quorum | None:
     members = zookeepers(cluster)
     if members:
         return _described_ensemble(cluster, members)
-    connects = (node.settings.get("zookeeper.connect") for node in brokers(cluster))
-    connect = next(filter(None, connects), None)
-    return _connected_ensemble(cluster, connect) if connect is not None else None
+    for broker in brokers(cluster):
+        if "zookeeper.connect" in broker.settings:
+            return _connected_ensemble(cluster, broker.settings["zookeeper.connect"])
+    return None
 
 
 def _described_ensemble(cluster: Cluster, members: tuple[Node, ...]) -> Quorum:
-    """Return the ensemble of the `server.N` lines without observers.
+    """Build the ensemble from the `server.N` lines. Without them, each server runs standalone."""
+    lines = _voting_server_lines(members)
+    if not lines:
+        voters = [Voter(0, node.name, "", node.anchor) for node in members]
+        size = _standalone_size(cluster, members)
+        return _build_quorum(cluster, "zookeeper", size, voters, members[0].anchor)
+    voters = [_parse_server(server_id, lines[server_id]) for server_id in sorted(lines)]
+    size = _ensemble_size(list(lines.values()))
+    return _build_quorum(cluster, "zookeeper", size, voters)
 
-    Standalone without such lines.
-    """
+
+def _voting_server_lines(members: tuple[Node, ...]) -> dict[int, Value[str]]:
+    """Return the first `server.N` line for each N, without those of observers."""
     lines: dict[int, Value[str]] = {}
     for node in members:
         for key, value in node.settings.items():
             match = SERVER.match(key)
-            if match and not (value.is_known and value.data.strip().lower().endswith(":observer")):
+            if not match:
+                continue
+            is_observer = value.or_else("").strip().lower().endswith(":observer")
+            if not is_observer:
                 lines.setdefault(int(match[1]), value)
-    if not lines:
-        voters = [Voter(0, node.name, "", node.anchor) for node in members]
-        size = _standalone(cluster, members)
-        return _quorum(cluster, "zookeeper", size, voters, members[0].anchor)
-    voters = [_server(number, value) for number, value in sorted(lines.items())]
-    size = known(len(lines), *all_origins(lines.values()))
-    only = next(iter(lines.values()))
-    text = str(only.or_else(""))
-    if len(lines) == 1 and only.is_unknown:
-        size = only.propagate()
-    elif len(lines) == 1 and text and placeholder(text) == text.strip():
-        size = unknown(f"{text} may stand for several servers", *size.origins)
-    return _quorum(cluster, "zookeeper", size, voters)
+    return lines
 
 
-def _standalone(cluster: Cluster, members: tuple[Node, ...]) -> Value[int]:
-    is_alone = len(members) == 1
-    is_whole = is_alone and bool(brokers(cluster)) and not cluster.gaps.unknown_nodes_reason
+def _ensemble_size(lines: list[Value[str]]) -> Value[int]:
+    origins = all_origins(lines)
+    if len(lines) == 1:
+        line = lines[0]
+        if line.is_unknown:
+            return line.propagate()
+        text = line.or_else("")
+        if text and placeholder(text) == text.strip():
+            return unknown(f"{text} may stand for several servers", *origins)
+    return known(len(lines), *origins)
+
+
+def _standalone_size(cluster: Cluster, members: tuple[Node, ...]) -> Value[int]:
+    is_single = len(members) == 1
+    has_all_nodes = bool(brokers(cluster)) and not cluster.gaps.unknown_nodes_reason
     for node in members:
-        if node.partial and not (is_whole and not may_list_servers(node)):
+        has_no_peers = is_single and has_all_nodes and not may_list_servers(node)
+        if node.partial and not has_no_peers:
             return unknown(not_set_here("server.N", node.partial), node.anchor)
-    if is_alone and copies(members[0]).is_known:
+    if is_single and copies(members[0]).is_known:
         return known(1, *copies(members[0]).origins)
     reason = "no server.N line: each runs standalone"
-    return known(1, *(node.anchor for node in members), reason=reason)
+    return known(1, *anchors_of(members), reason=reason)
 
 
 def may_list_servers(node: Node) -> bool:
     """Return whether a variable or file of its container may name other servers of an ensemble."""
     container = node.container
-    return (
-        container is None
-        or bool(container.partial)
-        or any("SERVERS" in variable.name for variable in container.variables)
-        or any("conf" in (mount.target.or_else("") or "") for mount in container.mounts)
-    )
+    if container is None or container.partial:
+        return True
+    if any("SERVERS" in variable.name for variable in container.variables):
+        return True
+    return any("conf" in mount.target.or_else("") for mount in container.mounts)
 
 
-def _server(number: int, value: Value[str]) -> Voter:
-    host, _, rest = (value.or_else("") or "").partition(":")
-    return Voter(number, host.strip(), rest.partition(":")[0], value.origins[0])
+def _parse_server(server_id: int, line: Value[str]) -> Voter:
+    host, _, ports = line.or_else("").partition(":")
+    quorum_port, _, _ = ports.partition(":")
+    return Voter(server_id, host.strip(), quorum_port, line.origins[0])
 
 
 def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:
     """Return the ensemble of zookeeper.connect; a single address may stand for several servers."""
-    listed = servers(connect.or_else(""))[0]
-    literal = [address for address in listed if address.is_literal]
-    voters = [Voter(0, host, port, connect.origins[0]) for host, port, _ in literal]
-    reason = NO_REASON
-    if not connect.is_known or len(voters) < len(listed) or not listed:
-        reason = connect.reason or no_value(connect.or_else(""), "zookeeper.connect")
-    elif len(listed) == 1 and not is_loopback(listed[0].host):
-        reason = as_reason("one ZooKeeper address may stand for a whole ensemble")
-    note = "the only ZooKeeper address is on localhost" if len(listed) == 1 else ""
-    size = known(len(listed), *connect.origins, reason=note)
-    if reason:
-        size = unknown(reason, *connect.origins)
-    return _quorum(cluster, "zookeeper", size, voters)
+    text = connect.or_else("")
+    addresses, _ = servers(text)
+    voters = []
+    for address in addresses:
+        if address.is_literal:
+            voters.append(Voter(0, address.host, address.port, connect.origins[0]))
+
+    size: Value[int]
+    if not addresses or len(voters) < len(addresses):
+        size = unknown(connect.reason or no_value(text, "zookeeper.connect"), *connect.origins)
+    elif len(addresses) > 1:
+        size = known(len(addresses), *connect.origins)
+    elif is_loopback(addresses[0].host):
+        size = known(1, *connect.origins, reason="the only ZooKeeper address is on localhost")
+    else:
+        size = unknown("one ZooKeeper address may stand for a whole ensemble", *connect.origins)
+    return _build_quorum(cluster, "zookeeper", size, voters)
 
 
 @fact
@@ -206,26 +249,31 @@ def node_id(node: Node) -> Value[str]:
     The result is absent if not set.
     """
     if node.software == "zookeeper":
-        written = node.cluster.metadata.get(f"myid@{node.name}") or node.settings.get("myid")
-        if written is None:
-            return absent(node.anchor)
-        if written.is_default and node.partial:
-            return unknown(not_set_here("myid", node.partial), *written.origins)
-        if gap := placeholder(written.or_else("")):
-            return unknown(no_value(gap), *written.origins)
-        return written
+        return _zookeeper_id(node)
     for key in ("node.id", "broker.id"):
         if key in node.settings:
             value = effective(node, key)
-            if not value.is_known or value.data != -1:
+            if not value.is_known or value.data != UNSET_ID:
                 return value.map(str)
     return absent(node.anchor)
+
+
+def _zookeeper_id(node: Node) -> Value[str]:
+    written = node.cluster.metadata.get(f"myid@{node.name}") or node.settings.get("myid")
+    if written is None:
+        return absent(node.anchor)
+    if written.is_default and node.partial:
+        return unknown(not_set_here("myid", node.partial), *written.origins)
+    unresolved = placeholder(written.or_else(""))
+    if unresolved:
+        return unknown(no_value(unresolved), *written.origins)
+    return written
 
 
 @fact
 def has_kraft_nodes(cluster: Cluster) -> bool:
     """Return whether at least one node is known to run KRaft."""
-    return any(is_kraft(node).or_else(False) for node in cluster.nodes)
+    return any(is_kraft(node).is_true for node in cluster.nodes)
 
 
 @fact
@@ -235,33 +283,37 @@ def cannot_start_with_zookeeper(node: Node) -> Value[bool]:
 
 
 @once
-def _addresses(cluster: Cluster) -> dict[str, str]:
+def _controller_addresses(cluster: Cluster) -> dict[str, str]:
     """Return the container address of each controller by ID, or {} if any is ambiguous."""
     addresses = {}
     for node in controllers(cluster):
-        ports = [
-            listener.port for listener in listeners(node) if listener.is_controller.or_else(False)
-        ]
-        port = ports[0].or_else(None) if len(ports) == 1 else None
-        number = _own_id(node)
-        if not (host_name(node) and port and number) or number in addresses:
+        voter_id = missing_node_id(node) or node_id(node).or_else("")
+        if not voter_id or voter_id in addresses:
             return {}
-        addresses[number] = f"{host_name(node)}:{port}"
+        host = host_name(node)
+        port = _only_controller_port(node)
+        if not host or not port:
+            return {}
+        addresses[voter_id] = f"{host}:{port}"
     return addresses
 
 
-def _own_id(node: Node) -> str:
-    return missing_node_id(node) or str(node_id(node).or_else("") or "")
+def _only_controller_port(node: Node) -> int | None:
+    ports = [listener.port for listener in listeners(node) if listener.is_controller.is_true]
+    if len(ports) != 1:
+        return None
+    return ports[0].or_else(None)
 
 
 @fact
 def missing_node_id(node: Node) -> str:
     """Infer the missing node.id of the only controller from its voter entry."""
-    if is_set(node, "node.id") or is_set(node, "broker.id") or len(controllers(node.cluster)) != 1:
+    if has_explicit_id(node) or len(controllers(node.cluster)) != 1:
         return ""
-    voters = voters_in(node.settings.get(QUORUM_KEYS[0], absent()).or_else("") or "")
-    is_alone = len(voters) == 1 and is_controller(node).or_else(False)
-    return str(voters[0].id or "") if is_alone else ""
+    voters = parse_voters(setting_text(node, VOTERS_KEY))
+    if len(voters) == 1 and is_controller(node).is_true:
+        return voters[0].id
+    return ""
 
 
 @fact
@@ -269,21 +321,27 @@ def reachable_voters(node: Node) -> str:
     """Return controller.quorum.voters with the address that each controller really has.
 
     The voter IDs never change, because new voters could elect a leader that has no metadata.
+
+    The result is "" if the setting is correct already, or cannot be corrected.
     """
-    written = node.settings.get(QUORUM_KEYS[0], absent()).or_else("") or ""
-    present, known = voters_in(written), _addresses(node.cluster)
-    is_same = {str(voter.id) for voter in present} == known.keys()
-    if not known or not (is_same or not present):
+    current = setting_text(node, VOTERS_KEY)
+    current_ids = {voter.id for voter in parse_voters(current)}
+    addresses = _controller_addresses(node.cluster)
+    if current_ids and current_ids != addresses.keys():
         return ""
-    voters = ",".join(f"{number}@{address}" for number, address in known.items())
-    return voters if voters != written else ""
+    corrected = ",".join(f"{voter_id}@{address}" for voter_id, address in addresses.items())
+    if corrected == current:
+        return ""
+    return corrected
 
 
 @fact
 def serves_only_its_node(listener: Listener) -> bool:
     """Return whether it is the controller listener of a cluster that consists of one node."""
     cluster = listener.node.cluster
-    if not listener.is_controller.or_else(False) or described_brokers(cluster) != 1:
+    if not listener.is_controller.is_true:
         return False
-    votes = quorum(cluster)
-    return listener.node in brokers(cluster) and votes is not None and votes.size.data == 1
+    if described_brokers(cluster) != 1 or listener.node not in brokers(cluster):
+        return False
+    cluster_quorum = quorum(cluster)
+    return cluster_quorum is not None and cluster_quorum.size.data == 1

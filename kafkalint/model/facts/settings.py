@@ -85,6 +85,14 @@ def effective_for(listener: Listener, key: str, mechanism: str = "") -> Value[An
     return effective(node, own if own in node.settings or may_be_set else key)
 
 
+def setting_text(node: Node, key: str) -> str:
+    """Return a setting as it is written, with any placeholders; "" if it is unset or unknown."""
+    value = node.settings.get(key)
+    if value is None:
+        return ""
+    return value.or_else("")
+
+
 def is_set(node: Node, key: str) -> bool:
     """Return whether a user set the key (values set by an image or a platform do not count)."""
     value = node.settings.get(key)
