@@ -203,24 +203,32 @@ def voter_state(member: Member) -> Problems:
 
 @check
 def active_controller(cluster: Cluster) -> Problems:
-    """Yield a problem if no controller responds or leads a majority."""
-    if metrics := cluster.published_metrics:
+    """Yield a problem if no controller responds or leads a majority.
+
+    Raises:
+        Undecided: Neither the cluster nor its published metrics show the controller's state.
+    """
+    metrics = cluster.published_metrics
+    if metrics is not None:
         if not metrics.has_controller.need():
             yield Problem("none-reported", metrics.has_controller.origins, source=metrics.source)
         return
-    active = has_active_controller(cluster)
-    if active.need():
+    is_active = has_active_controller(cluster)
+    if is_active.need():
         return
     if cluster.running and cluster.running.has_quorum:
-        yield Problem("no-majority", active.origins)
+        yield Problem("no-majority", is_active.origins)
         return
+
+    voter_count = len(controllers(cluster))
+    cluster_quorum = quorum(cluster)
+    if cluster_quorum is not None:
+        voter_count = max(voter_count, cluster_quorum.size.or_else(0))
     down = voters_down(cluster)
-    votes = quorum(cluster)
-    count = max(len(controllers(cluster)), votes.size.or_else(0) if votes else 0)
-    if down and not quorum_continues(count, len(down)):
-        yield Problem("voters-down", active.origins, down=down, count=count)
+    if down and not quorum_continues(voter_count, lost=len(down)):
+        yield Problem("voters-down", is_active.origins, down=down, count=voter_count)
     else:
-        yield Problem("no-response", active.origins)
+        yield Problem("no-response", is_active.origins)
 
 
 @fact

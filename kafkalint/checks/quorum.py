@@ -6,10 +6,11 @@ The checks match the config classes of 3.1 to 4.4; before 3.1, KRaft was a previ
 
 from __future__ import annotations
 
+import string
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from itertools import chain, count, islice
-from typing import Any
+from dataclasses import dataclass
+from itertools import chain
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import is_loopback
@@ -19,8 +20,8 @@ from kafkalint.core.values import Undecided, Value, absent, all_of, all_origins,
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.configuration import RANDOM_ID
 from kafkalint.model import Cluster, Container, Node, Quorum, Voter
-from kafkalint.model.addresses import QUORUM_KEYS, Address
-from kafkalint.model.addresses import voters as voters_in
+from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, QUORUM_KEYS, VOTERS_KEY, Address
+from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.availability import failure_formulas as failure
 from kafkalint.model.facts.availability.failure_outcomes import (
@@ -33,309 +34,454 @@ from kafkalint.model.facts.listeners.client_connections import container_names, 
 from kafkalint.model.facts.listeners.container_ports import has_own_network
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints
 from kafkalint.model.facts.nodes import (
+    all_containers,
     copies,
+    has_explicit_id,
     is_broker,
     is_controller,
     is_kraft,
+    kafka_nodes,
     may_run_together,
     roles,
     runs,
 )
-from kafkalint.model.facts.quorum import VOTER, node_id, quorum
-from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.quorum import UNSET_ID, VOTER, node_id, quorum
+from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.syntax.placeholders import placeholder
 
-_VOTERS, _SERVERS = QUORUM_KEYS
-_ADDRESS = regex(r"^[\d.]+$|^\[")
-_SERVER = regex(r"^.*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)$")
-_LABEL = regex(r"(?i)(?=.*[a-z])[a-z0-9_-]+\Z")
+_MIN_VOTERS = 3
+"""The smallest quorum that keeps a majority when one voter is down."""
+_ID_LIMIT = 1 << 31
+"""A number above every node ID, which is a Java int."""
+_OLDEST_KRAFT_PROTOCOL = (3, 0)
+_WILDCARD_HOST = "0.0.0.0"
+_UNSPECIFIED_PORT = "0"
+
+_IP_ADDRESS = regex(r"^[\d.]+$|^\[")
+_BOOTSTRAP_SERVER = regex(r"^.*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)$")
+_UNQUALIFIED_HOST = regex(r"(?i)(?=.*[a-z])[a-z0-9_-]+\Z")
 """A name without a domain, which only Docker's DNS server can resolve."""
 
 _UUID = regex(r"^[A-Za-z0-9_-]{22}(?:==)?$")
 """What kafka-storage.sh takes for a cluster id up to Kafka 3.6; later ones take any text."""
-_SAMPLES = ("5L6g3nShT-eMCtK--X86sw", "4L6g3nShT-eMCtK--X86sw", "MkU3OEVBNTcwNTJENDM2Qk")
+_EXAMPLE_CLUSTER_IDS = (
+    "5L6g3nShT-eMCtK--X86sw",
+    "4L6g3nShT-eMCtK--X86sw",
+    "MkU3OEVBNTcwNTJENDM2Qk",
+)
 """Defaults of the apache/kafka and confluent-local images and of Confluent's documentation."""
 
 # DNS names of StatefulSet pods and Compose services. Any other voter may run outside these files.
-_OF_POD = regex(r"[\w-]+-\d+\.[\w-]+(?:\.[\w-]+(?:\.svc(?:\.cluster\.local)?)?)?\.?")
-_OF_SERVICE = regex(r"[a-z][\w-]*")
+_POD_HOST = regex(r"[\w-]+-\d+\.[\w-]+(?:\.[\w-]+(?:\.svc(?:\.cluster\.local)?)?)?\.?")
+_SERVICE_HOST = regex(r"[a-z][\w-]*")
 
 
 @check
 def quorum_config(node: Node) -> Problems:
-    """Yield the problems of the quorum settings that prevent startup or leader election."""
-    voters = effective(node, _VOTERS)
+    """Yield the problems of the quorum settings that prevent startup or leader election.
+
+    Raises:
+        Undecided: The voters or the roles are unknown, or KRaft is a preview in this version.
+    """
+    voters: Value[tuple[str, ...]] = effective(node, VOTERS_KEY)
     if runs(node):  # An operator or a chart may pass invalid voters on.
         yield from _malformed_voters(voters)
         yield from _shared_addresses(voters)
         return
     if is_preview(node):
         raise Undecided(f"KRaft was a preview in Kafka {node.version.data}", *node.version.origins)
-    entries = [str(entry).strip() for entry in voters.get() or ()]
+    # Both may be absent, but not unknown.
+    voters.get()
     roles(node).get()
+
     yield from _malformed_servers(node)
-    in_kraft = is_kraft(node).or_else(True)  # Kafka parses voters even in ZooKeeper mode
-    if in_kraft:
-        yield from _rejected_by_kraft(node, entries, voters)
-        yield from _missing_id(node) if entries else _missing_voters(node)
-    if any(map(placeholder, entries)):
+    entries = _entries(voters)
+    may_be_kraft = not is_kraft(node).is_false
+    if may_be_kraft:
+        yield from _negative_id(node)
+        yield from _outdated_protocol(node)
+        yield from _wildcard_voters(node, voters)
+        if entries:
+            yield from _missing_id(node)
+        else:
+            yield from _missing_voters(node)
+
+    if any(placeholder(entry) for entry in entries):
         raise Undecided("the voters have no value in these files", *voters.origins)
-    yield from _malformed_voters(voters)
-    listed = [
-        Voter(int(match[1]), match[2], match[3], node.anchor)
-        for match in map(VOTER.match, entries)
-        if match
-    ]
-    if in_kraft and listed and len(listed) == len(entries):
-        yield from _membership(node, voters, listed)
-        yield from _advertised_loopback(node, len(listed))
-        yield from [*_shared_addresses(voters)] or _addresses(node, voters, listed)
+    yield from _malformed_voters(voters)  # Kafka parses the voters even in ZooKeeper mode.
+    if may_be_kraft and entries:
+        yield from _static_quorum_problems(node, voters)
+
+
+def _entries(setting: Value[tuple[str, ...]]) -> list[str]:
+    return [entry.strip() for entry in setting.or_else(())]
+
+
+def _static_quorum_problems(node: Node, voters: Value[tuple[str, ...]]) -> Problems:
+    """Yield the problems of the voters' IDs and addresses, unless an entry is malformed."""
+    listed = []
+    for entry in _entries(voters):
+        match = VOTER.match(entry)
+        if not match:
+            return
+        listed.append(Voter(int(match["id"]), match["host"], match["port"], node.anchor))
+
+    yield from _membership_problems(node, voters, listed)
+    if len(listed) > 1:
+        yield from _advertised_loopback(node)
+    shared = list(_shared_addresses(voters))
+    if shared:
+        yield from shared
+    else:
+        yield from _voter_address_problems(node, voters, listed)
 
 
 def _malformed_servers(node: Node) -> Problems:
-    value = effective(node, _SERVERS)
-    entries = (str(entry).strip() for entry in value.or_else(()))
-    malformed = [entry for entry in entries if not placeholder(entry) and not _SERVER.match(entry)]
-    if malformed and versions.at_least(node.version, "3.8").or_else(True):
-        yield Problem("bootstrap-server-malformed", value.origins, entries=malformed)
+    servers = effective(node, BOOTSTRAP_SERVERS_KEY)
+    malformed = []
+    for entry in _entries(servers):
+        if not placeholder(entry) and not _BOOTSTRAP_SERVER.match(entry):
+            malformed.append(entry)
+    if malformed and not versions.at_least(node.version, "3.8").is_false:
+        yield Problem("bootstrap-server-malformed", servers.origins, entries=malformed)
 
 
-def _malformed_voters(voters: Value[Any]) -> Problems:
-    entries = (str(entry).strip() for entry in voters.or_else(()) or ())
-    if malformed := [
-        entry for entry in entries if not VOTER.match(entry) and not placeholder(entry)
-    ]:
+def _malformed_voters(voters: Value[tuple[str, ...]]) -> Problems:
+    malformed = []
+    for entry in _entries(voters):
+        if not VOTER.match(entry) and not placeholder(entry):
+            malformed.append(entry)
+    if malformed:
         yield Problem("voter-malformed", voters.origins, entries=malformed)
 
 
-def _shared_addresses(voters: Value[Any]) -> Problems:
-    entries = dict.fromkeys(str(entry).strip() for entry in voters.or_else(()) or ())
-    for address, times in Counter(entry.partition("@")[2] for entry in entries).items():
-        if address and times > 1 and not placeholder(address):
-            yield Problem("address-shared", voters.origins, address, count=times)
+def _shared_addresses(voters: Value[tuple[str, ...]]) -> Problems:
+    voters_by_address: Counter[str] = Counter()
+    for entry in dict.fromkeys(_entries(voters)):
+        _, _, address = entry.partition("@")
+        voters_by_address[address] += 1
+    for address, count in voters_by_address.items():
+        if address and count > 1 and not placeholder(address):
+            yield Problem("address-shared", voters.origins, address, count=count)
 
 
-def _rejected_by_kraft(node: Node, entries: list[str], voters: Value[Any]) -> Problems:
-    own = effective(node, "node.id")
-    if is_set(node, "node.id") and own.or_else(0) < 0:
-        yield Problem("id-negative", own.origins, id=own.data)
+def _negative_id(node: Node) -> Problems:
+    own_id = effective(node, "node.id")
+    if is_set(node, "node.id") and own_id.is_known and own_id.data < 0:
+        yield Problem("id-negative", own_id.origins, id=own_id.data)
+
+
+def _outdated_protocol(node: Node) -> Problems:
     protocol = node.settings.get("inter.broker.protocol.version", absent())
-    is_validated = versions.at_least(node.version, "3.3").or_else(False)
-    is_removed = versions.at_least(node.version, "4.0").or_else(True)
-    if (
-        protocol.is_known
-        and is_validated
-        and not is_removed
-        and (versions.parts(protocol.data) or (3, 0)) < (3, 0)
-    ):
+    if not protocol.is_known:
+        return
+    is_validated = versions.at_least(node.version, "3.3").is_true
+    is_removed = versions.at_least(node.version, "4.0").is_true
+    if not is_validated or is_removed:
+        return
+    version = versions.parts(protocol.data)
+    if version is not None and version < _OLDEST_KRAFT_PROTOCOL:
         yield Problem("protocol-version-too-old", protocol.origins, version=protocol.data)
-    wildcards = [match[0] for match in map(VOTER.match, entries) if match and match[2] == "0.0.0.0"]
-    if wildcards and versions.at_least(node.version, "3.8").or_else(False):
+
+
+def _wildcard_voters(node: Node, voters: Value[tuple[str, ...]]) -> Problems:
+    wildcards = []
+    for entry in _entries(voters):
+        match = VOTER.match(entry)
+        if match and match["host"] == _WILDCARD_HOST:
+            wildcards.append(entry)
+    if wildcards and versions.at_least(node.version, "3.8").is_true:
         yield Problem("voter-wildcard", voters.origins, entries=wildcards)
 
 
 def _missing_voters(node: Node) -> Problems:
-    bootstrap = effective(node, _SERVERS)
-    if is_set(node, _SERVERS):
-        bootstrap.get()
-    supports_dynamic = versions.at_least(node.version, "3.9").or_else(True)
-    if (bootstrap.data and supports_dynamic) or node.partial:
+    servers = effective(node, BOOTSTRAP_SERVERS_KEY)
+    if is_set(node, BOOTSTRAP_SERVERS_KEY):
+        servers.get()  # Raises Undecided if they are unknown.
+    supports_dynamic = not versions.at_least(node.version, "3.9").is_false
+    has_dynamic_quorum = bool(servers.data) and supports_dynamic
+    if has_dynamic_quorum or node.partial:
         return
+
     origins = roles(node).origins or (node.anchor,)
-    if node.container is None and not (is_set(node, "node.id") or is_set(node, "broker.id")):
+    if node.container is None and not has_explicit_id(node):
         reason = "node.id is missing as well: another file or program probably completes this one"
         raise Undecided(reason, *origins)
     yield Problem("voters-missing", origins, supports_dynamic=supports_dynamic)
 
 
-def _own_id(node: Node) -> Value[int]:
-    return effective(node, "node.id" if is_set(node, "node.id") else "broker.id")
+def _configured_id(node: Node) -> Value[int]:
+    if is_set(node, "node.id"):
+        return effective(node, "node.id")
+    return effective(node, "broker.id")
 
 
 def _missing_id(node: Node) -> Problems:
-    own, image = _own_id(node), node.container.image if node.container else None
-    if own.is_absent or (own.data == -1 and not is_set(node, "node.id")):
-        is_complete = all(is_set(node, key) for key in ("process.roles", "listeners", "log.dirs"))
-        if not node.partial and (is_complete or (image and image.family.startswith("cp-"))):
-            yield Problem("id-missing", roles(node).origins)
+    own_id = _configured_id(node)
+    has_default_id = own_id.data == UNSET_ID and not is_set(node, "node.id")
+    lacks_id = own_id.is_absent or has_default_id
+    if not lacks_id or node.partial:
+        return
+    is_complete = all(is_set(node, key) for key in ("process.roles", "listeners", "log.dirs"))
+    if is_complete or _has_confluent_image(node):
+        yield Problem("id-missing", roles(node).origins)
 
 
-def _membership(node: Node, voters: Value[Any], listed: list[Voter]) -> Problems:
-    own, counts = _own_id(node), Counter(voter.id for voter in listed)
-    if own.is_unknown:
-        yield own
-    elif own.or_else(-1) >= 0:
-        origins, votes = all_origins((own, voters)), is_controller(node).or_else(False)
-        if votes and own.data not in counts:
-            yield Problem("controller-not-voter", origins, id=own.data)
+def _has_confluent_image(node: Node) -> bool:
+    if node.container is None or node.container.image is None:
+        return False
+    return node.container.image.family.startswith("cp-")
+
+
+def _membership_problems(
+    node: Node, voters: Value[tuple[str, ...]], listed: list[Voter]
+) -> Problems:
+    own_id = _configured_id(node)
+    entries_by_id = Counter(voter.id for voter in listed)
+    if own_id.is_unknown:
+        yield own_id
+    elif own_id.is_known and own_id.data >= 0:
+        origins = all_origins((own_id, voters))
+        is_listed = own_id.data in entries_by_id
+        must_vote = is_controller(node).is_true
+        if must_vote and not is_listed:
+            yield Problem("controller-not-voter", origins, id=own_id.data)
             return  # Correcting its entry also resolves a repeated ID or a disjoint list.
-        if not votes and is_broker(node).or_else(False) and own.data in counts:
-            yield Problem("broker-is-voter", origins, id=own.data)
-    for number, times in counts.items():
-        if times > 1:
-            yield Problem("voter-repeated", voters.origins, str(number))
-    lists = _voter_lists(node.cluster)
-    for name, theirs in lists.items() if node.name in lists else ():
-        if theirs.keys().isdisjoint(lists[node.name]):
+        if is_listed and not must_vote and is_broker(node).is_true:
+            yield Problem("broker-is-voter", origins, id=own_id.data)
+
+    for voter_id, count in entries_by_id.items():
+        if count > 1:
+            yield Problem("voter-repeated", voters.origins, str(voter_id))
+    yield from _disjoint_quorums(node, voters)
+
+
+def _disjoint_quorums(node: Node, voters: Value[tuple[str, ...]]) -> Problems:
+    voters_by_node = _voter_lists(node.cluster)
+    own_voters = voters_by_node.get(node.name)
+    if own_voters is None:
+        return
+    for name, other_voters in voters_by_node.items():
+        if other_voters.keys().isdisjoint(own_voters):
             yield Problem("quorums-disjoint", voters.origins, other=name)
             return
 
 
-def _controller_endpoints(node: Node, value: Value[str]) -> list[Endpoint]:
-    names = [str(name).upper() for name in effective(node, "controller.listener.names").or_else(())]
-    return [point for point in endpoints(value.or_else("")) if point.name in names]
+def _controller_endpoints(node: Node, setting: Value[str]) -> list[Endpoint]:
+    configured = effective(node, "controller.listener.names").or_else(())
+    names = [name.upper() for name in configured]
+    return [endpoint for endpoint in endpoints(setting.or_else("")) if endpoint.name in names]
 
 
-def _advertised_loopback(node: Node, voter_count: int) -> Problems:
+def _advertised_loopback(node: Node) -> Problems:
     advertised = node.settings.get("advertised.listeners", absent())
-    for point in _controller_endpoints(node, advertised) if voter_count > 1 else ():
-        if is_loopback(point.host):
+    for endpoint in _controller_endpoints(node, advertised):
+        if is_loopback(endpoint.host):
             yield Problem(
-                "controller-advertises-localhost", advertised.origins, point.name, host=point.host
+                "controller-advertises-localhost",
+                advertised.origins,
+                endpoint.name,
+                host=endpoint.host,
             )
 
 
-def _addresses(node: Node, voters: Value[Any], listed: list[Voter]) -> Problems:
+@dataclass(frozen=True)
+class _AffectedVoters:
+    """The entries of controller.quorum.voters that have the same problem."""
+
+    cause: Problem
+    entries: list[str]
+
+
+def _voter_address_problems(
+    node: Node, voters: Value[tuple[str, ...]], listed: list[Voter]
+) -> Problems:
     """Yield the root problem of each voter's address, with one problem for equal causes."""
-    causes: dict[tuple[str, str], tuple[Problem, list[str]]] = {}
-    for voter in {voter.id: voter for voter in listed}.values():  # Kafka uses the last entry
-        if cause := next(_address(node, voter), None):
-            _, entries = causes.setdefault((cause.code, cause.item), (cause, []))
-            entries.append(f"{voter.id}@{voter.host}:{voter.port}")
-    for cause, entries in causes.values():
-        yield Problem(
-            cause.code,
-            (*voters.origins, *cause.origins),
-            cause.item,
-            **cause.values,
-            entries=entries,
-        )
+    voters_by_id = {voter.id: voter for voter in listed}  # Kafka uses the last entry of an ID.
+    groups: dict[tuple[str, str], _AffectedVoters] = {}
+    for voter in voters_by_id.values():
+        cause = next(_address_problems(node, voter), None)
+        if cause is not None:
+            group = groups.setdefault((cause.code, cause.item), _AffectedVoters(cause, []))
+            group.entries.append(f"{voter.id}@{voter.host}:{voter.port}")
+
+    for group in groups.values():
+        cause = group.cause
+        origins = (*voters.origins, *cause.origins)
+        yield Problem(cause.code, origins, cause.item, **cause.values, entries=group.entries)
 
 
-def _address(node: Node, voter: Voter) -> Iterator[Problem]:
-    if voter.id == _own_id(node).data and is_controller(node).or_else(False):
-        bound = node.settings.get("listeners", absent())
-        ports = [point.port for point in _controller_endpoints(node, bound)]
-        if ports and voter.port not in (*ports, "0") and not any(map(placeholder, ports)):
-            yield Problem("port-mismatch", bound.origins, port=ports[0])
-    own = _voter_lists(node.cluster).get(node.name, {}).get(str(voter.id))
-    usual = _usual_voters(node.cluster).get(str(voter.id))
-    if own and usual and not _may_be_same(own, usual):
-        hosts = {own.rpartition(":")[0], usual.rpartition(":")[0]}
-        if not any(hosts.issubset(container_names(other)) for other in node.cluster.nodes):
-            yield Problem("address-differs", item=str(voter.id), usual=usual)
+def _address_problems(node: Node, voter: Voter) -> Iterator[Problem]:
+    """Yield the problems of the address that `node` has for a voter, the root cause first."""
+    if voter.id == _configured_id(node).data and is_controller(node).is_true:
+        yield from _port_mismatch(node, voter)
+    yield from _differing_address(node, str(voter.id))
     if node.cluster.platform == "compose":
-        yield from _compose_address(node, voter)
-    if (defect := service_defect(Address(voter.host.lower(), voter.port), node.container)).is_known:
+        yield from _compose_address_problems(node, voter)
+    defect = service_defect(Address(voter.host.lower(), voter.port), node.container)
+    if defect.is_known:
         yield Problem("service-unreachable", defect.origins, defect.data, defect=defect.data)
 
 
-def _compose_address(node: Node, voter: Voter) -> Iterator[Problem]:
-    cluster, own, host = node.cluster, node.container, voter.host.lower()
-    target = _containers_by_id(cluster).get(str(voter.id))
-    if own is None or not has_own_network(own) or not has_own_network(target):
+def _port_mismatch(controller: Node, voter: Voter) -> Iterator[Problem]:
+    listeners = controller.settings.get("listeners", absent())
+    ports = [endpoint.port for endpoint in _controller_endpoints(controller, listeners)]
+    if not ports or any(placeholder(port) for port in ports):
         return
-    members = [other.container for other in cluster.nodes if other.container]
-    members += [service.container for service in cluster.related_services if service.container]
+    if voter.port not in ports and voter.port != _UNSPECIFIED_PORT:
+        yield Problem("port-mismatch", listeners.origins, port=ports[0])
+
+
+def _differing_address(node: Node, voter_id: str) -> Iterator[Problem]:
+    own_voters = _voter_lists(node.cluster).get(node.name, {})
+    address = own_voters.get(voter_id)
+    usual = _most_common_voters(node.cluster).get(voter_id)
+    if not address or not usual or _may_be_same_address(address, usual):
+        return
+    host, _, _ = address.rpartition(":")
+    usual_host, _, _ = usual.rpartition(":")
+    for other in node.cluster.nodes:
+        if {host, usual_host}.issubset(container_names(other)):
+            return
+    yield Problem("address-differs", item=voter_id, usual=usual)
+
+
+def _compose_address_problems(node: Node, voter: Voter) -> Iterator[Problem]:
+    source = node.container
+    target = _containers_by_id(node.cluster).get(str(voter.id))
+    if source is None or not has_own_network(source) or not has_own_network(target):
+        return
+    host = voter.host.lower()
     if is_loopback(host):
-        if target != own:
+        if target != source:
             yield Problem("voter-localhost")
-    elif host in map(str.lower, own.other_hosts):
         return
-    elif any(host in map(str.lower, member.names) for member in members):
-        if own.resolves is not None and host not in own.resolves:
+    if host in map(str.lower, source.other_hosts):
+        return
+
+    if node.cluster.member(host) is not None:
+        if source.resolves is not None and host not in source.resolves:
             yield Problem("other-network")
-    elif _LABEL.match(host):
-        # Compose also names containers PROJECT-SERVICE-NUMBER.
-        stem = host.replace("_", "-").rstrip("0123456789").rstrip("-")
-        if not any(stem.endswith(f"-{member.service.lower()}") for member in members):
-            yield Problem("host-unknown")
+    elif _UNQUALIFIED_HOST.match(host) and not _is_generated_container_name(host, node.cluster):
+        yield Problem("host-unknown")
+
+
+def _is_generated_container_name(host: str, cluster: Cluster) -> bool:
+    """Return whether the host has the form PROJECT-SERVICE-NUMBER of Compose's containers."""
+    without_number = host.replace("_", "-").rstrip(string.digits).rstrip("-")
+    for container in all_containers(cluster):
+        if without_number.endswith(f"-{container.service.lower()}"):
+            return True
+    return False
 
 
 @once
 def _containers_by_id(cluster: Cluster) -> dict[str, Container | None]:
-    return {
-        node_id(node).or_else(""): node.container
-        for node in cluster.nodes
-        if node.software == "kafka"
-    }
+    return {node_id(node).or_else(""): node.container for node in kafka_nodes(cluster)}
 
 
 @once
-def _usual_voters(cluster: Cluster) -> dict[str, str]:
-    counts = Counter(tuple(sorted(listed.items())) for listed in _voter_lists(cluster).values())
-    return dict(counts.most_common(1)[0][0]) if counts else {}
+def _most_common_voters(cluster: Cluster) -> dict[str, str]:
+    """Return the address of each voter by its ID, from the list that most nodes have."""
+    counts = Counter(frozenset(voters.items()) for voters in _voter_lists(cluster).values())
+    if not counts:
+        return {}
+    most_common, _ = counts.most_common(1)[0]
+    return dict(most_common)
 
 
 @once
 def _voter_lists(cluster: Cluster) -> dict[str, dict[str, str]]:
     """Return the address of each static voter by its ID, by the node that lists them."""
-    lists = {}
+    voters_by_node = {}
     for node in cluster.nodes:
-        text = node.settings.get(_VOTERS, absent()).or_else("")
-        listed = {voter.id: f"{voter.host}:{voter.port}" for voter in voters_in(text) if voter.id}
-        if listed and not placeholder(text):
-            lists[node.name] = listed
-    return lists
+        text = setting_text(node, VOTERS_KEY)
+        addresses = {}
+        for voter in parse_voters(text):
+            if voter.id:
+                addresses[voter.id] = f"{voter.host}:{voter.port}"
+        if addresses and not placeholder(text):
+            voters_by_node[node.name] = addresses
+    return voters_by_node
 
 
-def _may_be_same(one: str, other: str) -> bool:
-    """Whether both can be one address: nodes may call themselves, or a host, by other names."""
-    (host, _, port), (host_2, _, port_2) = one.rpartition(":"), other.rpartition(":")
-    names = {host, host_2}
-    if port != port_2 or len(names) == 1:
-        return port == port_2
-    return (
-        any(is_loopback(name) or name == "0.0.0.0" for name in names)
-        or bool(_ADDRESS.match(host)) != bool(_ADDRESS.match(host_2))
-        or host.startswith(f"{host_2}.")
-        or host_2.startswith(f"{host}.")
-    )
+def _may_be_same_address(address: str, other: str) -> bool:
+    """Return whether two "host:port" texts may be different names for one address."""
+    host, _, port = address.rpartition(":")
+    other_host, _, other_port = other.rpartition(":")
+    if port != other_port:
+        return False
+    if host == other_host:
+        return True
+    if is_loopback(host) or is_loopback(other_host) or _WILDCARD_HOST in (host, other_host):
+        return True  # A node may refer to itself in this way.
+    if bool(_IP_ADDRESS.match(host)) != bool(_IP_ADDRESS.match(other_host)):
+        return True  # The name may resolve to the IP address.
+    return host.startswith(f"{other_host}.") or other_host.startswith(f"{host}.")
 
 
 @check
 def unique_node_id(node: Node) -> Problems:
-    """Yield the problems of an ID that keep the node out of its cluster."""
-    both = [node.settings[key] for key in ("broker.id", "node.id") if key in node.settings]
-    texts = [
-        text.strip() for value in both if (text := value.or_else("")) and not placeholder(text)
-    ]
-    if len(texts) == 2 and texts[0] != texts[1] and not is_preview(node):
-        yield Problem("ids-differ", all_origins(both), broker_id=texts[0], node_id=texts[1])
+    """Yield the problems of an ID that keep the node out of its cluster.
+
+    Raises:
+        Undecided: The number of processes that run with this ID is unknown.
+    """
+    conflict = _conflicting_ids(node)
+    if conflict is not None:
+        yield conflict
         return  # It is not clear which ID is meant.
-    own = node_id(node)
-    if own.is_known:
-        yield from _reserved_id(node, own)
-        yield from _shared_id(node, own)
-    elif own.is_unknown and any(_may_clash(node, other) for other in node.cluster.nodes):
-        yield own
+    own_id = node_id(node)
+    if own_id.is_known:
+        yield from _reserved_id(node, own_id)
+        yield from _shared_id(node, own_id)
+    elif own_id.is_unknown and any(_may_clash(node, other) for other in node.cluster.nodes):
+        yield own_id
 
 
-def _reserved_id(node: Node, own: Value[str]) -> Problems:
-    if node.software == "kafka" and not is_kraft(node).or_else(True):
-        highest = effective(node, "reserved.broker.max.id").or_else(1 << 31)
-        if (
-            effective(node, "broker.id.generation.enable").or_else(False)
-            and int(own.data) > highest
-        ):
-            yield Problem("id-reserved", own.origins, id=own.data, highest=highest)
+def _conflicting_ids(node: Node) -> Problem | None:
+    broker_text = setting_text(node, "broker.id")
+    node_text = setting_text(node, "node.id")
+    for text in (broker_text, node_text):
+        if not text or placeholder(text):
+            return None
+    if broker_text.strip() == node_text.strip() or is_preview(node):
+        return None
+    origins = all_origins((node.settings["broker.id"], node.settings["node.id"]))
+    return Problem("ids-differ", origins, broker_id=broker_text.strip(), node_id=node_text.strip())
 
 
-def _shared_id(node: Node, own: Value[str]) -> Problems:
-    by_id = _nodes_by_id(node.cluster)
-    for other in chain(by_id.get(own.data, ()), by_id.get(None, ())):
-        if _may_clash(node, other):
-            # A default of the image has no line, so point at the setting that requires an ID.
-            origins = is_kraft(node).origins if own.is_default else own.origins
-            theirs = node_id(other)
-            yield (
-                Problem("id-shared", origins, id=own.data, other=other)
-                if theirs.is_known
-                else theirs
-            )
-            break
-    if (replicas := copies(node).need()) > 1:
-        yield Problem("replicas-share-id", own.origins, id=own.data, count=replicas)
+def _reserved_id(node: Node, own_id: Value[str]) -> Problems:
+    if node.software != "kafka" or not is_kraft(node).is_false:
+        return
+    highest = effective(node, "reserved.broker.max.id").or_else(_ID_LIMIT)
+    generates_ids = effective(node, "broker.id.generation.enable").or_else(False)
+    if generates_ids and int(own_id.data) > highest:
+        yield Problem("id-reserved", own_id.origins, id=own_id.data, highest=highest)
+
+
+def _shared_id(node: Node, own_id: Value[str]) -> Problems:
+    origins = own_id.origins
+    if own_id.is_default:
+        # A default of the image has no line, so point at the setting that requires an ID.
+        origins = is_kraft(node).origins
+
+    nodes_by_id = _nodes_by_id(node.cluster)
+    with_same_id = nodes_by_id.get(own_id.data, [])
+    with_unknown_id = nodes_by_id.get(None, [])
+    for other in chain(with_same_id, with_unknown_id):
+        if not _may_clash(node, other):
+            continue
+        other_id = node_id(other)
+        if other_id.is_known:
+            yield Problem("id-shared", origins, id=own_id.data, other=other)
+        else:
+            yield other_id
+        break
+
+    replicas = copies(node).need()
+    if replicas > 1:
+        yield Problem("replicas-share-id", own_id.origins, id=own_id.data, count=replicas)
 
 
 @once
@@ -350,44 +496,64 @@ def _nodes_by_id(cluster: Cluster) -> dict[str | None, list[Node]]:
 
 
 def _may_clash(node: Node, other: Node) -> bool:
-    """Whether both are Kafka or ZooKeeper nodes that can run at the same time."""
-    is_another = node is not other and node.software == other.software
-    return is_another and may_run_together(node, other)
+    """Return whether two different nodes of the same software can run at the same time."""
+    if node is other or node.software != other.software:
+        return False
+    return may_run_together(node, other)
 
 
 @check
 def consistent_cluster_id(cluster: Cluster) -> Problems:
-    """Yield the problems of cluster IDs that prevent the nodes from forming one cluster."""
+    """Yield the problems of cluster IDs that prevent the nodes from forming one cluster.
+
+    Raises:
+        Undecided: An ID is unknown, or its validity depends on an unknown Kafka version.
+    """
     ids = _cluster_ids(cluster)
-    if generated := _generated_id(cluster, ids):
+    generated = _generated_id(cluster, ids)
+    if generated is not None:
         if len(cluster.nodes) > 1:
             yield Problem("id-missing", generated.origins)
         return
-    if len(texts := {value.data.strip() for value in ids}) > 1:
-        yield Problem("ids-differ", all_origins(ids), count=len(texts))
-    if invalid := [value for value in ids if not _UUID.match(value.data.strip())]:
-        accepts_any = all_of(versions.at_least(node.version, "3.7") for node in cluster.nodes)
-        if not accepts_any.at(all_origins(invalid)).need():
-            yield Problem(
-                "id-invalid", all_origins(invalid), id=invalid[0], accepts_any=accepts_any
-            )
+
+    distinct = {value.data.strip() for value in ids}
+    if len(distinct) > 1:
+        yield Problem("ids-differ", all_origins(ids), count=len(distinct))
+
+    invalid = [value for value in ids if not _UUID.match(value.data.strip())]
+    if not invalid:
+        return
+    origins = all_origins(invalid)
+    accepts_any = all_of(versions.at_least(node.version, "3.7") for node in cluster.nodes)
+    if not accepts_any.at(origins).need():
+        yield Problem("id-invalid", origins, id=invalid[0], accepts_any=accepts_any)
 
 
 @check
 def own_cluster_id(cluster: Cluster) -> Problems:
-    """Yield a problem if the cluster has the ID of a published example."""
+    """Yield a problem if the cluster has the ID of a published example.
+
+    Raises:
+        Undecided: The cluster ID of a node is unknown.
+    """
     ids = _cluster_ids(cluster)
-    if not _generated_id(cluster, ids):
-        texts = {value.data.strip() for value in ids}
-        if len(texts) == 1 and texts.issubset(_SAMPLES):
-            yield Problem("example-id", all_origins(ids), id=ids[0])
+    if _generated_id(cluster, ids) is not None:
+        return
+    distinct = {value.data.strip() for value in ids}
+    if len(distinct) == 1 and distinct.issubset(_EXAMPLE_CLUSTER_IDS):
+        yield Problem("example-id", all_origins(ids), id=ids[0])
 
 
 def _cluster_ids(cluster: Cluster) -> list[Value[str]]:
-    kraft = {node.name for node in cluster.nodes if is_kraft(node).or_else(False)}
-    written = cluster.metadata
-    own = [value for key, value in written.items() if key.removeprefix("cluster.id@") in kraft]
-    return [value for value in own or [written.get("cluster.id", absent())] if not value.is_absent]
+    """Return the cluster ID of each KRaft node that has one, or else the ID of the cluster."""
+    kraft_names = {node.name for node in cluster.nodes if is_kraft(node).is_true}
+    ids = []
+    for key, value in cluster.metadata.items():
+        if key.removeprefix("cluster.id@") in kraft_names:
+            ids.append(value)
+    if not ids:
+        ids.append(cluster.metadata.get("cluster.id", absent()))
+    return [value for value in ids if not value.is_absent]
 
 
 def _generated_id(cluster: Cluster, ids: list[Value[str]]) -> Value[str] | None:
@@ -403,65 +569,94 @@ def _generated_id(cluster: Cluster, ids: list[Value[str]]) -> Value[str] | None:
 
 @check
 def minimum_size(quorum: Quorum) -> Problems:
-    """Yield a problem if the quorum has fewer than three voters."""
-    if quorum.size.need() < 3:
-        code = "zookeeper" if quorum.kind == "zookeeper" else "controllers"
-        yield Problem(code, quorum.size.origins, count=quorum.size)
+    """Yield a problem if the quorum has fewer than three voters.
+
+    Raises:
+        Undecided: The number of voters is unknown.
+    """
+    if quorum.size.need() >= _MIN_VOTERS:
+        return
+    code = "zookeeper" if quorum.kind == "zookeeper" else "controllers"
+    yield Problem(code, quorum.size.origins, count=quorum.size)
 
 
 @check
 def failure_domains(quorum: Quorum) -> Problems:
     """Yield the single failures that leave no majority of the voters."""
     yield from _undeployed_voters(quorum)
+
     by_host = votes_by_host(quorum)
-    if not by_host.is_known:
+    if by_host.is_known:
+        machine_problems = list(_critical_domain("machine", by_host))
+        if machine_problems:
+            yield from machine_problems
+            return  # The zone of this machine would be a consequence.
+    else:
         yield by_host
-    elif machines := [*_critical_domain("machine", by_host)]:
-        yield from machines
-        return  # The zone of this machine would be a consequence.
+
     survives = survives_zone_loss(quorum)
-    if survives.or_else(True) or zone_count(quorum.cluster).or_else(0) == 1:
+    if not survives.is_false:
+        return
+    if zone_count(quorum.cluster).or_else(0) == 1:
         return  # Another rule reports a cluster in one zone.
-    if (by_zone := votes_by_zone(quorum)).is_known:
+    by_zone = votes_by_zone(quorum)
+    if by_zone.is_known:
         yield from _critical_domain("zone", by_zone)
     else:
         yield Problem("too-few-zones", survives.origins, survives=survives)
 
 
-def _critical_domain(code: str, votes: Value[dict[str, int]]) -> Problems:
-    name, most = max(votes.data.items(), key=lambda item: item[1], default=("", 0))
-    if not failure.quorum_continues(sum(votes.data.values()), most):
-        yield Problem(code, votes.origins, domain=name, count=most)
+def _critical_domain(code: str, votes_by_domain: Value[dict[str, int]]) -> Problems:
+    """Yield a problem if the quorum depends on the machine or zone that has the most voters."""
+    votes = Counter(votes_by_domain.data)
+    largest = max(votes, key=lambda domain: votes[domain], default="")
+    if not failure.quorum_continues(votes.total(), lost=votes[largest]):
+        yield Problem(code, votes_by_domain.origins, domain=largest, count=votes[largest])
 
 
 def _undeployed_voters(quorum: Quorum) -> Problems:
-    members = [node.container for node in quorum.cluster.nodes if node.container]
-    names = {
-        name.lower() for member in members for name in (*member.names, *(member.resolves or ()))
-    }
-    missing = [voter for voter in quorum.voters if voter.host.lower() not in names]
-    has_pods = any(node.pod for node in quorum.cluster.nodes)
-    knows_names = has_pods or (members and all(member.resolves is not None for member in members))
-    form = _OF_POD if has_pods else _OF_SERVICE
-    are_internal = knows_names and all(form.fullmatch(voter.host) for voter in missing)
-    deployed = len(quorum.voters) - len(missing)
-    if missing and are_internal and deployed == failure.majority(quorum.size.or_else(0)):
-        yield Problem(
-            "voters-not-deployed",
-            (voter.origin for voter in missing),
-            hosts=[voter.host for voter in missing],
-        )
+    """Yield a problem if so many voters do not exist that only a bare majority is left."""
+    nodes = quorum.cluster.nodes
+    containers = [node.container for node in nodes if node.container]
+    if any(node.pod for node in nodes):
+        internal_host = _POD_HOST
+    elif containers and all(container.resolves is not None for container in containers):
+        internal_host = _SERVICE_HOST
+    else:
+        return
+
+    deployed_hosts: set[str] = set()
+    for container in containers:
+        deployed_hosts.update(map(str.lower, container.names))
+        deployed_hosts.update(map(str.lower, container.resolves or ()))
+
+    missing_hosts = []
+    origins = []
+    for voter in quorum.voters:
+        if voter.host.lower() in deployed_hosts:
+            continue
+        if not internal_host.fullmatch(voter.host):
+            return
+        missing_hosts.append(voter.host)
+        origins.append(voter.origin)
+
+    deployed = len(quorum.voters) - len(missing_hosts)
+    if missing_hosts and deployed == failure.majority(quorum.size.or_else(0)):
+        yield Problem("voters-not-deployed", origins, hosts=missing_hosts)
 
 
 def is_preview(node: Node) -> bool:
     """Return whether the node is older than 3.1, when KRaft was a preview with other checks."""
-    return versions.at_least(node.version, "3.1").or_else(True) is False
+    return versions.at_least(node.version, "3.1").is_false
 
 
 @subject("quorum")
 def the_quorum(cluster: Cluster) -> Iterable[Quorum]:
     """Return the controller quorum or the ZooKeeper ensemble; none if neither is known."""
-    return filter(None, [quorum(cluster)])
+    cluster_quorum = quorum(cluster)
+    if cluster_quorum is None:
+        return ()
+    return (cluster_quorum,)
 
 
 @fact
@@ -482,12 +677,22 @@ def unused_id(node: Node) -> Value[int]:
 
     Absent for controllers as well, whose IDs the list of voters decides.
     """
-    if node.software != "kafka" or is_controller(node).or_else(True):
+    if node.software != "kafka" or not is_controller(node).is_false:
         return absent(node.anchor)
-    nodes = [other for other in node.cluster.nodes if other.software == "kafka"]
-    texts = [str(node_id(other).need()) for other in nodes]
-    late = [other for n, other in enumerate(nodes) if texts[n] in texts[:n]]
-    if node not in late:
-        return absent(node.anchor)
-    free = (number for number in count(1) if str(number) not in texts)
-    return known(next(islice(free, late.index(node), None)), node.anchor)
+
+    used_ids = set()
+    duplicates = []
+    for other in kafka_nodes(node.cluster):
+        other_id = node_id(other).need()
+        if other_id in used_ids:
+            duplicates.append(other)
+        used_ids.add(other_id)
+
+    free_id = 0
+    for duplicate in duplicates:
+        free_id += 1
+        while str(free_id) in used_ids:
+            free_id += 1
+        if duplicate is node:
+            return known(free_id, node.anchor)
+    return absent(node.anchor)
