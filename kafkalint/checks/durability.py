@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
+from dataclasses import dataclass
+from itertools import product
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import is_loopback
@@ -11,9 +12,14 @@ from kafkalint.model import Cluster, Topic, platform_of
 from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.availability.failure_outcomes import is_writable
 from kafkalint.model.facts.durability import CONTROLLER_KEYS, AuxiliaryTopic
-from kafkalint.model.facts.nodes import broker_count, brokers, controllers, is_broker
-from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.nodes import (
+    broker_count,
+    brokers,
+    dedicated_controllers,
+)
+from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.model.facts.topics import (
+    USE_BROKER_DEFAULT,
     brokers_at_least,
     is_used,
     min_isr,
@@ -23,26 +29,38 @@ from kafkalint.model.facts.topics import (
     topics,
 )
 
-DURABLE = 3
-"""Replicas with which one broker may be down and another one fail, without loss."""
-_MIN_ISR = "min.insync.replicas"
+DURABLE_REPLICAS = 3
+"""The replication factor that loses no data if a broker fails while another one is down."""
+_DURABLE_MIN_ISR = 2
+"""The lowest min.insync.replicas that puts every acknowledged record on more than one disk."""
+_MIN_ISR_KEY = "min.insync.replicas"
 """The broker setting that topics inherit unless they override it."""
-_MAX_LISTED = 3
+_MAX_LISTED_TOPICS = 3
 
 
 @check
 def blocked_writes(topic: Topic) -> Problems:
-    """Yield a problem if min.insync.replicas requires every replica, or more."""
-    least, replicas = min_isr(topic), replication_factor(topic)
-    if least.need() >= replicas.need():
-        code = "no-spare-replica" if is_writable(topic).or_else(True) else "writes-rejected"
-        origins = all_origins(sorted((least, replicas), key=lambda value: value.is_default))
-        yield Problem(code, origins, min_isr=least, replicas=replicas)
+    """Yield a problem if min.insync.replicas requires every replica, or more.
+
+    Raises:
+        Undecided: min.insync.replicas or the replication factor is unknown.
+    """
+    required = min_isr(topic)
+    replicas = replication_factor(topic)
+    if required.need() < replicas.need():
+        return
+    code = "writes-rejected" if is_writable(topic).is_false else "no-spare-replica"
+    explicit_first = sorted((required, replicas), key=lambda value: value.is_default)
+    yield Problem(code, all_origins(explicit_first), min_isr=required, replicas=replicas)
 
 
 @check
 def excess_replicas(topic: Topic) -> Problems:
-    """Yield a problem if the topic needs more replicas than there are brokers."""
+    """Yield a problem if the topic needs more replicas than there are brokers.
+
+    Raises:
+        Undecided: The replication factor or the number of brokers is unknown.
+    """
     replicas = replication_factor(topic)
     count = broker_count(topic.cluster)
     if replicas.need() > count.need():
@@ -52,30 +70,45 @@ def excess_replicas(topic: Topic) -> Problems:
 
 @check
 def internal_topic(topic: Topic) -> Problems:
-    """Yield a low replication factor, or else a low min ISR, which can only be raised after it."""
+    """Yield a low replication factor, or else a low min ISR, which can only be raised after it.
+
+    Raises:
+        Undecided: The min ISR of the topic is unknown.
+    """
     replicas = replication_factor(topic)
     if not replicas.is_known:
         yield replicas
-    if replicas.is_known and replicas.data <= topic.cluster.configured.required_min_isr:
+    elif replicas.data <= topic.cluster.configured.required_min_isr:
         yield Problem("replicas-low", replicas.origins, replicas=replicas)
-    elif has_low_own_min_isr(topic).need():
+        return
+    if has_low_own_min_isr(topic).need():
         yield Problem("min-isr-low", min_isr(topic).origins, min_isr=min_isr(topic))
 
 
 @check
 def auxiliary_replicas(topic: AuxiliaryTopic) -> Problems:
-    """Yield a problem if an application's topic has too few replicas; -1 is the broker default."""
-    if -1 != topic.replicas.need() < topic.needed:
-        code = "mirrored-replicas-low" if topic.is_mirrored else "replicas-low"
-        code = code if takes_all_writes(topic).or_else(True) else "writes-rejected"
-        yield Problem(code, topic.replicas.origins, replicas=topic.replicas)
+    """Yield a problem if an application asks for too few replicas of its topic.
+
+    Raises:
+        Undecided: The replication factor is unknown.
+    """
+    replicas = topic.replicas.need()
+    if replicas == USE_BROKER_DEFAULT or replicas >= topic.needed:
+        return
+    if takes_all_writes(topic).is_false:
+        code = "writes-rejected"
+    elif topic.is_mirrored:
+        code = "mirrored-replicas-low"
+    else:
+        code = "replicas-low"
+    yield Problem(code, topic.replicas.origins, replicas=topic.replicas)
 
 
 @fact
 def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
     """Return whether the brokers' min.insync.replicas lets the application write to it at all."""
     replicas = auxiliary_topic.replicas
-    if replicas.or_else(-1) == -1:
+    if not replicas.is_known or replicas.data == USE_BROKER_DEFAULT:
         return known(True, *replicas.origins)
     topic = Topic(auxiliary_topic.name, auxiliary_topic.anchor, replicas=replicas)
     return is_writable(topic.attach(auxiliary_topic.cluster))
@@ -84,24 +117,27 @@ def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 @fact
 def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
     """Return the keys that controllers use and that a broker sets to a different value."""
-    mismatches: dict[str, tuple[Value[Any], ...]] = {}
-    dedicated = [node for node in controllers(cluster) if is_broker(node).or_else(True) is False]
-    for controller in dedicated:
+    keys: list[str] = []
+    values: list[Value[object]] = []
+    for controller, broker in product(dedicated_controllers(cluster), brokers(cluster)):
+        for key in CONTROLLER_KEYS:
+            if not is_set(broker, key) or key in keys:
+                continue
+            on_broker = effective(broker, key)
+            on_controller = effective(controller, key)
+            for value in (on_broker, on_controller):
+                if value.is_unknown:
+                    return unknown(value.reason, *value.origins)
+            if on_broker.data != on_controller.data:
+                keys.append(key)
+                values += [on_broker, on_controller]
+
+    if cluster.running and not keys:
         for broker in brokers(cluster):
-            for key in CONTROLLER_KEYS:
-                if not is_set(broker, key) or key in mismatches:
-                    continue
-                mine, theirs = effective(broker, key), effective(controller, key)
-                if mine.is_unknown or theirs.is_unknown:
-                    unclear = mine if mine.is_unknown else theirs
-                    return unknown(unclear.reason, *unclear.origins)
-                if mine.data != theirs.data:
-                    mismatches[key] = (mine, theirs)
-    origins = all_origins(value for pair in mismatches.values() for value in pair)
-    unread = next((broker.partial for broker in brokers(cluster) if broker.partial), "")
-    if unread and cluster.running and not mismatches:
-        return unknown(unread, cluster.anchor)
-    return known(tuple(mismatches), *(origins or (cluster.anchor,)))
+            if broker.partial:
+                return unknown(broker.partial, cluster.anchor)
+    origins = all_origins(values) or (cluster.anchor,)
+    return known(tuple(keys), *origins)
 
 
 @fact
@@ -109,130 +145,172 @@ def topic_defaults(cluster: Cluster) -> Value[dict[str, str]]:
     """Return the topic defaults that all brokers share and that controllers also need."""
     defaults = {}
     for key in CONTROLLER_KEYS:
-        texts = {node.settings.get(key, absent()).or_else("") for node in brokers(cluster)}
-        if len(texts) == 1 and not key.endswith(".class.name"):
+        if key.endswith(".class.name"):
+            continue
+        texts = {setting_text(broker, key) for broker in brokers(cluster)}
+        if len(texts) == 1 and "" not in texts:
             defaults[key] = texts.pop()
-    return known({key: text for key, text in defaults.items() if text}, cluster.anchor)
+    return known(defaults, cluster.anchor)
 
 
 @fact
 def has_low_own_min_isr(topic: Topic) -> Value[bool]:
     """Return whether the min ISR of an internal topic is too low.
 
-    __consumer_offsets has the brokers'.
+    False for __consumer_offsets, which inherits the brokers' min.insync.replicas.
     """
     if topic.name == "__consumer_offsets":
         return known(False)
-    return min_isr(topic).map(lambda least: least < topic.cluster.configured.required_min_isr)
+    required = topic.cluster.configured.required_min_isr
+    return min_isr(topic).map(lambda actual: actual < required)
 
 
 @fact
 def uses_platform_leader_election(topic: Topic) -> bool:
     """Return whether the platform's default decides on unclean leader election."""
-    key, cluster = "unclean.leader.election.enable", topic.cluster
-    return bool(cluster.managed) and key not in topic.settings and _is_default(cluster, key)
+    key = "unclean.leader.election.enable"
+    if topic.cluster.managed is None or key in topic.settings:
+        return False
+    return _is_default_on_all_brokers(topic.cluster, key)
 
 
 @once_per_key
-def _is_default(cluster: Cluster, key: str) -> bool:
+def _is_default_on_all_brokers(cluster: Cluster, key: str) -> bool:
     return all(key in node.settings and node.settings[key].is_default for node in brokers(cluster))
 
 
 @fact
 def durable_replicas(topic: Topic) -> Value[int]:
     """Return a suggested replication factor of at least 3; absent if brokers may be too few."""
-    present = replication_factor(topic)
-    wanted = present.or_else(DURABLE)
-    # An operator refuses a cluster with fewer brokers than replicas.
-    least = wanted if platform_of(topic.cluster).generates_config else DURABLE
-    count = broker_count(topic.cluster).or_else(1 if _is_on_one_machine(topic.cluster) else least)
-    if count < DURABLE or present.is_unknown:
+    current = replication_factor(topic)
+    if current.is_unknown:
         return absent(topic.anchor)
-    return known(max(DURABLE, min(wanted, count)), topic.anchor)
+    requested = current.or_else(DURABLE_REPLICAS)
+    available = _assumed_broker_count(topic.cluster, requested)
+    if available < DURABLE_REPLICAS:
+        return absent(topic.anchor)
+    possible = min(requested, available)
+    return known(max(DURABLE_REPLICAS, possible), topic.anchor)
+
+
+def _assumed_broker_count(cluster: Cluster, requested_replicas: int) -> int:
+    count = broker_count(cluster)
+    if count.is_known:
+        return count.data
+    if _has_only_local_zookeeper(cluster):
+        return 1
+    if platform_of(cluster).generates_config:
+        return requested_replicas  # An operator rejects a cluster with fewer brokers.
+    return DURABLE_REPLICAS
 
 
 @once
-def _is_on_one_machine(cluster: Cluster) -> bool:
+def _has_only_local_zookeeper(cluster: Cluster) -> bool:
     """Return whether the only broker described here finds ZooKeeper on its own machine."""
-    servers = [node.settings.get("zookeeper.connect", absent()) for node in brokers(cluster)]
-    hosts = [
-        address.partition(":")[0]
-        for text in servers
-        for address in (text.or_else("") or "").split(",")
-    ]
-    return len(servers) == 1 and all(map(is_loopback, hosts))
+    nodes = brokers(cluster)
+    if len(nodes) != 1:
+        return False
+    for address in setting_text(nodes[0], "zookeeper.connect").split(","):
+        host, _, _ = address.partition(":")
+        if not is_loopback(host):
+            return False
+    return True
 
 
 @fact
 def possible_replicas(topic: Topic) -> int:
     """Return `durable_replicas`, or else the replication factor capped at the broker count."""
-    wanted = replication_factor(topic).or_else(DURABLE)
-    most = broker_count(topic.cluster).or_else(wanted)
-    durable: int = durable_replicas(topic).or_else(max(1, min(wanted, most)))
-    return durable
+    durable = durable_replicas(topic)
+    if durable.is_known:
+        return durable.data
+    requested = replication_factor(topic).or_else(DURABLE_REPLICAS)
+    available = broker_count(topic.cluster).or_else(requested)
+    return max(1, min(requested, available))
 
 
 @fact
 def possible_min_isr(topic: Topic) -> int:
     """Return a min.insync.replicas below `possible_replicas`, close to the current value."""
-    replicas: int = possible_replicas(topic)
-    present: int = min_isr(topic).or_else(1)
-    if 2 <= present < replicas:
-        return present
-    wanted = max(1, min(replicas - 1, (replicas + 1) // 2))
-    return present if wanted > present and _blocked_by(wanted, topic) else wanted
+    replicas = possible_replicas(topic)
+    current = min_isr(topic).or_else(1)
+    if _DURABLE_MIN_ISR <= current < replicas:
+        return current
+    half_rounded_up = (replicas + 1) // 2
+    suggested = max(1, min(replicas - 1, half_rounded_up))
+    if suggested > current and _blocked_topics(topic, suggested):
+        return current
+    return suggested
 
 
 @fact
 def durable_min_isr(topic: Topic) -> Value[int]:
     """Return a suggested min.insync.replicas of at least 2; absent without `durable_replicas`."""
-    replicas, present = durable_replicas(topic), min_isr(topic).or_else(1)
-    return replicas.map(lambda most: max(2, min(present, most - 1)))
+    replicas = durable_replicas(topic)
+    if not replicas.is_known:
+        return replicas
+    current = min_isr(topic).or_else(1)
+    with_spare_replica = min(current, replicas.data - 1)
+    return replicas.with_data(max(_DURABLE_MIN_ISR, with_spare_replica))
 
 
 @fact
 def replication_keys(topic: Topic) -> str:
     """Return the replication factor keys to raise before applying `durable_min_isr`."""
-    blocked = _blocked_by(durable_min_isr(topic).or_else(0), topic)
-    return ", ".join(dict.fromkeys(["replication.factor", *(key for key, _ in blocked)]))
+    keys = ["replication.factor"]
+    for replication in _blocked_topics(topic, durable_min_isr(topic).or_else(0)):
+        if replication.key not in keys:
+            keys.append(replication.key)
+    return ", ".join(keys)
 
 
 @fact
 def topics_to_copy_first(topic: Topic) -> tuple[str, ...]:
     """Return up to three other topics that have too few replicas for `durable_min_isr`."""
-    groups = [others for _, others in _blocked_by(durable_min_isr(topic).or_else(0), topic)]
-    return tuple(other.name for others in groups for other in others[:_MAX_LISTED])[:_MAX_LISTED]
+    blocked = _blocked_topics(topic, durable_min_isr(topic).or_else(0))
+    listed: list[Topic] = []
+    for group in blocked.values():
+        listed += group[:_MAX_LISTED_TOPICS]
+    return tuple(other.name for other in listed[:_MAX_LISTED_TOPICS])
 
 
-def _blocked_by(least: int, topic: Topic) -> list[tuple[str, list[Topic]]]:
-    """Return the other topics that would reject writes with this topic's new min.insync.replicas.
+@dataclass(frozen=True)
+class _Replication:
+    """A replication factor, and the broker setting for it."""
 
-    They take it from the same place, and have fewer replicas, or none to spare. Each group of them
-    comes with the key of its replication factor, and may have `topic` among others.
+    factor: int
+    key: str
+
+
+def _blocked_topics(topic: Topic, new_min_isr: int) -> dict[_Replication, list[Topic]]:
+    """Return the topics that have no spare replica once `topic` gets a new min.insync.replicas.
+
+    They inherit the same broker setting. A group may contain `topic`, but not only `topic`.
     """
-    if not _shares_min_isr(topic):
-        return []
-    is_capped = brokers_at_least(topic.cluster, "3.7").or_else(False)
-    return [
-        (key, others)
-        for (replicas, key), others in _sharing_by_replicas(topic.cluster).items()
-        if replicas <= least and not (replicas == 1 and is_capped) and others != [topic]
-    ]
+    if not _inherits_min_isr(topic):
+        return {}
+    is_min_isr_capped = brokers_at_least(topic.cluster, "3.7").is_true
+    blocked = {}
+    for replication, group in _topics_inheriting_min_isr(topic.cluster).items():
+        if replication.factor == 1 and is_min_isr_capped:
+            continue
+        if replication.factor <= new_min_isr and group != [topic]:
+            blocked[replication] = group
+    return blocked
 
 
-def _shares_min_isr(topic: Topic) -> bool:
-    return min_isr_key(topic) == _MIN_ISR and _MIN_ISR not in topic.settings
+def _inherits_min_isr(topic: Topic) -> bool:
+    return min_isr_key(topic) == _MIN_ISR_KEY and _MIN_ISR_KEY not in topic.settings
 
 
 @once
-def _sharing_by_replicas(cluster: Cluster) -> dict[tuple[int, str], list[Topic]]:
+def _topics_inheriting_min_isr(cluster: Cluster) -> dict[_Replication, list[Topic]]:
     """Group the topics that inherit min.insync.replicas by replication factor and its key.
 
     Cached so that per-topic facts do not iterate over thousands of topics.
     """
-    groups: dict[tuple[int, str], list[Topic]] = {}
+    groups: dict[_Replication, list[Topic]] = {}
     for topic in topics(cluster):
-        if _shares_min_isr(topic):
-            kind = (replication_factor(topic).or_else(DURABLE), replication_key(topic))
-            groups.setdefault(kind, []).append(topic)
+        if _inherits_min_isr(topic):
+            factor = replication_factor(topic).or_else(DURABLE_REPLICAS)
+            groups.setdefault(_Replication(factor, replication_key(topic)), []).append(topic)
     return groups

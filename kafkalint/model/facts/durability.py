@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from kafkalint.core.sentences import defaults_to
-from kafkalint.core.values import Provenance, Value, absent, all_of, known, unknown
+from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model import Cluster, Part, RelatedService, Topic
+from kafkalint.model import Cluster, Node, Part, RelatedService, Topic
 from kafkalint.model.addresses import find_addresses
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.availability.failure_outcomes import (
@@ -16,7 +16,11 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     unseen_topics,
 )
 from kafkalint.model.facts.listeners.client_connections import is_address_of
-from kafkalint.model.facts.nodes import broker_count, brokers, controllers, is_broker
+from kafkalint.model.facts.nodes import (
+    broker_count,
+    brokers,
+    dedicated_controllers,
+)
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.topics import common_broker_value, used_topics
 
@@ -59,16 +63,24 @@ ksqlDB, Confluent Server, tiered storage's metadata manager, Control Center, Mir
 Cruise Control."""
 
 
-_REPORTER_REPLICAS_KEY = "confluent.metrics.reporter.topic.replicas"
-_FEATURES = (
-    *("confluent.license.", "confluent.balancer.", "confluent.cluster.link."),
-    _REPORTER_REPLICAS_KEY,
+_MIRROR_REPLICAS_KEY = "replication.factor"
+_MIRROR_DEFAULT_REPLICAS = 2
+"""The default of MirrorSourceConfig."""
+
+_OPTIONAL_FEATURE_PREFIXES = (
+    "confluent.license.",
+    "confluent.balancer.",
+    "confluent.cluster.link.",
+    "confluent.metrics.reporter.topic.replicas",
 )
 """Parts of Confluent Server without which its brokers still serve clients."""
-_REFUSED_IF_EXCEEDING = (
-    *("config.storage.", "offset.storage.", "status.storage.", "ksql.internal."),
+_STRICT_REPLICATION_PREFIXES = (
+    "config.storage.",
+    "offset.storage.",
+    "status.storage.",
+    "ksql.internal.",
     "replication.factor",
-    *_FEATURES,
+    *_OPTIONAL_FEATURE_PREFIXES,
 )
 """Keys whose application fails with too few brokers; Schema Registry uses fewer replicas."""
 
@@ -87,102 +99,118 @@ class AuxiliaryTopic(Part):
 @subject("auxiliary-topic")
 def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
     """Yield one topic for each replication key that is set on brokers or related services."""
-    count = broker_count(cluster)
-    holders = [(node.name, node.settings, count) for node in brokers(cluster)]
-    holders += [
-        (service.name, service.settings, _brokers_of(service, count))
-        for service in cluster.related_services
-    ]
-    mirrored = {topic.anchor: topic for topic in _mirrored(cluster)}
+    mirrored = {topic.anchor: topic for topic in _mirror_flows(cluster)}
     yield from mirrored.values()
-    for owner, settings, members in holders:
-        is_mirror = any("->" in key for key in settings)
-        for key, needed in AUXILIARY_KEYS.items():
-            needed = max(needed, 2 * is_mirror)
-            needed = min(needed, cluster.configured.required_min_isr + 1)
-            written = settings.get(key)
-            if written is not None and written.origins and written.origins[0] not in mirrored:
-                topic = AuxiliaryTopic(
-                    key,
-                    written.origins[0],
-                    key=key,
-                    owner=owner,
-                    needed=needed,
-                    replicas=_number(written),
-                    brokers=members,
-                )
-                yield topic.attach(cluster)
+
+    configured: list[AuxiliaryTopic] = []
+    for broker in brokers(cluster):
+        configured += _configured_topics(cluster, broker, broker_count(cluster))
+    for service in cluster.related_services:
+        configured += _configured_topics(cluster, service, _broker_count_for(service, cluster))
+    for topic in configured:
+        if topic.anchor not in mirrored:
+            yield topic
+
+
+def _configured_topics(
+    cluster: Cluster, owner: Node | RelatedService, available_brokers: Value[int]
+) -> Iterator[AuxiliaryTopic]:
+    is_mirror_maker = any("->" in key for key in owner.settings)
+    max_needed = cluster.configured.required_min_isr + 1
+    for key, recommended in AUXILIARY_KEYS.items():
+        setting = owner.settings.get(key)
+        if setting is None or not setting.origins:
+            continue
+        if is_mirror_maker:
+            recommended = max(recommended, _MIRROR_DEFAULT_REPLICAS)
+        topic = AuxiliaryTopic(
+            key,
+            setting.origins[0],
+            key=key,
+            owner=owner.name,
+            needed=min(recommended, max_needed),
+            replicas=_parse_int(setting),
+            brokers=available_brokers,
+        )
+        yield topic.attach(cluster)
 
 
 def mirrored_topics(cluster: Cluster) -> list[Topic]:
     """Return a stand-in for the topics that each flow of MirrorMaker 2 creates in the cluster."""
     return [
         Topic("mirrored topics", flow.anchor, replicas=flow.replicas).attach(cluster)
-        for flow in _mirrored(cluster)
+        for flow in _mirror_flows(cluster)
     ]
 
 
-def _mirrored(cluster: Cluster) -> Iterator[AuxiliaryTopic]:
-    """Yield the replication of each flow into the cluster.
-
-    The default is that of MirrorSourceConfig. DefaultConfigPropertyFilter does not copy
-    min.insync.replicas, so the brokers' value applies.
-    """
-    key = "replication.factor"
+def _mirror_flows(cluster: Cluster) -> Iterator[AuxiliaryTopic]:
+    """Yield the replication of each MirrorMaker 2 flow into the cluster."""
     for service in cluster.related_services:
-        settings, unset = service.settings, absent(service.anchor)
         for source, target in service.flows:
-            flow, servers = (
-                f"{source}->{target}",
-                settings.get(f"{target}.bootstrap.servers", unset),
-            )
-            if settings.get(f"{flow}.topics", unset).data == "" or not _reaches(servers, cluster):
-                continue
-            written = settings.get(f"{flow}.{key}", settings.get(key, unset))
-            if written.is_absent and service.partial:
-                written = unknown(service.partial, *written.origins)
-            elif written.is_absent:
-                reason = defaults_to("MirrorMaker", f"{key}=2")
-                written = Value("2", written.origins, Provenance.KAFKA, reason)
-            least = common_broker_value(cluster, "min.insync.replicas").or_else(1)
-            yield AuxiliaryTopic(
-                key,
-                written.origins[0],
-                key=key,
-                owner=service.name,
-                needed=max(least, cluster.configured.required_min_isr) + 1,
-                replicas=_number(written),
-                brokers=broker_count(cluster),
-                is_mirrored=True,
-            ).attach(cluster)
+            flow = f"{source}->{target}"
+            copies_nothing = service.settings.get(f"{flow}.topics", absent()).data == ""
+            servers = service.settings.get(f"{target}.bootstrap.servers", absent())
+            if not copies_nothing and _reaches(servers, cluster):
+                yield _flow_topic(cluster, service, flow)
+
+
+def _flow_topic(cluster: Cluster, service: RelatedService, flow: str) -> AuxiliaryTopic:
+    replicas = _flow_replicas(service, flow)
+    # DefaultConfigPropertyFilter does not copy min.insync.replicas, so the brokers' value applies.
+    min_isr = common_broker_value(cluster, "min.insync.replicas").or_else(1)
+    topic = AuxiliaryTopic(
+        _MIRROR_REPLICAS_KEY,
+        replicas.origins[0],
+        key=_MIRROR_REPLICAS_KEY,
+        owner=service.name,
+        needed=max(min_isr, cluster.configured.required_min_isr) + 1,
+        replicas=_parse_int(replicas),
+        brokers=broker_count(cluster),
+        is_mirrored=True,
+    )
+    return topic.attach(cluster)
+
+
+def _flow_replicas(service: RelatedService, flow: str) -> Value[str]:
+    for_all_flows = service.settings.get(_MIRROR_REPLICAS_KEY, absent(service.anchor))
+    setting = service.settings.get(f"{flow}.{_MIRROR_REPLICAS_KEY}", for_all_flows)
+    if not setting.is_absent:
+        return setting
+    if service.partial:
+        return unknown(service.partial, *setting.origins)
+    default = str(_MIRROR_DEFAULT_REPLICAS)
+    reason = defaults_to("MirrorMaker", f"{_MIRROR_REPLICAS_KEY}={default}")
+    return Value(default, setting.origins, Provenance.KAFKA, reason)
 
 
 def _reaches(servers: Value[str], cluster: Cluster) -> bool:
-    return any(
-        address.host.partition(".")[0] == f"{cluster.name}-kafka-bootstrap"
-        or is_address_of(address, node)
-        for address in find_addresses(servers.or_else(""))
-        for node in brokers(cluster)
-    )
+    """Return whether a bootstrap address belongs to a broker or to Strimzi's Service for them."""
+    strimzi_service = f"{cluster.name}-kafka-bootstrap"
+    for address in find_addresses(servers.or_else("")):
+        service_name, _, _ = address.host.partition(".")
+        for broker in brokers(cluster):
+            if service_name == strimzi_service or is_address_of(address, broker):
+                return True
+    return False
 
 
-def _brokers_of(related_service: RelatedService, count: Value[int]) -> Value[int]:
+def _broker_count_for(service: RelatedService, cluster: Cluster) -> Value[int]:
     """Return the broker count; unknown if the service may bootstrap from another cluster."""
-    first = related_service.settings.get("bootstrap.servers")
-    addresses = find_addresses(first.or_else("") or "") if first else []
-    nodes = related_service.cluster.nodes
-    if first is None or any(
-        is_address_of(address, node) for address in addresses for node in nodes
-    ):
-        return count
-    return unknown("the service's bootstrap address may belong to another cluster", *first.origins)
+    servers = service.settings.get("bootstrap.servers")
+    if servers is None:
+        return broker_count(cluster)
+    for address in find_addresses(servers.or_else("")):
+        if any(is_address_of(address, node) for node in service.cluster.nodes):
+            return broker_count(cluster)
+    reason = "the service's bootstrap address may belong to another cluster"
+    return unknown(reason, *servers.origins)
 
 
 @fact
 def has_enough_brokers(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
     """Return whether there are enough brokers for the application to create the topic."""
     count = auxiliary_topic.brokers
-    if not auxiliary_topic.key.startswith(_REFUSED_IF_EXCEEDING) or count.or_else(1) == 0:
+    if not auxiliary_topic.key.startswith(_STRICT_REPLICATION_PREFIXES) or count.or_else(1) == 0:
         return known(True, auxiliary_topic.anchor)
     if not count.is_known:
         return unknown(count.reason, *count.origins)
@@ -192,27 +220,28 @@ def has_enough_brokers(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 @fact
 def is_of_broker_feature(auxiliary_topic: AuxiliaryTopic) -> bool:
     """Return whether only a part of Confluent Server needs it, and clients do not notice."""
-    return auxiliary_topic.key.startswith(_FEATURES)
+    return auxiliary_topic.key.startswith(_OPTIONAL_FEATURE_PREFIXES)
 
 
-def _number(value: Value[str]) -> Value[int]:
+def _parse_int(value: Value[str]) -> Value[int]:
     return kafka_settings.parse("num.partitions", value, "broker")  # any plain int key
 
 
 @fact
 def two_zones_suffice(cluster: Cluster) -> bool:
     """Return whether losing either zone provably leaves a quorum and two replicas per topic."""
-    parts = [stays_replicated_after_zone_loss(topic) for topic in used_topics(cluster)]
-    parts += unseen_topics(cluster)
-    if cluster.managed is None:
-        votes = quorum(cluster)
-        parts.append(known(False) if votes is None else survives_zone_loss(votes))
-    return bool(all_of(parts).or_else(False))
+    if unseen_topics(cluster):
+        return False
+    for topic in used_topics(cluster):
+        if not stays_replicated_after_zone_loss(topic).is_true:
+            return False
+    if cluster.managed is not None:
+        return True  # The platform runs the quorum.
+    cluster_quorum = quorum(cluster)
+    return cluster_quorum is not None and survives_zone_loss(cluster_quorum).is_true
 
 
 @fact
 def has_dedicated_controllers(cluster: Cluster) -> bool:
     """Return whether both brokers and controllers without the broker role are described."""
-    return bool(brokers(cluster)) and any(
-        is_broker(node).or_else(True) is False for node in controllers(cluster)
-    )
+    return bool(brokers(cluster) and dedicated_controllers(cluster))

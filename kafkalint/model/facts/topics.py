@@ -7,12 +7,12 @@ ShareCoordinatorConfig).
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, NamedTuple, TypeVar
 
 from kafkalint.core.missing_inputs import because
-from kafkalint.core.phrases import as_reason, phrase
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
-from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
+from kafkalint.core.values import Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Topic
@@ -21,34 +21,47 @@ from kafkalint.model.facts.nodes import (
     broker_count,
     brokers,
     controllers,
-    is_broker,
+    dedicated_controllers,
     serving_brokers,
 )
 from kafkalint.model.facts.settings import effective, is_set
 from kafkalint.model.kinds import TopicKind
 
+USE_BROKER_DEFAULT = -1
+"""The replication factor or partition count with which a topic asks for the cluster's default."""
+
+
+class InternalTopicKeys(NamedTuple):
+    """The broker settings with which Kafka creates an internal topic."""
+
+    replication_factor: str
+    min_isr: str
+
+
 INTERNAL = {
-    "__consumer_offsets": ("offsets.topic.replication.factor", "min.insync.replicas"),
-    "__transaction_state": (
-        "transaction.state.log.replication.factor",
-        "transaction.state.log.min.isr",
+    "__consumer_offsets": InternalTopicKeys(
+        "offsets.topic.replication.factor", "min.insync.replicas"
     ),
-    "__share_group_state": (
-        "share.coordinator.state.topic.replication.factor",
-        "share.coordinator.state.topic.min.isr",
+    "__transaction_state": InternalTopicKeys(
+        "transaction.state.log.replication.factor", "transaction.state.log.min.isr"
+    ),
+    "__share_group_state": InternalTopicKeys(
+        "share.coordinator.state.topic.replication.factor", "share.coordinator.state.topic.min.isr"
     ),
 }
-_MIN_ISR = "min.insync.replicas"
-_COUNTS = ("replication.factor", "min.isr", "insync.replicas")  # none of them is below 1
+_REPLICA_COUNT_SUFFIXES = ("replication.factor", "min.isr", "insync.replicas")
+_MIN_ISR_KEY = "min.insync.replicas"
 _CREATION_KEYS = ("default.replication.factor", "num.partitions")
-_DISKLESS = ("diskless.enable", "inkless.enable")  # of Aiven's Kafka, after KIP-1150
-_UNCLEAN = "unclean.leader.election.enable"
+_DISKLESS_KEYS = ("diskless.enable", "inkless.enable")  # of Aiven's Kafka, after KIP-1150
+_UNCLEAN_ELECTION_KEY = "unclean.leader.election.enable"
 _TRANSACTION_KEYS = ("transactional.id", "transaction.timeout.ms", "exactly.once.source.support")
 _SHARE_GROUP_SWITCHES = {
     "group.share.enable": "true",
     "group.coordinator.rebalance.protocols": "share",
 }
 DEFAULT_TOPIC = "topics using broker defaults"
+
+T = TypeVar("T")
 
 
 @subject("topic")
@@ -60,14 +73,12 @@ def topics(cluster: Cluster) -> tuple[Topic, ...]:
     """
     if not brokers(cluster):
         return cluster.declared_topics
-    expected = [_implicit_topic(cluster, DEFAULT_TOPIC, "default")]
+    implicit = [_implicit_topic(cluster, DEFAULT_TOPIC, "default")]
     existing = {topic.name for topic in cluster.declared_topics if topic.kind == "internal"}
-    expected += [
-        _implicit_topic(cluster, name, "internal")
-        for name in INTERNAL
-        if name not in existing and _exists(cluster, name)
-    ]
-    return (*cluster.declared_topics, *expected)
+    for name in INTERNAL:
+        if name not in existing and _supports_internal_topic(cluster, name):
+            implicit.append(_implicit_topic(cluster, name, "internal"))
+    return (*cluster.declared_topics, *implicit)
 
 
 @fact
@@ -78,18 +89,28 @@ def is_used(topic: Topic) -> bool:
     """
     if not _is_not_created_yet(topic) or topic.name == "__consumer_offsets":
         return True
-    cluster = topic.cluster
     if topic.name == "__share_group_state":
-        return any(
-            is_set(node, key) and word in str(node.settings[key].data).lower()
-            for node in brokers(cluster)
-            for key, word in _SHARE_GROUP_SWITCHES.items()
-        )
-    return any(acl.resource_type.or_else("") == "transactional_id" for acl in cluster.acls) or any(
-        key.endswith(_TRANSACTION_KEYS) or str(value.data).startswith("exactly_once")
-        for service in cluster.related_services
-        for key, value in service.settings.items()
-    )
+        return _enables_share_groups(topic.cluster)
+    return _uses_transactions(topic.cluster)
+
+
+def _enables_share_groups(cluster: Cluster) -> bool:
+    for broker in brokers(cluster):
+        for key, enabling_word in _SHARE_GROUP_SWITCHES.items():
+            if is_set(broker, key) and enabling_word in str(broker.settings[key].data).lower():
+                return True
+    return False
+
+
+def _uses_transactions(cluster: Cluster) -> bool:
+    for acl in cluster.acls:
+        if acl.resource_type.or_else("") == "transactional_id":
+            return True
+    for service in cluster.related_services:
+        for key, value in service.settings.items():
+            if key.endswith(_TRANSACTION_KEYS) or str(value.data).startswith("exactly_once"):
+                return True
+    return False
 
 
 @fact
@@ -105,22 +126,30 @@ def broker_variants(topic: Topic) -> tuple[Topic, ...]:
     Any broker may create or lead a topic, so a harmful default on one of them is enough. An
     existing topic reports its own settings.
     """
-    views = _differing_views(topic.cluster) if topic.placement.is_absent else ()
-    return tuple(replace(topic).attach(view) for view in views)
+    if not topic.placement.is_absent:
+        return ()
+    return tuple(replace(topic).attach(view) for view in _differing_views(topic.cluster))
 
 
 @once
 def _differing_views(cluster: Cluster) -> tuple[Cluster, ...]:
+    """Return a view of the cluster for each distinct set of topic defaults, if it has several."""
     keys = kafka_settings.topic_default_keys().union(_CREATION_KEYS, *INTERNAL.values())
-    distinct: dict[object, Node] = {}
-    for node in serving_brokers(cluster):
-        written = frozenset((key, node.settings[key].data) for key in keys & node.settings.keys())
-        distinct.setdefault(written, node)
-    return tuple(map(cluster.with_defaults_of, distinct.values())) if len(distinct) > 1 else ()
+    brokers_by_defaults: dict[frozenset[tuple[str, str]], Node] = {}
+    for broker in serving_brokers(cluster):
+        written_keys = keys & broker.settings.keys()
+        defaults = frozenset((key, broker.settings[key].data) for key in written_keys)
+        brokers_by_defaults.setdefault(defaults, broker)
+    if len(brokers_by_defaults) < 2:
+        return ()
+    return tuple(map(cluster.with_defaults_of, brokers_by_defaults.values()))
 
 
 def _defining_brokers(cluster: Cluster) -> tuple[Node, ...]:
-    return (cluster.defaults_from,) if cluster.defaults_from else serving_brokers(cluster)
+    """Return the brokers from which topics inherit their settings."""
+    if cluster.defaults_from is not None:
+        return (cluster.defaults_from,)
+    return serving_brokers(cluster)
 
 
 def _implicit_topic(cluster: Cluster, name: str, kind: TopicKind) -> Topic:
@@ -129,17 +158,19 @@ def _implicit_topic(cluster: Cluster, name: str, kind: TopicKind) -> Topic:
     return topic
 
 
-def _exists(cluster: Cluster, name: str) -> bool:
+def _supports_internal_topic(cluster: Cluster, name: str) -> bool:
     """Return whether the version has the topic.
 
     Share groups are on by default from 4.2 (KIP-932).
     """
-    members = brokers(cluster)
+    nodes = brokers(cluster)
+    keys = INTERNAL[name]
     if name != "__share_group_state":
-        return not all(effective(node, INTERNAL[name][0]).is_absent for node in members)
-    if any(is_set(node, key) for node in members for key in INTERNAL[name]):
-        return True
-    return all(versions.at_least(node.version, "4.2").or_else(False) for node in members)
+        return any(not effective(node, keys.replication_factor).is_absent for node in nodes)
+    for node in nodes:
+        if is_set(node, keys.replication_factor) or is_set(node, keys.min_isr):
+            return True
+    return brokers_at_least(cluster, "4.2").is_true
 
 
 @fact
@@ -148,30 +179,38 @@ def replication_factor(topic: Topic) -> Value[int]:
 
     For a diskless topic it is unknown: brokers create one replica but store no records.
     """
-    for key in _DISKLESS:
-        kept = topic.settings.get(key, absent())
-        if kept.is_unknown or kept.or_else("").strip().lower() == "true":
-            return unknown(kept.reason or "a diskless topic is in object storage", *kept.origins)
+    for key in _DISKLESS_KEYS:
+        diskless = topic.settings.get(key, absent())
+        if diskless.is_unknown or diskless.or_else("").strip().lower() == "true":
+            reason = diskless.reason or "a diskless topic is in object storage"
+            return unknown(reason, *diskless.origins)
     if _is_not_created_yet(topic):
-        return _cap_legacy_replicas(
-            topic, common_broker_value(topic.cluster, INTERNAL[topic.name][0])
-        )
-    if topic.replicas.is_unknown or (topic.replicas.is_known and topic.replicas.data != -1):
-        return topic.replicas
-    return _default_number(topic, "default.replication.factor")
+        configured = common_broker_value(topic.cluster, INTERNAL[topic.name].replication_factor)
+        return _cap_legacy_replicas(topic, configured)
+    if _asks_for_default(topic.replicas):
+        return _default_number(topic, "default.replication.factor")
+    return topic.replicas
 
 
-def _cap_legacy_replicas(topic: Topic, wanted: Value[int]) -> Value[int]:
+def _asks_for_default(declared: Value[int]) -> bool:
+    return declared.is_absent or declared.or_else(None) == USE_BROKER_DEFAULT
+
+
+def _cap_legacy_replicas(topic: Topic, configured: Value[int]) -> Value[int]:
     """Cap the replicas of __consumer_offsets at the broker count, as Kafka did up to 0.10.
 
     Since 0.11 it waits for enough brokers (KIP-115).
     """
-    members = brokers(topic.cluster)
-    is_old = all(versions.at_least(node.version, "0.11").or_else(True) is False for node in members)
+    if topic.name != "__consumer_offsets":
+        return configured
+    for broker in brokers(topic.cluster):
+        if not versions.at_least(broker.version, "0.11").is_false:
+            return configured
     count = broker_count(topic.cluster)
-    if topic.name != "__consumer_offsets" or not is_old or not (wanted.is_known and count.is_known):
-        return wanted
-    return wanted.map(lambda number: min(number, max(1, count.data)))
+    if not count.is_known:
+        return configured
+    limit = max(1, count.data)
+    return configured.map(lambda replicas: min(replicas, limit))
 
 
 def _default_number(topic: Topic, key: str) -> Value[int]:
@@ -180,10 +219,10 @@ def _default_number(topic: Topic, key: str) -> Value[int]:
     Automatic creation uses the brokers' value (AutoTopicCreationManager). In KRaft, topics that are
     created deliberately get the controllers' value.
     """
-    value = common_broker_value(topic.cluster, key)
-    return (
-        controller_value(topic.cluster, key, value, since="") if topic.kind == "declared" else value
-    )
+    on_brokers = common_broker_value(topic.cluster, key)
+    if topic.kind == "declared":
+        return controller_value(topic.cluster, key, on_brokers, since="")
+    return on_brokers
 
 
 @fact
@@ -193,12 +232,14 @@ def min_isr(topic: Topic) -> Value[int]:
     With eligible leader replicas (new clusters since 4.1) the controllers decide it (KIP-966).
     """
     key = min_isr_key(topic)
-    value = (
-        topic_setting(topic, key) if key == _MIN_ISR else common_broker_value(topic.cluster, key)
-    )
-    if key != _MIN_ISR or _MIN_ISR in topic.settings or topic.cluster.running is not None:
-        return value  # a running leader reports what it enforces
-    return controller_value(topic.cluster, _MIN_ISR, value, since="4.1")
+    if key != _MIN_ISR_KEY:
+        return common_broker_value(topic.cluster, key)
+    value = topic_setting(topic, key)
+    if key in topic.settings:
+        return value
+    if topic.cluster.running is not None:
+        return value  # A running leader reports the value that it enforces.
+    return controller_value(topic.cluster, key, value, since="4.1")
 
 
 def _is_not_created_yet(topic: Topic) -> bool:
@@ -212,26 +253,31 @@ def unclean_election(topic: Topic) -> Value[bool]:
 
     In KRaft, the active controller elects leaders by its own configuration, and each may become it.
     """
-    value = topic_setting(topic, _UNCLEAN)
-    return value if _UNCLEAN in topic.settings else _default_unclean_election(topic.cluster, value)
+    value = topic_setting(topic, _UNCLEAN_ELECTION_KEY)
+    if _UNCLEAN_ELECTION_KEY in topic.settings:
+        return value
+    return _default_unclean_election(topic.cluster, value)
 
 
 @once_per_key
-def _default_unclean_election(cluster: Cluster, value: Value[bool]) -> Value[bool]:
-    values = (effective(node, _UNCLEAN) for node in controllers(cluster))
-    enabled = [own for own in values if own.or_else(False)]
-    if enabled and not is_set_for_all_brokers(value):
+def _default_unclean_election(cluster: Cluster, on_brokers: Value[bool]) -> Value[bool]:
+    enabled = []
+    for controller in controllers(cluster):
+        value = effective(controller, _UNCLEAN_ELECTION_KEY)
+        if value.is_true:
+            enabled.append(value)
+    if enabled and not is_set_for_all_brokers(on_brokers):
         return enabled[0].at(all_origins(enabled))
-    return controller_value(cluster, _UNCLEAN, value, since="")
+    return controller_value(cluster, _UNCLEAN_ELECTION_KEY, on_brokers, since="")
 
 
 @fact
 def partition_count(topic: Topic) -> Value[int]:
     """Return the partition count; the cluster's default applies if it is -1 or not set."""
-    if not topic.partitions.is_absent and topic.partitions.or_else(0) != -1:
+    if not _asks_for_default(topic.partitions):
         return topic.partitions
     if _is_not_created_yet(topic):
-        key = INTERNAL[topic.name][0].replace("replication.factor", "num.partitions")
+        key = replication_key(topic).replace("replication.factor", "num.partitions")
         return common_broker_value(topic.cluster, key)
     return _default_number(topic, "num.partitions")
 
@@ -245,18 +291,20 @@ def topic_setting(topic: Topic, key: str) -> Value[Any]:
         if topic.cluster.running:
             return unknown(topic.partial, topic.anchor)
         return unknown(phrase("unknown.not-set-here", key=key, reason=topic.partial), topic.anchor)
-    inherited = _inherited(topic.cluster, key)
+    inherited = _inherited_setting(topic.cluster, key)
     if not inherited.is_known and topic.defaults is not None and key in topic.defaults:
         return kafka_settings.parse(key, topic.defaults[key], "topic")
     return inherited
 
 
 @once_per_key
-def _inherited(cluster: Cluster, key: str) -> Value[Any]:
+def _inherited_setting(cluster: Cluster, key: str) -> Value[Any]:
     """Return the value for all topics that do not set the key."""
     synonyms = kafka_settings.synonyms(key) or (key,)
-    written = (synonym for synonym in synonyms if is_set_on_any_broker(cluster, synonym))
-    return common_broker_value(cluster, next(written, synonyms[-1]))
+    for synonym in synonyms:
+        if is_set_on_any_broker(cluster, synonym):
+            return common_broker_value(cluster, synonym)
+    return common_broker_value(cluster, synonyms[-1])
 
 
 @once_per_key
@@ -277,31 +325,40 @@ def topics_by_name(cluster: Cluster) -> dict[str, Topic]:
     return {topic.name: topic for topic in cluster.declared_topics}
 
 
-def controller_value(cluster: Cluster, key: str, value: Value[Any], since: str) -> Value[Any]:
-    """Return the effective value of a key that controllers decide, while brokers have `value`.
+def controller_value(cluster: Cluster, key: str, on_brokers: Value[T], since: str) -> Value[T]:
+    """Return the effective value of a setting that KRaft controllers decide.
 
-    Controllers decide it in clusters created with version `since` or later, or always if `since` is
-    "". If the two differ and the cluster may be that new, the value is unknown.
+    Args:
+        cluster: The cluster, of which only the dedicated controllers can differ from the brokers.
+        key: The name of the broker setting.
+        on_brokers: The value that the brokers have.
+        since: Controllers decide in clusters created with this version or later; "" for always.
+
+    Returns:
+        The value. It is unknown if the controllers differ from each other, or if they differ from
+        the brokers and the result depends on the version with which the cluster was created.
     """
-    others = [node for node in controllers(cluster) if is_broker(node).or_else(True) is False]
-    if others and is_set_for_all_brokers(value):
-        return value
-    theirs = [effective(node, key) for node in others]
-    if not theirs or not value.is_known or all(other.data == value.data for other in theirs):
-        return value
-    origins = all_origins([*theirs, value])
-    if any(not other.is_known for other in theirs):
-        reason = next(other.reason for other in theirs if not other.is_known)
-        return unknown(because(f"controllers decide {key}", reason), *origins)
-    if len({other.data for other in theirs}) > 1:
+    nodes = dedicated_controllers(cluster)
+    if not nodes or not on_brokers.is_known or is_set_for_all_brokers(on_brokers):
+        return on_brokers
+    values = [effective(node, key) for node in nodes]
+    distinct = {value.data for value in values}
+    if distinct == {on_brokers.data}:
+        return on_brokers
+
+    origins = all_origins([*values, on_brokers])
+    for value in values:
+        if not value.is_known:
+            return unknown(because(f"controllers decide {key}", value.reason), *origins)
+    if len(distinct) > 1:
         return unknown(f"the controllers differ in {key}, which they decide", *origins)
+
+    on_controllers = values[0]
     if not since:
-        return theirs[0]
-    if not any(versions.at_least(node.version, since).or_else(True) for node in others):
-        return value
-    reason = as_reason(
-        f"the controllers have {key}={theirs[0].data}, which applies to clusters created"
-    )
+        return on_controllers
+    if all(versions.at_least(node.version, since).is_false for node in nodes):
+        return on_brokers
+    reason = f"the controllers have {key}={on_controllers.data}, which applies to clusters created"
     return unknown(f"{reason} with Kafka {since} or later", *origins)
 
 
@@ -319,36 +376,47 @@ def common_broker_value(cluster: Cluster, key: str) -> Value[Any]:
     """
     values = [effective(node, key) for node in _defining_brokers(cluster)]
     if not values:
-        reason = cluster.gaps.unknown_nodes_reason
-        return unknown(reason, cluster.anchor) if reason else absent(cluster.anchor)
-    known_ones = [value for value in values if value.is_known]
-    if len(known_ones) < len(values):
-        is_least = key.endswith(_COUNTS) and any(value.data == 1 for value in known_ones)
-        if not is_least or any(value.is_absent for value in values):
-            return next(value for value in values if not value.is_known)
-        values = known_ones
+        if cluster.gaps.unknown_nodes_reason:
+            return unknown(cluster.gaps.unknown_nodes_reason, cluster.anchor)
+        return absent(cluster.anchor)
+
+    if key.endswith(_REPLICA_COUNT_SUFFIXES) and _is_lowest_count_known(values):
+        values = [value for value in values if value.is_known]
+    for value in values:
+        if not value.is_known:
+            return value
     if len(values) == 1:
         return values[0]
-    data = {value.data for value in values}
-    if len(data) > 1 and any(isinstance(item, (str, tuple)) for item in data):
+
+    distinct = {value.data for value in values}
+    if len(distinct) > 1 and any(isinstance(data, (str, tuple)) for data in distinct):
         return unknown(f"the brokers differ in {key}", *values[0].origins)
-    lowest = min(data)
-    chosen = [value for value in values if value.data == lowest]
-    origins = tuple(dict.fromkeys(o for value in chosen for o in value.origins))
-    first = chosen[0]
-    return Value(lowest, origins, first.provenance, first.reason)
+    lowest = min(distinct)
+    deciding = [value for value in values if value.data == lowest]
+    return Value(lowest, all_origins(deciding), deciding[0].provenance, deciding[0].reason)
+
+
+def _is_lowest_count_known(counts: list[Value[int]]) -> bool:
+    """Return whether every broker has a replica count, and one of the counts is 1."""
+    if any(count.is_absent for count in counts):
+        return False
+    return any(count.or_else(None) == 1 for count in counts)
 
 
 @fact
 def replication_key(topic: Topic) -> str:
     """Return the broker setting for its replication factor."""
-    return INTERNAL[topic.name][0] if _is_not_created_yet(topic) else "default.replication.factor"
+    if _is_not_created_yet(topic):
+        return INTERNAL[topic.name].replication_factor
+    return "default.replication.factor"
 
 
 @fact
 def min_isr_key(topic: Topic) -> str:
     """Return the broker setting for its min.insync.replicas."""
-    return INTERNAL[topic.name][1] if _is_not_created_yet(topic) else _MIN_ISR
+    if _is_not_created_yet(topic):
+        return INTERNAL[topic.name].min_isr
+    return _MIN_ISR_KEY
 
 
 @fact
@@ -360,10 +428,11 @@ def is_internal(topic: Topic) -> bool:
 @fact
 def effective_min_isr(topic: Topic) -> Value[int]:
     """Return min.insync.replicas capped at the replica count, as since Kafka 3.7 (KAFKA-15583)."""
-    m, rf = min_isr(topic), replication_factor(topic)
-    if not m.is_known or not rf.is_known:
-        return unknown(
-            (m.reason if not m.is_known else rf.reason) or phrase("unknown.not-set"), *m.origins
-        )
-    provenance = m.provenance if m.data <= rf.data else Provenance.DERIVED
-    return known(min(m.data, rf.data), *m.origins, provenance=provenance, reason=m.reason)
+    configured = min_isr(topic)
+    replicas = replication_factor(topic)
+    for value in (configured, replicas):
+        if not value.is_known:
+            return unknown(value.reason or phrase("unknown.not-set"), *configured.origins)
+    if configured.data > replicas.data:
+        return known(replicas.data, *configured.origins, reason=configured.reason)
+    return Value(configured.data, configured.origins, configured.provenance, configured.reason)
