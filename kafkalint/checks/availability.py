@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, unknown
-from kafkalint.model import Cluster, Quorum, Topic, platform_of
+from kafkalint.model import Cluster, Topic, platform_of
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.availability.failure_outcomes import (
     spreads_over_zones,
@@ -33,45 +33,46 @@ from kafkalint.model.facts.topics import used_topics
 
 @check
 def broker_loss(cluster: Cluster) -> Problems:
-    """Yield what stops while one broker is down."""
+    """Yield a problem if acks=all writes to a topic stop while one broker is down."""
     yield from _stopped_writes(used_topics(cluster), writes_survive_broker_loss)
-    yield from _unconfirmed(cluster, "broker")
+    yield from _unconfirmed_survival(cluster, "broker", writes_survive_broker_loss)
     yield from unseen_topics(cluster)
 
 
 @check
 def zone_loss(cluster: Cluster) -> Problems:
-    """Yield what survives the loss of a broker, but stops while one zone is down."""
+    """Yield the problems that the loss of a zone causes, and the loss of one node does not.
+
+    Raises:
+        Undecided: The number or the zones of the voters are unknown.
+    """
     yield from _stopped_writes(_zone_dependent_topics(cluster), writes_survive_zone_loss)
     yield from _concentrated_replicas(cluster)
-    yield from _unconfirmed(cluster, "rack")
+    yield from _unconfirmed_survival(cluster, "rack", writes_survive_zone_loss)
     yield from unseen_topics(cluster)
-    votes = quorum(cluster)
-    if votes is not None and survives_voter_loss(votes).or_else(True):
-        yield from _lost_quorum(votes, survives_zone_loss(votes))
+    yield from _lost_quorum(cluster)
 
 
-def _stopped_writes(topics: Iterable[Topic], survives: Callable[[Topic], Value[bool]]) -> Problems:
-    verdicts = {topic: survives(topic) for topic in topics}
-    stopped = [topic for topic, verdict in verdicts.items() if not verdict.or_else(True)]
-    overall = all_of([*verdicts.values()])
-    if stopped:
-        yield Problem("writes-stop", overall.origins, topic=stopped[0], count=len(stopped))
-    elif not overall.is_known:
-        yield overall
+def _stopped_writes(topics: Sequence[Topic], survives: Callable[[Topic], Value[bool]]) -> Problems:
+    all_survive = all_of(map(survives, topics))
+    if all_survive.is_false:
+        stopped = [topic for topic in topics if survives(topic).is_false]
+        yield Problem("writes-stop", all_survive.origins, topic=stopped[0], count=len(stopped))
+    elif all_survive.is_unknown:
+        yield all_survive
 
 
 def _concentrated_replicas(cluster: Cluster) -> Problems:
-    """Yield a problem if one zone holds most replicas of a topic, and no other problem says so."""
-    if zone_count(cluster).or_else(3) == 2 and not two_zones_suffice(cluster):
-        return
-    dependent = _zone_dependent_topics(cluster)
-    if not all(writes_survive_zone_loss(topic).or_else(True) for topic in dependent):
-        return
+    """Yield a problem for the first topic that has most of its replicas in one zone."""
+    if zone_count(cluster).or_else(0) == 2 and not two_zones_suffice(cluster):
+        return  # Another rule reports too few zones.
+    for topic in _zone_dependent_topics(cluster):
+        if writes_survive_zone_loss(topic).is_false:
+            return  # This is reported as "writes-stop".
     for topic in used_topics(cluster):
-        spreads = spreads_over_zones(topic)
-        if not spreads.or_else(True) and not _has_unused_rack(topic):
-            yield Problem("replicas-concentrated", spreads.origins, topic=topic)
+        is_spread = spreads_over_zones(topic)
+        if is_spread.is_false and not _has_unused_rack(topic):
+            yield Problem("replicas-concentrated", is_spread.origins, topic=topic)
             return
 
 
@@ -79,18 +80,30 @@ def _has_unused_rack(topic: Topic) -> bool:
     return is_placed(topic) and bool(partitions_sharing_racks(topic).or_else(()))
 
 
-def _unconfirmed(cluster: Cluster, kind: str) -> Problems:
+def _unconfirmed_survival(
+    cluster: Cluster, kind: str, survives: Callable[[Topic], Value[bool]]
+) -> Problems:
     """Yield an unknown if the layout survives such a loss, but the current replicas may not."""
-    survives = writes_survive_broker_loss if kind == "broker" else writes_survive_zone_loss
-    of_kind = (loss for loss in losses(cluster) if loss.kind == kind)
-    is_at_risk = any(loss.offline or loss.refusing or loss.uncounted for loss in of_kind)
-    if is_at_risk and all(survives(topic).or_else(False) for topic in used_topics(cluster)):
+    if not _has_partitions_at_risk(cluster, kind):
+        return
+    if all(survives(topic).is_true for topic in used_topics(cluster)):
         yield unknown(phrase("unknown.spare-replicas"), cluster.anchor)
 
 
-def _lost_quorum(votes: Quorum, survives: Value[bool]) -> Problems:
+def _has_partitions_at_risk(cluster: Cluster, kind: str) -> bool:
+    for loss in losses(cluster):
+        if loss.kind == kind and (loss.offline or loss.refusing or loss.uncounted):
+            return True
+    return False
+
+
+def _lost_quorum(cluster: Cluster) -> Problems:
+    cluster_quorum = quorum(cluster)
+    if cluster_quorum is None or survives_voter_loss(cluster_quorum).is_false:
+        return
+    survives = survives_zone_loss(cluster_quorum)
     if not survives.need():
-        yield Problem("quorum-lost", survives.origins, voters=votes.size)
+        yield Problem("quorum-lost", survives.origins, voters=cluster_quorum.size)
 
 
 def _zone_dependent_topics(cluster: Cluster) -> list[Topic]:
@@ -105,11 +118,12 @@ def _zone_dependent_topics(cluster: Cluster) -> list[Topic]:
 @fact
 def needs_racks(cluster: Cluster) -> bool:
     """Return whether racks matter: false for one broker, or one Docker host without racks."""
-    is_one_host = platform_of(cluster).is_single_host and is_on_one_machine(cluster)
-    without = brokers_without_rack(cluster).or_else(0)
-    return not has_one_broker(cluster) and not (
-        is_one_host and without == described_process_count(brokers(cluster))
-    )
+    if has_one_broker(cluster):
+        return False
+    if platform_of(cluster).is_single_host and is_on_one_machine(cluster):
+        without_rack = brokers_without_rack(cluster).or_else(0)
+        return without_rack != described_process_count(brokers(cluster))
+    return True
 
 
 @fact

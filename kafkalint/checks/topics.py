@@ -6,6 +6,7 @@ Source: Topic.validate and LogConfig.validate of Kafka 2.8 to 4.4.
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
@@ -175,22 +176,32 @@ def hazardous_values(topic: Topic) -> Problems:
 
 @check
 def shared_racks(topic: Topic) -> Problems:
-    """Yield a problem, with one partition as an example, if replicas needlessly share a rack."""
+    """Yield a problem, with one partition as an example, if replicas needlessly share a rack.
+
+    Raises:
+        Undecided: The replicas of the topic or the racks of their brokers are unknown.
+    """
     affected = partitions_sharing_racks(topic)
-    if not affected.need():
+    partition_ids = affected.need()
+    if not partition_ids:
         return
-    first = next(part for part in topic.placement.data if part.id == affected.data[0])
-    by_broker = racks(topic.cluster).data
-    used = [by_broker[broker] for broker in first.replicas if broker in first.present]
-    rack = max(used, key=lambda name: (used.count(name), name))
+    partitions = topic.placement.data
+    example = next(partition for partition in partitions if partition.id == partition_ids[0])
+
+    racks_by_broker = racks(topic.cluster).data
+    replicas_by_rack: Counter[str | None] = Counter()
+    for broker in example.replicas:
+        if broker in example.present:
+            replicas_by_rack[racks_by_broker[broker]] += 1
+    fullest = max(replicas_by_rack, key=lambda rack: (replicas_by_rack[rack], rack))
     yield Problem(
         "rack-shared",
         affected.origins,
-        partition=first.id,
-        rack=rack,
-        shared=used.count(rack),
-        replicas=len(used),
-        count=len(affected.data),
+        partition=example.id,
+        rack=fullest,
+        shared=replicas_by_rack[fullest],
+        replicas=replicas_by_rack.total(),
+        count=len(partition_ids),
     )
 
 

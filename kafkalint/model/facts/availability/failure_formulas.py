@@ -1,47 +1,55 @@
 """Formulas for the loss of replicas and votes, independent of the model.
 
-`rf` replicas of a partition, `m` the enforced min(min.insync.replicas, rf), all replicas in
-sync before the failure, acks=all, no unclean election.
+`replicas` is the replication factor and `min_isr` is min.insync.replicas. The formulas assume
+acks=all, no unclean leader election, and that all replicas are in sync before the failure.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
-from itertools import islice
 from typing import NamedTuple
 
-FINE, REFUSES, OFFLINE = 0, 1, 2
+# The states of a partition, from the best to the worst.
+FINE = 0
+REFUSES = 1
+OFFLINE = 2
+
+DURABLE_COPIES = 2
+"""The number of disks that must hold a record for it to survive the loss of one."""
 
 
-def state(rf: int, m: int, left: int, is_capped: bool = True) -> int:
-    """Return FINE, REFUSES (acks=all writes) or OFFLINE with `left` replicas in sync.
+def state(replicas: int, min_isr: int, left: int, is_capped: bool = True) -> int:
+    """Return the state of a partition: FINE, REFUSES (acks=all writes) or OFFLINE.
 
-    min.insync.replicas `is_capped` at the number of replicas since Kafka 3.7 (KAFKA-15583).
-
-    `rf` is the replication factor, and `m` is min.insync.replicas.
+    Args:
+        replicas: The replication factor.
+        min_isr: The configured min.insync.replicas.
+        left: The number of replicas that are still in sync.
+        is_capped: Whether Kafka caps `min_isr` at `replicas`, as it does since 3.7 (KAFKA-15583).
     """
     if left < 1:
         return OFFLINE
-    return FINE if left >= (min(m, rf) if is_capped else m) else REFUSES
+    if is_capped:
+        min_isr = min(min_isr, replicas)
+    if left < min_isr:
+        return REFUSES
+    return FINE
 
 
-def writes_continue(rf: int, m: int, lost: int) -> bool:
-    """Return whether acks=all writes are accepted after the loss of `lost` replicas.
-
-    `rf` is the replication factor, and `m` is min.insync.replicas.
-    """
-    return state(rf, m, rf - lost) == FINE
+def writes_continue(replicas: int, min_isr: int, lost: int) -> bool:
+    """Return whether acks=all writes are accepted after the loss of `lost` replicas."""
+    return state(replicas, min_isr, left=replicas - lost) == FINE
 
 
-def reads_continue(rf: int, lost: int) -> bool:
+def reads_continue(replicas: int, lost: int) -> bool:
     """Return whether a replica is left to lead the partition."""
-    return state(rf, 1, rf - lost) != OFFLINE
+    return state(replicas, min_isr=1, left=replicas - lost) != OFFLINE
 
 
-def is_durable(rf: int, m: int, unclean: bool) -> bool:
+def is_durable(replicas: int, min_isr: int, unclean: bool) -> bool:
     """Return whether acknowledged records survive the loss of any one disk."""
-    return min(m, rf) >= 2 and not unclean
+    return min(min_isr, replicas) >= DURABLE_COPIES and not unclean
 
 
 class ZoneSpread(NamedTuple):
@@ -63,20 +71,32 @@ class ZoneSpread(NamedTuple):
         return self.replicas - self.lost
 
 
-def predicted_spread(rf: int, brokers_by_zone: Sequence[int]) -> ZoneSpread:
+def predicted_spread(replicas: int, brokers_by_zone: Sequence[int]) -> ZoneSpread:
     """Return the result of rack-aware placement, which takes a broker from each zone in turn.
 
-    Raises ValueError if there are fewer brokers than replicas.
+    Args:
+        replicas: The replication factor.
+        brokers_by_zone: The number of brokers in each zone.
+
+    Raises:
+        ValueError: There are fewer brokers than replicas.
     """
-    if sum(brokers_by_zone) < rf:
+    if sum(brokers_by_zone) < replicas:
         raise ValueError("more replicas than brokers")
-    turns = (zone for turn in range(rf) for zone, size in enumerate(brokers_by_zone) if turn < size)
-    return ZoneSpread.of(islice(turns, max(rf, 0)))._replace(replicas=rf)
+    replica_zones: list[int] = []
+    turn = 0
+    while len(replica_zones) < replicas:
+        for zone, broker_count in enumerate(brokers_by_zone):
+            if turn < broker_count:
+                replica_zones.append(zone)
+        turn += 1
+    spread = ZoneSpread.of(replica_zones[:replicas])
+    return ZoneSpread(replicas, spread.lost, spread.zones)
 
 
-def writes_survive_zone(spreads: Iterable[ZoneSpread], m: int) -> bool:
+def writes_survive_zone(spreads: Iterable[ZoneSpread], min_isr: int) -> bool:
     """Return whether all these partitions accept acks=all writes after the loss of any zone."""
-    return all(writes_continue(spread.replicas, m, spread.lost) for spread in spreads)
+    return all(writes_continue(spread.replicas, min_isr, spread.lost) for spread in spreads)
 
 
 def majority(voters: int) -> int:

@@ -1,8 +1,7 @@
 """Whether topics and quorum survive the loss of one broker, machine or zone.
 
 Writes are acks=all writes, with all replicas in sync before the failure. Below Kafka 3.7
-min.insync.replicas above the replication factor blocks every write (KAFKA-15583), as
-"rf - lost >= m" gives as well.
+min.insync.replicas above the replication factor blocks every write (KAFKA-15583).
 """
 
 from __future__ import annotations
@@ -12,11 +11,12 @@ from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.values import Undecided, Value, all_of, all_origins, derive, known, unknown
+from kafkalint.core.values import Value, all_of, all_origins, derive, known, unknown
 from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.availability import failure_formulas as failure
 from kafkalint.model.facts.availability.racks import (
+    REQUIRED_ZONES,
     are_spread,
     host_count,
     possible_zones,
@@ -50,24 +50,26 @@ from kafkalint.syntax.placeholders import placeholder
 def is_writable(topic: Topic) -> Value[bool]:
     """Return whether acks=all writes can succeed; before Kafka 3.7, min ISR must not exceed RF.
 
-    Raises:
-        Undecided: The result depends on the version, and the files define no broker.
+    The result is unknown if it depends on the version, and the files define no broker.
     """
-    rf, m = replication_factor(topic), min_isr(topic)
-    fits = derive(lambda replicas, least: replicas >= least, rf, m)
-    if fits.or_else(False) or not fits.is_known:
-        return fits
+    replicas = replication_factor(topic)
+    required = min_isr(topic)
+    has_enough_replicas = derive(lambda count, minimum: count >= minimum, replicas, required)
+    if not has_enough_replicas.is_false:
+        return has_enough_replicas
     if not brokers(topic.cluster):
-        raise Undecided("no broker of this cluster is described here", topic.cluster.anchor)
-    capped = brokers_at_least(topic.cluster, "3.7")
-    return capped.at(all_origins([m, rf])) if capped.is_known else capped
+        return unknown("no broker of this cluster is described here", topic.cluster.anchor)
+    is_capped = brokers_at_least(topic.cluster, "3.7")
+    if not is_capped.is_known:
+        return is_capped
+    return is_capped.at(all_origins([required, replicas]))
 
 
 @fact
 def writes_survive_broker_loss(topic: Topic) -> Value[bool]:
     """Return whether acks=all writes continue while any one broker is down."""
     return derive(
-        lambda rf, m: failure.writes_continue(rf, m, 1),
+        lambda replicas, required: failure.writes_continue(replicas, required, lost=1),
         replication_factor(topic),
         effective_min_isr(topic),
     )
@@ -76,7 +78,7 @@ def writes_survive_broker_loss(topic: Topic) -> Value[bool]:
 @fact
 def reads_survive_broker_loss(topic: Topic) -> Value[bool]:
     """Return whether every partition keeps a leader while any one broker is down."""
-    return replication_factor(topic).map(lambda rf: failure.reads_continue(rf, 1))
+    return replication_factor(topic).map(lambda replicas: failure.reads_continue(replicas, lost=1))
 
 
 @fact
@@ -87,49 +89,51 @@ def is_durable(topic: Topic) -> Value[bool]:
     )
 
 
-def _broker_loss_cause(topic: Topic) -> Value[Reason]:
-    """Return why the topic does not survive the loss of one broker; "" if it does."""
-    return derive(_cause, replication_factor(topic), min_isr(topic), unclean_election(topic))
-
-
-def _cause(rf: int, m: int, unclean: bool) -> Reason:
-    if rf < 2:
-        return phrase("loss.one-replica", replicas=rf)
-    if m >= rf:
-        return phrase("loss.no-spare-replica", replicas=rf, min_isr=m)
-    if unclean:
+def _broker_loss_cause(topic: Topic) -> Reason:
+    """Return why the topic does not survive the loss of one broker, if that is certain."""
+    replicas = replication_factor(topic).or_else(None)
+    required = min_isr(topic).or_else(None)
+    is_unclean = unclean_election(topic).or_else(None)
+    if replicas is None or required is None or is_unclean is None:
+        return NO_REASON
+    if replicas < failure.DURABLE_COPIES:
+        return phrase("loss.one-replica", replicas=replicas)
+    if required >= replicas:
+        return phrase("loss.no-spare-replica", replicas=replicas, min_isr=required)
+    if is_unclean:
         return phrase("loss.unclean-election")
-    if m < 2:
-        return phrase("loss.low-min-isr", replicas=rf, min_isr=m)
+    if required < failure.DURABLE_COPIES:
+        return phrase("loss.low-min-isr", replicas=replicas, min_isr=required)
     return NO_REASON
 
 
 @fact
 def survives_broker_loss(cluster: Cluster) -> Value[bool]:
     """Return whether writes to all topics and the quorum continue while any one broker is down."""
-    parts = [writes_survive_broker_loss(topic) for topic in used_topics(cluster)]
-    parts += unseen_topics(cluster)
-    votes = quorum_of_brokers(cluster)
-    if votes is not None:
-        parts.append(survives_voter_loss(votes))
-    return all_of(parts)
+    conditions = [writes_survive_broker_loss(topic) for topic in used_topics(cluster)]
+    conditions += unseen_topics(cluster)
+    combined_quorum = quorum_of_brokers(cluster)
+    if combined_quorum is not None:
+        conditions.append(survives_voter_loss(combined_quorum))
+    return all_of(conditions)
 
 
 def topics_surviving_broker_loss(cluster: Cluster) -> list[Topic]:
     """Return the used topics, without those whose writes stop with a single broker."""
     topics = used_topics(cluster)
-    return [topic for topic in topics if writes_survive_broker_loss(topic).or_else(True)]
+    return [topic for topic in topics if not writes_survive_broker_loss(topic).is_false]
 
 
 def unseen_topics(cluster: Cluster) -> list[Value[bool]]:
     """Return an unknown value if a running cluster did not show all its topics."""
-    reason = cluster.gaps.unknown_topics_reason
-    return [unknown(reason, cluster.anchor)] if reason else []
+    if cluster.gaps.unknown_topics_reason:
+        return [unknown(cluster.gaps.unknown_topics_reason, cluster.anchor)]
+    return []
 
 
 def quorum_of_brokers(cluster: Cluster) -> Quorum | None:
     """Return the quorum if brokers are also controllers, so that it loses a vote with a broker."""
-    if any(is_combined(node).or_else(False) for node in brokers(cluster)):
+    if any(is_combined(node).is_true for node in brokers(cluster)):
         return quorum(cluster)
     return None
 
@@ -143,45 +147,56 @@ def survives_voter_loss(quorum: Quorum) -> Value[bool]:
 @fact
 def writes_survive_zone_loss(topic: Topic) -> Value[bool]:
     """Return whether acks=all writes continue while any one zone is down; unknown if zones are."""
-    return derive(failure.writes_survive_zone, _zone_concentration(topic), min_isr(topic))
+    return derive(failure.writes_survive_zone, _zone_spreads(topic), min_isr(topic))
 
 
 @fact
 def spreads_over_zones(topic: Topic) -> Value[bool]:
     """Return whether no zone holds a majority of a partition's replicas, if there are several."""
-    return _zone_concentration(topic).map(
-        lambda held: all(rf == 1 or lost < failure.majority(rf) for rf, lost, _ in held)
-    )
+    return _zone_spreads(topic).map(_has_no_majority_zone)
+
+
+def _has_no_majority_zone(spreads: tuple[failure.ZoneSpread, ...]) -> bool:
+    for spread in spreads:
+        if spread.replicas != 1 and spread.lost >= failure.majority(spread.replicas):
+            return False
+    return True
 
 
 @fact
 def stays_replicated_after_zone_loss(topic: Topic) -> Value[bool]:
     """Return whether two replicas, and min.insync.replicas, are left when any one zone is down."""
-    return derive(
-        lambda held, least: all(spread.survivors >= max(2, least) for spread in held),
-        _zone_concentration(topic),
-        min_isr(topic),
-    )
+    return derive(_stay_replicated, _zone_spreads(topic), min_isr(topic))
+
+
+def _stay_replicated(spreads: tuple[failure.ZoneSpread, ...], min_in_sync: int) -> bool:
+    required = max(failure.DURABLE_COPIES, min_in_sync)
+    return all(spread.survivors >= required for spread in spreads)
 
 
 @fact
 def reads_survive_zone_loss(topic: Topic) -> Value[bool]:
     """Return whether every partition keeps a leader while any one zone is down."""
-    return _zone_concentration(topic).map(
-        lambda held: all(failure.reads_continue(rf, lost) for rf, lost, _ in held)
-    )
+    return _zone_spreads(topic).map(_stay_readable)
+
+
+def _stay_readable(spreads: tuple[failure.ZoneSpread, ...]) -> bool:
+    return all(failure.reads_continue(spread.replicas, spread.lost) for spread in spreads)
 
 
 @once
-def _zone_concentration(topic: Topic) -> Value[tuple[failure.ZoneSpread, ...]]:
+def _zone_spreads(topic: Topic) -> Value[tuple[failure.ZoneSpread, ...]]:
     """Return the actual or predicted spreads of the topic's partitions."""
     if topic.placement.is_known:
         return worst_rack(topic)
-    zones, replicas = room_by_zone(topic.cluster), replication_factor(topic)
-    sizes, rf = list(zones.need().values()), replicas.need()
-    if sum(sizes) < rf:
-        raise Undecided("there are fewer brokers than replicas", *all_origins((zones, replicas)))
-    return known((failure.predicted_spread(rf, sizes),), *all_origins((zones, replicas)))
+    zones = room_by_zone(topic.cluster)
+    replicas = replication_factor(topic)
+    brokers_by_zone = list(zones.need().values())
+    origins = all_origins((zones, replicas))
+    if sum(brokers_by_zone) < replicas.need():
+        return unknown("there are fewer brokers than replicas", *origins)
+    spread = failure.predicted_spread(replicas.data, brokers_by_zone)
+    return known((spread,), *origins)
 
 
 @fact
@@ -190,61 +205,94 @@ def votes_by_zone(quorum: Quorum) -> Value[dict[str, int]]:
 
     The result is unknown unless every voter is described and has a rack.
     """
-    named = [zone_of_host(quorum.cluster, voter.host) for voter in quorum.voters]
-    if named and len(named) == quorum.size.or_else(0) and None not in named:
-        return known(dict(Counter(filter(None, named))), *(voter.origin for voter in quorum.voters))
+    configured = _votes_by_configured_zone(quorum)
+    if configured is not None:
+        return configured
     members = _voting_nodes(quorum)
     if not members:
         return unknown(phrase("unknown.voters"), quorum.anchor)
+
     votes: Counter[str] = Counter()
     for member in members:
-        if not (value := zone(member)).is_known:
-            return unknown(phrase("unknown.zone", node=member.name), *value.origins)
-        votes[value.data] += copies(member).need()
-    fullest_first = sorted(map(zone, members), key=lambda value: -votes[value.data])
+        member_zone = zone(member)
+        if not member_zone.is_known:
+            return unknown(phrase("unknown.zone", node=member.name), *member_zone.origins)
+        votes[member_zone.data] += copies(member).need()
+    fullest_first = sorted(map(zone, members), key=lambda value: votes[value.data], reverse=True)
     return known(dict(votes), *all_origins(fullest_first))
+
+
+def _votes_by_configured_zone(quorum: Quorum) -> Value[dict[str, int]] | None:
+    """Count the voters by the zones in the user's configuration; None unless all have one."""
+    if not quorum.voters or len(quorum.voters) != quorum.size.or_else(0):
+        return None
+    votes: Counter[str] = Counter()
+    origins = []
+    for voter in quorum.voters:
+        name = zone_of_host(quorum.cluster, voter.host)
+        if name is None:
+            return None
+        if name:
+            votes[name] += 1
+        origins.append(voter.origin)
+    return known(dict(votes), *origins)
 
 
 def _voting_nodes(quorum: Quorum) -> tuple[Node, ...]:
     """Return the nodes of the quorum, or none unless all of them are described."""
-    members = (zookeepers if quorum.kind == "zookeeper" else controllers)(quorum.cluster)
-    return members if quorum.size.or_else(None) == described_process_count(members) else ()
+    members = controllers(quorum.cluster)
+    if quorum.kind == "zookeeper":
+        members = zookeepers(quorum.cluster)
+    if quorum.size.or_else(None) != described_process_count(members):
+        return ()
+    return members
 
 
 @fact
 def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
     """Return the number of voters by machine; one host with several ports is one machine."""
-    for node in controllers(quorum.cluster) if quorum.kind == "kraft-running" else ():
-        node.host.need()  # the address of a voter may belong to a tunnel
-    hosts = Counter(voter.host.lower() for voter in quorum.voters)
-    if quorum.cluster.running and quorum.kind == "kraft-static" and any(map(is_loopback, hosts)):
+    if quorum.kind == "kraft-running":
+        for controller in controllers(quorum.cluster):
+            controller.host.need()  # The address of a voter may belong to a tunnel.
+    votes = Counter(voter.host.lower() for voter in quorum.voters)
+    if quorum.cluster.running and quorum.kind == "kraft-static" and any(map(is_loopback, votes)):
         return unknown("the voters are on loopback, possibly through tunnels", quorum.anchor)
-    is_filled_in = any(count > 1 and placeholder(host) for host, count in hosts.items())
-    if is_filled_in or len(quorum.voters) != quorum.size.or_else(None):
+
+    # A placeholder that several voters share may stand for a different host each time.
+    shared_hosts = [host for host, count in votes.items() if count > 1]
+    lists_all_voters = len(quorum.voters) == quorum.size.or_else(None)
+    if any(map(placeholder, shared_hosts)) or not lists_all_voters:
         return unknown("these files do not say which machine runs each voter", quorum.anchor)
-    return known(dict(hosts), *dict.fromkeys(voter.origin for voter in quorum.voters))
+    origins = dict.fromkeys(voter.origin for voter in quorum.voters)
+    return known(dict(votes), *origins)
 
 
 @fact
 def survives_zone_loss(quorum: Quorum) -> Value[bool]:
     """Return whether a majority is left when any one zone is down; never true with two zones."""
-    if are_spread(_voting_nodes(quorum)):
-        return quorum.size.map(lambda voters: failure.quorum_continues(voters, -(-voters // 3)))
-    confined = possible_zones(_voting_nodes(quorum))
-    if len(confined.or_else(())) in (1, 2):
-        return confined.with_data(False)
-    return votes_by_zone(quorum).map(
-        lambda zones: failure.quorum_survives_domain_loss([*zones.values()])
-    )
+    members = _voting_nodes(quorum)
+    if are_spread(members):
+        return quorum.size.map(_survives_when_evenly_spread)
+    zones = possible_zones(members)
+    if zones.is_known and 0 < len(zones.data) < REQUIRED_ZONES:
+        return zones.with_data(False)
+    return votes_by_zone(quorum).map(_survives_domain_loss)
+
+
+def _survives_when_evenly_spread(voters: int) -> bool:
+    in_fullest_zone = (voters + REQUIRED_ZONES - 1) // REQUIRED_ZONES  # rounded up
+    return failure.quorum_continues(voters, lost=in_fullest_zone)
+
+
+def _survives_domain_loss(votes_by_domain: dict[str, int]) -> bool:
+    return failure.quorum_survives_domain_loss(list(votes_by_domain.values()))
 
 
 @fact
 def is_concentrated(quorum: Quorum) -> bool:
     """Return whether the loss of one zone or machine certainly leaves no majority of the voters."""
-    hosts = [*votes_by_host(quorum).or_else({}).values()]
-    return not (
-        survives_zone_loss(quorum).or_else(True) and failure.quorum_survives_domain_loss(hosts)
-    )
+    survives_host_loss = votes_by_host(quorum).map(_survives_domain_loss)
+    return survives_host_loss.is_false or survives_zone_loss(quorum).is_false
 
 
 class Outcome(NamedTuple):
@@ -262,37 +310,71 @@ class Outcome(NamedTuple):
 @fact
 def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
     """Return the effects of all failures for reports, by failure and then by subject."""
+    topics_by_label = {}
+    for topic in used_topics(cluster):
+        if not _lacks_brokers(topic):
+            topics_by_label[_topic_label(topic)] = topic
+    cluster_quorum = quorum(cluster)
+
     result = []
-    possible = {
-        _subject(topic): topic for topic in used_topics(cluster) if not _lacks_brokers(topic)
-    }
-    for name, topic in possible.items():
-        writes, cause = (
-            writes_survive_broker_loss(topic),
-            _broker_loss_cause(topic).or_else(NO_REASON),
-        )
-        reads, durable = reads_survive_broker_loss(topic), is_durable(topic)
-        result.append(Outcome("any broker", name, writes, reads, durable, cause, topic))
-    votes = quorum(cluster)
-    if votes is not None:
-        voter = "any broker" if quorum_of_brokers(cluster) else "any voter"
-        result.append(_quorum_outcome(votes, voter, survives_voter_loss(votes)))
+    for label, topic in topics_by_label.items():
+        result.append(_broker_loss_outcome(topic, label))
+    if cluster_quorum is not None:
+        survives = survives_voter_loss(cluster_quorum)
+        if quorum_of_brokers(cluster):
+            result.append(_quorum_outcome(cluster_quorum, "any broker", survives))
+        else:
+            result.append(_quorum_outcome(cluster_quorum, "any voter", survives))
+
     hosts = host_count(cluster)
-    if hosts.or_else(0) == 1 and broker_count(cluster).or_else(1):
-        nothing, cause = known(False, *hosts.origins), phrase("loss.one-machine")
-        result.append(
-            Outcome("the machine", phrase("subject.cluster"), nothing, nothing, nothing, cause)
-        )
-    for name, topic in possible.items():
-        writes, reads = writes_survive_zone_loss(topic), reads_survive_zone_loss(topic)
-        cause = _zone_loss_cause(topic) if writes.or_else(True) is False else NO_REASON
-        result.append(Outcome("any zone", name, writes, reads, is_durable(topic), cause, topic))
-    if votes is not None and brokers(cluster):
-        result.append(_quorum_outcome(votes, "any zone", survives_zone_loss(votes)))
+    if hosts.or_else(None) == 1 and broker_count(cluster).or_else(None) != 0:
+        result.append(_machine_loss_outcome(hosts))
+
+    for label, topic in topics_by_label.items():
+        result.append(_zone_loss_outcome(topic, label))
+    if cluster_quorum is not None and brokers(cluster):
+        survives = survives_zone_loss(cluster_quorum)
+        result.append(_quorum_outcome(cluster_quorum, "any zone", survives))
     return tuple(result)
 
 
-def _subject(topic: Topic) -> Reason:
+def _broker_loss_outcome(topic: Topic, label: Reason) -> Outcome:
+    return Outcome(
+        failure="any broker",
+        subject=label,
+        writes=writes_survive_broker_loss(topic),
+        reads=reads_survive_broker_loss(topic),
+        durable=is_durable(topic),
+        cause=_broker_loss_cause(topic),
+        topic=topic,
+    )
+
+
+def _machine_loss_outcome(hosts: Value[int]) -> Outcome:
+    survives = known(False, *hosts.origins)
+    return Outcome(
+        failure="the machine",
+        subject=phrase("subject.cluster"),
+        writes=survives,
+        reads=survives,
+        durable=survives,
+        cause=phrase("loss.one-machine"),
+    )
+
+
+def _zone_loss_outcome(topic: Topic, label: Reason) -> Outcome:
+    return Outcome(
+        failure="any zone",
+        subject=label,
+        writes=writes_survive_zone_loss(topic),
+        reads=reads_survive_zone_loss(topic),
+        durable=is_durable(topic),
+        cause=_zone_loss_cause(topic),
+        topic=topic,
+    )
+
+
+def _topic_label(topic: Topic) -> Reason:
     if topic.kind == "default":
         return phrase("subject.default-topics")
     return phrase("subject.topic", name=topic.name)
@@ -300,27 +382,38 @@ def _subject(topic: Topic) -> Reason:
 
 def _lacks_brokers(topic: Topic) -> bool:
     """Return whether it needs more brokers than there are, so that Kafka never creates it."""
-    needed, present = replication_factor(topic).or_else(0), broker_count(topic.cluster).or_else(0)
-    return topic.cluster.running is None and needed > present > 0
+    if topic.cluster.running is not None:
+        return False
+    needed = replication_factor(topic).or_else(0)
+    available = broker_count(topic.cluster).or_else(0)
+    return 0 < available < needed
 
 
 def _zone_loss_cause(topic: Topic) -> Reason:
-    rf, lost, _ = min(_zone_concentration(topic).data, key=lambda spread: spread.survivors)
-    zones = room_by_zone(topic.cluster).or_else({})
-    there = len(rack_names(topic.cluster) if topic.placement.is_known else zones)
+    """Return why writes to the topic stop while a zone is down, if that is certain."""
+    if not writes_survive_zone_loss(topic).is_false:
+        return NO_REASON
+    worst = min(_zone_spreads(topic).data, key=lambda spread: spread.survivors)
+    if topic.placement.is_known:
+        zones = len(rack_names(topic.cluster))
+    else:
+        zones = len(room_by_zone(topic.cluster).data)
     return phrase(
         "loss.crowded-zone",
-        replicas=rf,
-        zones=there,
-        lost=lost,
+        replicas=worst.replicas,
+        zones=zones,
+        lost=worst.lost,
         min_isr=effective_min_isr(topic).data,
     )
 
 
-def _quorum_outcome(votes: Quorum, what: str, survives: Value[bool]) -> Outcome:
-    size, cause = votes.size.or_else(0), NO_REASON
-    if survives.or_else(True) is False:
+def _quorum_outcome(quorum: Quorum, failed: str, survives: Value[bool]) -> Outcome:
+    size = quorum.size.or_else(0)
+    if not survives.is_false:
+        cause = NO_REASON
+    elif size == 1:
+        cause = phrase("loss.only-voter")
+    else:
         cause = phrase("loss.too-few-voters", majority=failure.majority(size), total=size)
-        cause = phrase("loss.only-voter") if size == 1 else cause
-    name = phrase("subject.zookeeper" if votes.kind == "zookeeper" else "subject.controllers")
-    return Outcome(what, name, survives, survives, survives, cause)
+    label = phrase("subject.zookeeper" if quorum.kind == "zookeeper" else "subject.controllers")
+    return Outcome(failed, label, writes=survives, reads=survives, durable=survives, cause=cause)

@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from fnmatch import fnmatchcase
 
 from kafkalint.core.hosts import is_zone_label
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import (
-    Undecided,
     Value,
     absent,
     all_origins,
     any_of,
-    derive,
+    collect,
     known,
     unknown,
 )
-from kafkalint.model import Cluster, Node, platform_of
+from kafkalint.model import Cluster, Managed, Node, platform_of
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import (
+    anchors_of,
     brokers,
     copies,
     described_process_count,
@@ -29,6 +29,8 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.settings import effective
 
+REQUIRED_ZONES = 3
+"""The fewest zones over which replicas or voters can be spread so that none has a majority."""
 _AMPLE_BROKERS = 1000
 """More brokers than any topic has replicas."""
 
@@ -43,55 +45,66 @@ def rack(node: Node) -> Value[str]:
 
 
 def zone_of_host(cluster: Cluster, host: str) -> str | None:
-    """Return the zone that the user's configuration assigns to a host."""
-    return next(
-        (
-            cluster.configured.zones[name]
-            for name in cluster.configured.zones
-            if fnmatchcase(host, name)
-        ),
-        None,
-    )
+    """Return the zone of the first host pattern in the user's configuration that matches."""
+    for pattern, name in cluster.configured.zones.items():
+        if fnmatchcase(host, pattern):
+            return name
+    return None
 
 
 @fact
 def allowed_zones(node: Node) -> Value[tuple[str, ...]]:
     """Return the zones to which Kubernetes or Swarm confines it; absent if it can run in any."""
-    for constraint in node.container.constraints if node.container else ():
-        label, equals, name = constraint.or_else("").partition("==")
-        if equals and is_zone_label(label.strip()):
-            return constraint.with_data((name.strip(),))
+    if node.container is not None:
+        for constraint in node.container.constraints:
+            label, equals, name = constraint.or_else("").partition("==")
+            if equals and is_zone_label(label.strip()):
+                return constraint.with_data((name.strip(),))
     return node.zone_placement.allowed
 
 
 @fact
 def zone(node: Node) -> Value[str]:
     """Return the node's zone, from the configuration, a placement constraint or broker.rack."""
-    named = zone_of_host(node.cluster, node.host.data) if node.host.is_known else None
-    if named is not None:
-        return known(named, *node.host.origins)
+    if node.host.is_known:
+        configured = zone_of_host(node.cluster, node.host.data)
+        if configured is not None:
+            return known(configured, *node.host.origins)
     allowed = allowed_zones(node)
-    if len(allowed.or_else(())) == 1:
+    if allowed.is_known and len(allowed.data) == 1:
         return allowed.with_data(allowed.data[0])
-    return rack(node) if node.software == "kafka" else absent(node.anchor)
+    if node.software == "kafka":
+        return rack(node)
+    return absent(node.anchor)
 
 
 def possible_zones(nodes: Sequence[Node]) -> Value[tuple[str, ...]]:
     """Return all zones in which the nodes can run; unknown if one of them can run anywhere."""
-    zones = [
-        allowed if (allowed := allowed_zones(node)).is_known else zone(node).map(lambda x: (x,))
-        for node in nodes
-    ]
-    return derive(lambda *lists: tuple(sorted(set().union(*lists))), *zones)
+    zones_by_node = collect(map(_possible_zones_of, nodes))
+    if not zones_by_node.is_known:
+        return zones_by_node.propagate()
+    names: set[str] = set()
+    for zones in zones_by_node.data:
+        names.update(zones)
+    return zones_by_node.with_data(tuple(sorted(names)))
+
+
+def _possible_zones_of(node: Node) -> Value[tuple[str, ...]]:
+    allowed = allowed_zones(node)
+    if allowed.is_known:
+        return allowed
+    return zone(node).map(lambda name: (name,))
 
 
 @fact
 def lacks_rack(node: Node) -> Value[bool]:
     """Return whether the node has no broker.rack for Kafka to place replicas by."""
-    value = rack(node)
+    setting = rack(node)
     if "broker.rack" in node.supplied or node.zone_placement.rack_label.or_else(""):
-        return known(False, *value.origins)
-    return known(True, *value.origins) if value.is_absent else value.map(lambda _: False)
+        return known(False, *setting.origins)
+    if setting.is_absent:
+        return known(True, *setting.origins)
+    return setting.map(lambda _: False)
 
 
 @fact
@@ -110,7 +123,7 @@ def brokers_without_rack(cluster: Cluster) -> Value[int]:
 @fact
 def rackless_brokers(cluster: Cluster) -> tuple[Node, ...]:
     """Return the brokers that certainly have no rack. A template can stand for any number."""
-    return tuple(node for node in brokers(cluster) if lacks_rack(node).or_else(False))
+    return tuple(node for node in brokers(cluster) if lacks_rack(node).is_true)
 
 
 @fact
@@ -119,89 +132,112 @@ def zone_sizes(cluster: Cluster) -> Value[dict[str, int]]:
 
     The result is unknown unless every broker is described and has a rack.
     """
-    members, managed = brokers(cluster), cluster.managed
-    if managed is not None and managed.zones.is_absent:
-        raise Undecided("the platform chooses the zones", *managed.zones.origins)
-    if managed is not None:
-        managed.zones.need()
+    if cluster.managed is not None:
+        _managed_zone_count(cluster.managed).need()
     shown_broker_count(cluster).need()
+
+    nodes = brokers(cluster)
     sizes: Counter[str] = Counter()
-    for node in members:
+    for node in nodes:
         if rack(node).is_absent:
-            raise Undecided(phrase("unknown.rack", node=node.name), *rack(node).origins)
-        sizes[zone(node).need()] += copies(node).need()
-    return known(dict(sizes), *all_origins(map(zone, members)))
+            return unknown(phrase("unknown.rack", node=node.name), *rack(node).origins)
+        name = zone(node).need()
+        sizes[name] += copies(node).need()
+    return known(dict(sizes), *all_origins(map(zone, nodes)))
+
+
+def _managed_zone_count(managed: Managed) -> Value[int]:
+    if managed.zones.is_absent:
+        return unknown("the platform chooses the zones", *managed.zones.origins)
+    return managed.zones
 
 
 @fact
 def zone_count(cluster: Cluster) -> Value[int]:
     """Return the number of zones over which Kafka can place replicas.
 
-    The result is unknown if a broker's zone is.
-
-    Brokers that share a rack count as one zone, wherever they run.
-
-    Raises:
-        Undecided: The platform chooses the zones, or the number of brokers is unknown.
+    Brokers that share a rack count as one zone, wherever they run. The result is unknown if the
+    platform chooses the zones, or if it depends on brokers or zones that the files do not show.
     """
     if cluster.managed is not None:
-        if cluster.managed.zones.is_absent:
-            raise Undecided("the platform chooses the zones", *cluster.managed.zones.origins)
-        return cluster.managed.zones
-    members = brokers(cluster)
-    if described_process_count(members) < 3:
-        shown_broker_count(cluster).need()
-    racks = derive(lambda *names: len({*names}), *map(rack, members))
-    zones = possible_zones(members).map(len)
-    if all(zone(node).is_known for node in members):
-        return racks if racks.or_else(zones.data) < zones.data else zones
-    if zones.or_else(3) < 3:  # an upper bound, as the scheduler chooses among these zones
+        return _managed_zone_count(cluster.managed)
+    nodes = brokers(cluster)
+    if described_process_count(nodes) < REQUIRED_ZONES:
+        shown_broker_count(cluster).need()  # Further brokers may be in further zones.
+
+    zones = possible_zones(nodes).map(len)
+    if all(zone(node).is_known for node in nodes):
+        racks = _count_distinct(map(rack, nodes))
+        if racks.is_known and racks.data < zones.data:
+            return racks
         return zones
+    if zones.is_known and zones.data < REQUIRED_ZONES:
+        return zones  # An upper bound, because the scheduler chooses among these zones.
     return zone_sizes(cluster).map(len)
+
+
+def _count_distinct(values: Iterable[Value[str]]) -> Value[int]:
+    return collect(values).map(lambda names: len(set(names)))
 
 
 def are_spread(nodes: Sequence[Node]) -> bool:
     """Return whether Kubernetes must spread the pods of the nodes evenly over three zones."""
-    return described_process_count(nodes) >= 3 and all(
-        node.zone_placement.is_spread.or_else(False)
-        and (allowed_zones(node).is_absent or len(allowed_zones(node).or_else(())) >= 3)
-        for node in nodes
-    )
+    if described_process_count(nodes) < REQUIRED_ZONES:
+        return False
+    for node in nodes:
+        if not node.zone_placement.is_spread.is_true:
+            return False
+        allowed = allowed_zones(node)
+        has_enough_zones = allowed.is_absent or len(allowed.or_else(())) >= REQUIRED_ZONES
+        if not has_enough_zones:
+            return False
+    return True
 
 
 def reads_rack_from_zone(node: Node) -> bool:
     """Return whether each of its pods takes the zone of its machine as broker.rack."""
-    return any(map(is_zone_label, node.zone_placement.rack_label.or_else("").split(",")))
+    labels = node.zone_placement.rack_label.or_else("").split(",")
+    return any(map(is_zone_label, labels))
 
 
 @fact
 def room_by_zone(cluster: Cluster) -> Value[dict[str, int]]:
     """Return the brokers available per zone; ample if a platform or Kubernetes balances them."""
-    sizes, members = zone_sizes(cluster), brokers(cluster)
-    zones = cluster.managed.zones if cluster.managed else absent()
-    is_spread = are_spread(members) and all(map(reads_rack_from_zone, members))
-    if is_spread or "zones" in platform_of(cluster).provides:
-        zones = known(3, cluster.anchor)
-    if sizes.is_known or not zones.is_known:
+    sizes = zone_sizes(cluster)
+    if sizes.is_known:
         return sizes
-    return zones.map(lambda count: {str(number): _AMPLE_BROKERS for number in range(count)})
+    count = _balanced_zone_count(cluster)
+    if not count.is_known:
+        return sizes
+    return count.with_data({str(number): _AMPLE_BROKERS for number in range(count.data)})
+
+
+def _balanced_zone_count(cluster: Cluster) -> Value[int]:
+    """Return over how many zones a platform or Kubernetes balances the brokers, if one does."""
+    nodes = brokers(cluster)
+    is_spread = are_spread(nodes) and all(map(reads_rack_from_zone, nodes))
+    if is_spread or "zones" in platform_of(cluster).provides:
+        return known(REQUIRED_ZONES, cluster.anchor)
+    if cluster.managed is not None:
+        return cluster.managed.zones
+    return absent()
 
 
 @fact
 def host_count(cluster: Cluster) -> Value[int]:
     """Return the number of machines that run brokers; a Compose project runs on one."""
-    members = brokers(cluster)
-    if not members:
+    nodes = brokers(cluster)
+    if not nodes:
         return absent(cluster.anchor)
-    for node in members:
-        if not node.host.is_known:
-            reason = node.host.reason or "these files do not say which machine runs each broker"
-            return unknown(reason, *node.host.origins)
-    hosts = [node.host for node in members]
+    hosts = [node.host for node in nodes]
+    for host in hosts:
+        if not host.is_known:
+            reason = host.reason or "these files do not say which machine runs each broker"
+            return unknown(reason, *host.origins)
     if cluster.gaps.unknown_nodes_reason and not is_fully_described(cluster):
         return unknown(cluster.gaps.unknown_nodes_reason, *all_origins(hosts))
-    places = dict.fromkeys((*all_origins(hosts), *(node.anchor for node in members)))
-    return derive(lambda *names: len({*names}), *hosts).at(tuple(places))
+    origins = dict.fromkeys(all_origins(hosts) + anchors_of(nodes))
+    return _count_distinct(hosts).at(tuple(origins))
 
 
 @fact
