@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core import shell_words
@@ -47,15 +48,19 @@ from kafkalint.model.facts.listeners.resolution import (
     listeners,
     protocol_map,
 )
-from kafkalint.model.facts.nodes import brokers, is_kraft, runs
+from kafkalint.model.facts.nodes import anchors_of, brokers, is_kraft, kafka_nodes, runs
 from kafkalint.model.facts.settings import is_set
 
 # Our choice: super users bypass all ACLs, and five allow for three brokers and two administrators.
 _MAX_SUPER_USERS = 5
 # Kafka's Topic.MAX_NAME_LENGTH.
 _MAX_TOPIC_LENGTH = 249
-_WIDE = frozenset({"all", "read", "write", "delete", "alter"})
-_OWN_NAME = regex(r"(?i)(?<=\bCN=)[^,]+|^[^/@=]++(?=[^@=]*@)")
+_ALL_TOPICS = Resource("topic", "*")
+_MAX_ACL_LOCATIONS = 3
+_AUTHORIZER_REMOVED_IN = {SIMPLE: "3.0", ACL: "4.0"}
+_DATA_OPERATIONS = frozenset({"all", "read", "write", "delete", "alter"})
+"""The operations that can expose, change or destroy records."""
+_COMMON_NAME_OR_KERBEROS_PRIMARY = regex(r"(?i)(?<=\bCN=)[^,]+|^[^/@=]++(?=[^@=]*@)")
 _WORD = regex(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+")
 # Our list of common tools that read all topics, often without a consumer group.
 _REPLICATORS_AND_MONITORS = regex(
@@ -67,25 +72,34 @@ _REPLICATORS_AND_MONITORS = regex(
 
 @check
 def authorizer_placement(node: Node) -> Problems:
-    """Yield a problem if the authorizer cannot load, or if only other nodes have one."""
-    value = authorizer(node)
-    name, short_name = value.need(), value.data.rpartition(".")[2]
-    removed_in = {SIMPLE: "3.0", ACL: "4.0"}.get(name)
-    if not name:
+    """Yield a problem if the authorizer cannot load, or if only other nodes have one.
+
+    Raises:
+        Undecided: The authorizer is unknown, or whether the node runs in KRaft mode.
+    """
+    setting = authorizer(node)
+    class_name = setting.need()
+    if not class_name:
         if node.software == "kafka":
             yield from _missing_authorizer(node)
-    elif removed_in and versions.at_least(node.version, removed_in).or_else(False):
-        yield Problem("class-removed", value.origins, authorizer=short_name, version=removed_in)
-    elif name in (ACL, SIMPLE, STANDARD) and is_kraft(node).need() != (name == STANDARD):
-        mode = "ZooKeeper" if name == STANDARD else "KRaft"
-        yield Problem("wrong-mode", value.origins, authorizer=short_name, mode=mode)
+        return
+
+    _, _, short_name = class_name.rpartition(".")
+    removed_in = _AUTHORIZER_REMOVED_IN.get(class_name)
+    if removed_in and versions.at_least(node.version, removed_in).is_true:
+        yield Problem("class-removed", setting.origins, authorizer=short_name, version=removed_in)
+    elif class_name == STANDARD and not is_kraft(node).need():
+        yield Problem("wrong-mode", setting.origins, authorizer=short_name, mode="ZooKeeper")
+    elif class_name in (ACL, SIMPLE) and is_kraft(node).need():
+        yield Problem("wrong-mode", setting.origins, authorizer=short_name, mode="KRaft")
 
 
 def _missing_authorizer(node: Node) -> Problems:
     """Yield a problem for a node without an authorizer, unless no node has one."""
-    if other := _first_with_authorizer(node.cluster):
+    other = _first_with_authorizer(node.cluster)
+    if other is not None:
         yield Problem("missing-on-node", (node.anchor, *authorizer(other).origins), other=other)
-    elif is_authorizing(node.cluster).or_else(True):
+    elif not is_authorizing(node.cluster).is_false:
         yield Problem("missing-beside-unknown", (node.anchor,))
 
 
@@ -96,34 +110,46 @@ def lacks_working_authorizer(node: Node) -> bool:
 
 @once
 def _first_with_authorizer(cluster: Cluster) -> Node | None:
-    return next((node for node in cluster.nodes if authorizer(node).or_else("")), None)
+    for node in cluster.nodes:
+        if authorizer(node).or_else(""):
+            return node
+    return None
 
 
 @check
 def super_user_list(node: Node) -> Problems:
-    """Yield the entries that are invalid, match no client or grant too much."""
-    users = super_users(node)
-    by_code: dict[str, list[str]] = {}
+    """Yield the entries of super.users that are invalid, match no client or grant too much.
+
+    Raises:
+        Undecided: An entry is unknown.
+    """
+    setting = super_users(node)
+    users = setting.need()
     uses_subjects = _uses_certificate_subjects(node)
-    for user in users.need():
-        if code := _entry_code(user, uses_subjects):
-            by_code.setdefault(code, []).append(user)
-    for code, entries in by_code.items():
-        yield Problem(code, users.origins, entries=tuple(entries))
-    if len(users.data) > _MAX_SUPER_USERS:
-        yield Problem("too-many", users.origins, count=len(users.data), limit=_MAX_SUPER_USERS)
+    entries_by_code: dict[str, list[str]] = {}
+    for user in users:
+        code = _super_user_problem_code(user, uses_subjects)
+        if code is not None:
+            entries_by_code.setdefault(code, []).append(user)
+
+    for code, entries in entries_by_code.items():
+        yield Problem(code, setting.origins, entries=tuple(entries))
+    if len(users) > _MAX_SUPER_USERS:
+        yield Problem("too-many", setting.origins, count=len(users), limit=_MAX_SUPER_USERS)
 
 
-def _entry_code(user: str, uses_subjects: bool) -> str | None:
+def _super_user_problem_code(user: str, uses_subjects: bool) -> str | None:
     if ":" not in user:
         return "type-missing"
     if len(split_principals(user)) > 1:
         return "comma-separated"
     if user == ANONYMOUS:
         return "anonymous"
-    if user == "User:*":
+    if user == EVERY_CLIENT:
         return "wildcard"
-    return "not-a-subject" if uses_subjects and "=" not in user else None
+    if uses_subjects and "=" not in user:
+        return "not-a-subject"
+    return None
 
 
 def _uses_certificate_subjects(node: Node) -> bool:
@@ -133,9 +159,21 @@ def _uses_certificate_subjects(node: Node) -> bool:
 
 @once
 def _has_only_certificates(cluster: Cluster) -> bool:
-    nodes = (node for node in cluster.nodes if node.software == "kafka")
-    protocols = {listener.protocol.or_else("") for node in nodes for listener in listeners(node)}
-    return protocols - {"PLAINTEXT"} == {"SSL"}
+    """Return whether a certificate is the only way in which a client can authenticate."""
+    protocols = set()
+    for node in kafka_nodes(cluster):
+        for listener in listeners(node):
+            protocols.add(listener.protocol.or_else(""))
+    protocols.discard("PLAINTEXT")
+    return protocols == {"SSL"}
+
+
+@dataclass(frozen=True)
+class _Connection:
+    """A listener that a broker connects to, and the principal that the broker has on it."""
+
+    listener: Listener
+    principal: Value[str]
 
 
 @check
@@ -144,64 +182,98 @@ def broker_access(node: Node) -> Problems:
 
     An ACL may allow them as well, except on a controller listener, which must work before the
     ACLs are loaded.
+
+    Raises:
+        Undecided: An entry of super.users is unknown.
     """
     if node.cluster.platform != "helm" and runs(node):
         return  # It could not have registered otherwise.
-    users, inter_broker = super_users(node).need(), broker_principal(node)
-    setting = super_users(node) if "super.users" in node.settings else authorizer(node)
-    rejected = [
-        (listener, principal)
-        for listener, principal in _principals(node)
-        if principal.is_known and principal.data not in users
-    ]
-    names = [principal.data for _, principal in rejected]
-    is_repairable = inter_broker.is_known and ANONYMOUS not in (inter_broker.data, *names)
-    repaired = ";".join(dict.fromkeys([*users, *reversed(names)])) if is_repairable else None
-    for listener, principal in rejected:
-        code = "anonymous" if principal.data == ANONYMOUS else "not-listed"
-        origins = all_origins((setting, principal))
-        if listener.is_controller.or_else(False):
+    users = super_users(node).need()
+    rejected = []
+    for connection in _broker_connections(node):
+        if connection.principal.is_known and connection.principal.data not in users:
+            rejected.append(connection)
+    if rejected:
+        yield from _rejected_connections(node, rejected)
+        return
+
+    principal = broker_principal(node)
+    if principal.is_known:
+        return
+    if not users and is_kraft(node).is_true:
+        yield Problem("no-super-users", _access_origins(node, principal))
+    else:
+        yield principal
+
+
+def _broker_connections(node: Node) -> Iterator[_Connection]:
+    if is_kraft(node).is_true and not is_set(node, "principal.builder.class"):
+        for listener in listeners(node):
+            if listener.is_controller.is_true:
+                yield _Connection(listener, controller_principal(listener))
+    for listener in listeners(node):
+        if listener.is_inter_broker.is_true:
+            yield _Connection(listener, broker_principal(node))
+
+
+def _rejected_connections(node: Node, rejected: list[_Connection]) -> Problems:
+    repaired = _extended_super_users(node, rejected)
+    for connection in rejected:
+        listener = connection.listener
+        principal = connection.principal
+        origins = _access_origins(node, principal)
+        if listener.is_controller.is_true:
+            code = "anonymous" if principal.data == ANONYMOUS else "not-listed"
             yield Problem(code, origins, principal.data, listener=listener, repaired=repaired)
         else:
             reason = f"{principal.data} needs an ACL for ClusterAction; use `kafkalint live`"
             yield unknown(reason, *origins)
-    if not rejected and not inter_broker.is_known:
-        if users or not is_kraft(node).or_else(False):
-            yield inter_broker
-        else:
-            yield Problem("no-super-users", all_origins((setting, inter_broker)))
 
 
-def _principals(node: Node) -> Iterator[tuple[Listener, Value[str]]]:
-    if is_kraft(node).or_else(False) and not is_set(node, "principal.builder.class"):
-        for listener in listeners(node):
-            if listener.is_controller.or_else(False):
-                yield listener, controller_principal(listener)
-    for listener in listeners(node):
-        if listener.is_inter_broker.or_else(False):
-            yield listener, broker_principal(node)
+def _extended_super_users(node: Node, rejected: list[_Connection]) -> str | None:
+    """Return super.users with the rejected principals; None if a broker may be anonymous."""
+    inter_broker = broker_principal(node)
+    if not inter_broker.is_known or inter_broker.data == ANONYMOUS:
+        return None
+    missing = [connection.principal.data for connection in reversed(rejected)]
+    if ANONYMOUS in missing:
+        return None
+    users = dict.fromkeys([*super_users(node).need(), *missing])
+    return ";".join(users)
+
+
+def _access_origins(node: Node, principal: Value[str]) -> tuple[Origin, ...]:
+    if "super.users" in node.settings:
+        return all_origins((super_users(node), principal))
+    return all_origins((authorizer(node), principal))
 
 
 @check
 def resource_name(acl: Acl) -> Problems:
-    """Yield a problem if the ACL cannot be created, or no resource has its name."""
-    name = acl.resource_name
+    """Yield a problem if the ACL cannot be created, or no resource has its name.
+
+    Raises:
+        Undecided: The name of the resource is unknown.
+    """
     pattern = acl.pattern.or_else("literal").lower()
     if pattern in FILTER_PATTERN_TYPES:
-        yield _unmatched("filter-pattern-type", acl, acl.pattern)
-    elif acl.resource_type.or_else("") == "cluster":
-        if name.need() != CLUSTER_RESOURCE:
-            yield Problem("cluster-name", name.origins)
-    elif platform_of(acl.cluster).has_acl_wildcards:
+        yield _pattern_problem("filter-pattern-type", acl, acl.pattern)
         return
-    elif name.need() == "*":
-        if pattern == "prefixed":
-            yield _unmatched("wildcard-prefixed", acl, name)
-    elif "*" in name.data:
-        yield _unmatched("wildcard-in-name", acl, name)
+    if acl.resource_type.or_else("") == "cluster":
+        if acl.resource_name.need() != CLUSTER_RESOURCE:
+            yield Problem("cluster-name", acl.resource_name.origins)
+        return
+    if platform_of(acl.cluster).has_acl_wildcards:
+        return
+
+    name = acl.resource_name.need()
+    if name == "*" and pattern == "prefixed":
+        yield _pattern_problem("wildcard-prefixed", acl, acl.resource_name)
+    elif name != "*" and "*" in name:
+        yield _pattern_problem("wildcard-in-name", acl, acl.resource_name)
 
 
-def _unmatched(code: str, acl: Acl, cause: Value[str]) -> Problem:
+def _pattern_problem(code: str, acl: Acl, cause: Value[str]) -> Problem:
     intended = intended_pattern(acl)
     return Problem(
         code,
@@ -217,17 +289,23 @@ def _unmatched(code: str, acl: Acl, cause: Value[str]) -> Problem:
 
 @check
 def breadth(acl: Acl) -> Problems:
-    """Yield a problem if the ACL allows all operations, all resources, or Alter on the cluster."""
+    """Yield a problem if the ACL allows all operations, all resources, or Alter on the cluster.
+
+    Raises:
+        Undecided: A field of the ACL that decides the result is unknown.
+    """
     operation = acl.operation.need()
-    if operation not in _WIDE:
+    if operation not in _DATA_OPERATIONS:
         return
     resource_type = acl.resource_type.need()
     if resource_type == "cluster":
         if operation in ("all", "alter"):
             yield Problem("cluster-alter", acl.operation.origins)
         return
+
     origins = all_origins((acl.operation, acl.resource_name))
-    if resource_type == "topic" and _is_wildcard(acl) and not _is_read_by_tool(acl):
+    is_for_all_topics = resource_type == "topic" and _is_wildcard(acl)
+    if is_for_all_topics and not _is_read_by_tool(acl):
         yield Problem("wide-access", origins)
     elif operation == "all" or is_for_all_resources(acl).need():
         yield Problem("more-than-needed", origins)
@@ -245,57 +323,66 @@ def _is_wildcard(acl: Acl) -> bool:
 
 @check
 def consumer_permissions(principal: Principal) -> Problems:
-    """Yield a problem if a consumer can read only its topics or only its group."""
+    """Yield a problem if a consumer can read only its topics or only its group.
+
+    Raises:
+        Undecided: An unknown ACL or super user may grant the missing permission.
+    """
     bypasses_acls = is_super_user(principal.cluster, principal.name)
-    if bypasses_acls.or_else(False):
+    if bypasses_acls.is_true:
         return
-    if (describes := only_describes_topics(principal)).need():
+    only_describes = only_describes_topics(principal)
+    if only_describes.need():
         bypasses_acls.need()  # The failure is proven only if the super users are known.
-        yield Problem("topic-read-missing", describes.origins)
-    elif not (reads := reads_groups(principal)).need():
-        yield Problem("group-read-missing", reads.origins)
+        yield Problem("topic-read-missing", only_describes.origins)
+        return
+    may_read_group = reads_groups(principal)
+    if not may_read_group.need():
+        yield Problem("group-read-missing", may_read_group.origins)
 
 
 @fact
 def accepts_anonymous_clients(node: Node) -> Value[bool]:
     """Return whether any listener accepts clients without credentials, as User:ANONYMOUS."""
-    return negate(all_of([requires_authentication(listener) for listener in listeners(node)]))
+    all_authenticate = all_of(map(requires_authentication, listeners(node)))
+    return negate(all_authenticate)
 
 
 @fact
 def shows_authorizer(node: Node) -> bool:
     """Return whether the node's settings show if it has an authorizer."""
-    return (
-        node.software == "kafka"
-        and node.cluster.managed is None
-        and (not node.partial or "authorizer.class.name" in node.settings)
-    )
+    if node.software != "kafka" or node.cluster.managed is not None:
+        return False
+    return not node.partial or "authorizer.class.name" in node.settings
 
 
 @fact
 def brokers_are_anonymous(cluster: Cluster) -> bool:
     """Return whether brokers may be User:ANONYMOUS to each other or to the controllers."""
-    nodes = [node for node in cluster.nodes if node.software == "kafka"]
-    return bool(any_of([_accepts_anonymous_brokers(node) for node in nodes]).or_else(True))
+    accepts_anonymous = any_of(map(_accepts_anonymous_brokers, kafka_nodes(cluster)))
+    return not accepts_anonymous.is_false
 
 
 def _accepts_anonymous_brokers(node: Node) -> Value[bool]:
     """Return whether an inter-broker or controller listener requires no credentials."""
-    internal = [
-        listener
-        for listener in listeners(node)
-        if listener.is_inter_broker.or_else(True) or listener.is_controller.or_else(True)
-    ]
-    is_open = [negate(requires_authentication(listener)) for listener in internal]
-    if not any(listener.is_controller.or_else(True) for listener in internal):
-        # a controller listener that is described elsewhere is PLAINTEXT by default
-        protocols = protocol_map(node).or_else({})
-        is_open += [
-            controller_listener_names(node).map(
-                lambda names: any(protocols.get(name, "PLAINTEXT") == "PLAINTEXT" for name in names)
-            )
-        ]
-    return any_of(is_open)
+    results = []
+    for listener in listeners(node):
+        is_only_for_clients = listener.is_inter_broker.is_false and listener.is_controller.is_false
+        if not is_only_for_clients:
+            results.append(negate(requires_authentication(listener)))
+    if all(listener.is_controller.is_false for listener in listeners(node)):
+        results.append(_connects_to_controllers_in_plaintext(node))
+    return any_of(results)
+
+
+def _connects_to_controllers_in_plaintext(node: Node) -> Value[bool]:
+    names = controller_listener_names(node)
+    if not names.is_known:
+        return names.propagate()
+    protocols_by_name: Mapping[str, str] = protocol_map(node).or_else({})
+    # A controller listener that is not in the protocol map is PLAINTEXT.
+    protocols = {protocols_by_name.get(name, "PLAINTEXT") for name in names.data}
+    return names.with_data("PLAINTEXT" in protocols)
 
 
 @fact
@@ -304,11 +391,17 @@ def corrected_super_users(node: Node) -> Value[str]:
 
     Absent if that would lock out the brokers, or if there are too many super users.
     """
-    parts = [part for user in super_users(node).need() for part in split_principals(user)]
-    whole = dict.fromkeys(part if ":" in part else f"User:{part}" for part in parts)
-    kept = [user for user in whole if user not in (ANONYMOUS, "User:*")]
-    locks_out = ANONYMOUS in whole and brokers_are_anonymous(node.cluster)
-    if locks_out or len(kept) > _MAX_SUPER_USERS:
+    users = []
+    for entry in super_users(node).need():
+        for user in split_principals(entry):
+            if ":" not in user:
+                user = f"User:{user}"
+            users.append(user)
+    if ANONYMOUS in users and brokers_are_anonymous(node.cluster):
+        return absent(node.anchor)
+
+    kept = [user for user in dict.fromkeys(users) if user not in (ANONYMOUS, EVERY_CLIENT)]
+    if len(kept) > _MAX_SUPER_USERS:
         return absent(node.anchor)
     return known(";".join(kept), node.anchor)
 
@@ -316,7 +409,10 @@ def corrected_super_users(node: Node) -> Value[str]:
 @fact
 def authorizer_class(cluster: Cluster) -> Value[str]:
     """Return the class of Kafka's own authorizer for the mode and version of the brokers."""
-    return next(map(suitable_authorizer, brokers(cluster)), absent(cluster.anchor))
+    nodes = brokers(cluster)
+    if not nodes:
+        return absent(cluster.anchor)
+    return suitable_authorizer(nodes[0])
 
 
 class Principal(Part):
@@ -328,77 +424,111 @@ class Principal(Part):
 @subject("principal")
 def principals(cluster: Cluster) -> Iterable[Principal]:
     """Yield the principals with ACLs that allow something, sorted by name and without User:*."""
-    by_name: dict[str, list[Acl]] = {}
+    acls_by_name: dict[str, list[Acl]] = {}
     for acl in cluster.acls:
-        name, permission = acl.principal.or_else(EVERY_CLIENT), acl.permission.or_else("allow")
-        if name != EVERY_CLIENT and permission == "allow":
-            by_name.setdefault(name, []).append(acl)
-    for name, acls in sorted(by_name.items()):
+        name = acl.principal.or_else(EVERY_CLIENT)
+        if name != EVERY_CLIENT and _may_allow(acl):
+            acls_by_name.setdefault(name, []).append(acl)
+    for name, acls in sorted(acls_by_name.items()):
         principal = Principal(name, acls[0].anchor, acls=tuple(acls))
         yield principal.attach(cluster)
+
+
+def _may_allow(acl: Acl) -> bool:
+    return acl.permission.or_else("allow") == "allow"
+
+
+def _may_apply_to_topics(acl: Acl) -> bool:
+    return acl.resource_type.or_else("topic") in ("topic", "any")
 
 
 def _name_words(principal: str) -> str:
     """Return the words of a name in lower case, without its organization, host or realm."""
     name = principal.split(":", 1)[-1]
-    own = _OWN_NAME.search(name)
-    return " ".join(_WORD.findall(own[0] if own else name)).lower()
+    match = _COMMON_NAME_OR_KERBEROS_PRIMARY.search(name)
+    if match:
+        name = match[0]
+    return " ".join(_WORD.findall(name)).lower()
 
 
 @fact
 def is_named_by_acl(topic: Topic) -> Value[bool]:
     """Return whether an ACL allows access to this topic: by its name, a prefix, or `*`."""
-    acls, unclear = _topic_acls(topic.cluster)
-    names = Resource("topic", topic.name[:_MAX_TOPIC_LENGTH]).matching_patterns()
-    if topic.unnamed and acls and names[0] not in acls:
+    cluster = topic.cluster
+    acls = _topic_acls(cluster)
+    if topic.unnamed and acls.by_pattern and _ALL_TOPICS not in acls.by_pattern:
         return unknown(f"the topic name is not known: {topic.unnamed}", topic.anchor)
-    for acl in filter(None, map(acls.get, names)):
-        return known(True, acl.anchor)
-    if unclear is not None:
-        return unknown(unclear.resource_name.reason or phrase("unknown.not-set"), unclear.anchor)
-    if topic.cluster.gaps.unknown_acls_reason:
-        meant = _unmatched_acl_origins(topic.cluster)
-        if not meant:
-            return unknown(topic.cluster.gaps.unknown_acls_reason, topic.anchor)
-        return known(False, topic.anchor, *meant)
-    return known(False, topic.anchor)
+    for pattern in _matching_patterns(topic):
+        if pattern in acls.by_pattern:
+            return known(True, acls.by_pattern[pattern].anchor)
+    if acls.unresolved:
+        acl = acls.unresolved[0]
+        return unknown(acl.resource_name.reason or phrase("unknown.not-set"), acl.anchor)
+    if not cluster.gaps.unknown_acls_reason:
+        return known(False, topic.anchor)
+
+    # More ACLs may exist elsewhere, but one that matches no topic may be meant for this one.
+    misspelled = _unmatched_acl_origins(cluster)
+    if misspelled:
+        return known(False, topic.anchor, *misspelled)
+    return unknown(cluster.gaps.unknown_acls_reason, topic.anchor)
+
+
+def _matching_patterns(topic: Topic) -> Iterable[Resource]:
+    return Resource("topic", topic.name[:_MAX_TOPIC_LENGTH]).matching_patterns()
 
 
 @once
 def _unmatched_acl_origins(cluster: Cluster) -> tuple[Origin, ...]:
     """Return the locations of ACLs that match no declared topic and may be misspelled."""
     used = _used_topic_patterns(cluster)
-    return tuple(
-        next(iter(acl.resource_name.origins), acl.anchor)
-        for pattern, acl in _topic_acls(cluster)[0].items()
-        if used and pattern.name != "*" and pattern not in used
-    )
+    if not used:
+        return ()
+    origins = []
+    for pattern, acl in _topic_acls(cluster).by_pattern.items():
+        if pattern.name != "*" and pattern not in used:
+            origins.append(next(iter(acl.resource_name.origins), acl.anchor))
+    return tuple(origins)
 
 
 @once
 def _used_topic_patterns(cluster: Cluster) -> set[Resource]:
     """Return the wildcard and the patterns of allowing ACLs, if they match a topic."""
-    patterns = {Resource("topic", "*"), *_topic_acls(cluster)[0]}
-    names = (t.name[:_MAX_TOPIC_LENGTH] for t in cluster.declared_topics if not t.unnamed)
-    return patterns.intersection(
-        pattern for name in names for pattern in Resource("topic", name).matching_patterns()
-    )
+    patterns = {_ALL_TOPICS, *_topic_acls(cluster).by_pattern}
+    used: set[Resource] = set()
+    for topic in cluster.declared_topics:
+        if not topic.unnamed:
+            used |= patterns.intersection(_matching_patterns(topic))
+    return used
+
+
+@dataclass(frozen=True)
+class _TopicAcls:
+    """The ACLs that may allow access to topics.
+
+    Attributes:
+        by_pattern: The first ACL for each resource pattern.
+        unresolved: The ACLs whose resource name is not known.
+    """
+
+    by_pattern: dict[Resource, Acl]
+    unresolved: list[Acl]
 
 
 @once
-def _topic_acls(cluster: Cluster) -> tuple[dict[Resource, Acl], Acl | None]:
-    """Return the allowing topic ACLs by pattern and name, and one ACL with an unknown name."""
-    acls: dict[Resource, Acl] = {}
-    unclear = None
+def _topic_acls(cluster: Cluster) -> _TopicAcls:
+    """Index the ACLs once, so that each topic needs only a few lookups."""
+    by_pattern: dict[Resource, Acl] = {}
+    unresolved = []
     for acl in cluster.acls:
-        kind, permission = acl.resource_type.or_else("topic"), acl.permission.or_else("allow")
-        if kind in ("topic", "any") and permission == "allow":
-            if acl.resource_name.is_known:
-                name = Resource("topic", acl.resource_name.data, acl.pattern.or_else("literal"))
-                acls.setdefault(name, acl)
-            else:
-                unclear = unclear or acl
-    return acls, unclear
+        if not _may_apply_to_topics(acl) or not _may_allow(acl):
+            continue
+        if acl.resource_name.is_known:
+            pattern = Resource("topic", acl.resource_name.data, acl.pattern.or_else("literal"))
+            by_pattern.setdefault(pattern, acl)
+        else:
+            unresolved.append(acl)
+    return _TopicAcls(by_pattern, unresolved)
 
 
 @fact
@@ -417,29 +547,36 @@ def is_replicator_or_monitor(principal: Principal) -> bool:
 def reads_groups(principal: Principal) -> Value[bool]:
     """Return whether an ACL, of its own or of User:*, allows it to read a consumer group."""
     cluster = principal.cluster
+    readers = _group_readers(cluster)
     for name in (principal.name, EVERY_CLIENT):
-        if reader := _group_readers(cluster).get(name):
-            return known(True, reader.anchor)
-    any_of([_may_read(acl, "group") for acl in principal.acls]).need()
-    # With "All" on a topic, it may be a producer.
-    is_consumer = any(acl.operation.or_else("") == "read" for acl in principal.acls)
-    is_clear = platform_of(cluster).groups_acls and all(
-        acl.principal.is_known for acl in cluster.acls
-    )
-    if cluster.gaps.unknown_acls_reason and not (is_clear and is_consumer):
+        if name in readers:
+            return known(True, readers[name].anchor)
+    # An ACL with an unknown field may allow it, which makes the result unknown.
+    any_of(_may_read(acl, "group") for acl in principal.acls).need()
+    if cluster.gaps.unknown_acls_reason and not _is_fully_described_consumer(principal):
         return unknown(cluster.gaps.unknown_acls_reason, principal.anchor)
-    reading = [acl.anchor for acl in principal.acls if _may_read(acl, "topic").or_else(False)]
-    return known(False, *reading[:3])
+    topic_acls = [acl for acl in principal.acls if _may_read(acl, "topic").is_true]
+    return known(False, *anchors_of(topic_acls[:_MAX_ACL_LOCATIONS]))
+
+
+def _is_fully_described_consumer(principal: Principal) -> bool:
+    cluster = principal.cluster
+    if not platform_of(cluster).groups_acls:
+        return False
+    if not all(acl.principal.is_known for acl in cluster.acls):
+        return False
+    # With "All" on a topic, it may be a producer.
+    return any(acl.operation.or_else("") == "read" for acl in principal.acls)
 
 
 @fact
 def only_describes_topics(principal: Principal) -> Value[bool]:
     """Return whether the principal may read a group, but only describe topics."""
     by_principal = _topic_operations(principal.cluster)
-    operations = {**by_principal[principal.name], **by_principal[EVERY_CLIENT]}
+    operations = by_principal[principal.name] | by_principal[EVERY_CLIENT]
     is_consumer = principal.name in _group_readers(principal.cluster)
-    is_blind = bool(operations) and operations.keys().isdisjoint(("all", "read", "write"))
-    return known(is_consumer and is_blind, *(acl.anchor for acl in operations.values()))
+    only_describes = bool(operations) and operations.keys().isdisjoint(("all", "read", "write"))
+    return known(is_consumer and only_describes, *anchors_of(operations.values()))
 
 
 @once
@@ -447,9 +584,10 @@ def _topic_operations(cluster: Cluster) -> defaultdict[str, dict[str, Acl]]:
     """Return a sample topic ACL for each principal and operation."""
     operations: defaultdict[str, dict[str, Acl]] = defaultdict(dict)
     for acl in cluster.acls:
-        if acl.resource_type.or_else("topic") in ("topic", "any"):
+        if _may_apply_to_topics(acl):
             name = acl.principal.or_else(EVERY_CLIENT)
-            operations[name][acl.operation.or_else("all")] = acl
+            operation = acl.operation.or_else("all")
+            operations[name][operation] = acl
     return operations
 
 
@@ -458,19 +596,16 @@ def _group_readers(cluster: Cluster) -> dict[str, Acl]:
     """Return the principals that may read a consumer group, each with an ACL that allows it."""
     readers: dict[str, Acl] = {}
     for acl in cluster.acls:
-        if _may_read(acl, "group").or_else(False) and acl.principal.is_known:
+        if _may_read(acl, "group").is_true and acl.principal.is_known:
             readers.setdefault(acl.principal.data, acl)
     return readers
 
 
-def _may_read(acl: Acl, kind: str) -> Value[bool]:
-    return all_of(
-        [
-            acl.permission.map(lambda permission: permission == "allow"),
-            acl.resource_type.map(lambda name: name in (kind, "any")),
-            acl.operation.map(lambda name: name in ("read", "all")),
-        ]
-    )
+def _may_read(acl: Acl, resource_type: str) -> Value[bool]:
+    allows = acl.permission.map(lambda permission: permission == "allow")
+    matches_type = acl.resource_type.map(lambda actual: actual in (resource_type, "any"))
+    includes_read = acl.operation.map(lambda operation: operation in ("read", "all"))
+    return all_of([allows, matches_type, includes_read])
 
 
 @fact
@@ -478,8 +613,9 @@ def resource_pattern(acl: Acl) -> Value[str]:
     """Return the name of the ACL's resource, followed by `*` if it is a prefix."""
     if acl.resource_type.or_else("") == "cluster":
         return known(CLUSTER_RESOURCE, acl.anchor)
-    suffix = "*" if acl.pattern.or_else("literal") == "prefixed" else ""
-    return acl.resource_name.map(lambda name: name + suffix)
+    if acl.pattern.or_else("literal") == "prefixed":
+        return acl.resource_name.map(lambda prefix: f"{prefix}*")
+    return acl.resource_name
 
 
 @fact
@@ -488,19 +624,30 @@ def removal(acl: Acl) -> Value[str]:
 
     kafka-acls.sh trims names, and takes "match" and "any" for patterns of several ACLs.
     """
-    kind = acl.resource_type.or_else("")
-    option = "--user-principal" if kind == "user" else f"--{kind.replace('_', '-')}"
+    resource_type = acl.resource_type.or_else("")
+    if acl.cluster.running is None or not resource_type:
+        return absent(acl.anchor)
     pattern = acl.pattern.or_else("literal")
-    patterns = ("literal",) if kind == "cluster" else ("literal", "prefixed")
-    if acl.cluster.running is None or not kind or pattern not in patterns:
+    is_valid_prefix = pattern == "prefixed" and resource_type != "cluster"
+    if pattern != "literal" and not is_valid_prefix:
         return absent(acl.anchor)
-    allow = f"--{acl.permission.need()}"
-    words = ["--remove", "--force", f"{allow}-principal", acl.principal.need()]
-    words += [f"{allow}-host", acl.host.or_else("*")]
-    words += ["--operation", acl.operation.need().title().replace("_", ""), option]
-    if option != "--cluster":
-        words.append(acl.resource_name.need())
-        words += ["--resource-pattern-type", pattern]
-    if any(word != visible(word).strip() for word in words):
-        return absent(acl.anchor)
-    return known(f"kafka-acls.sh {shell_words.join(words)}", acl.anchor)
+
+    permission = acl.permission.need()
+    arguments = ["--remove", "--force"]
+    arguments += [f"--{permission}-principal", acl.principal.need()]
+    arguments += [f"--{permission}-host", acl.host.or_else("*")]
+    arguments += ["--operation", acl.operation.need().title().replace("_", "")]
+    arguments.append(_resource_option(resource_type))
+    if resource_type != "cluster":
+        arguments += [acl.resource_name.need(), "--resource-pattern-type", pattern]
+
+    for argument in arguments:
+        if argument != visible(argument).strip():
+            return absent(acl.anchor)
+    return known(f"kafka-acls.sh {shell_words.join(arguments)}", acl.anchor)
+
+
+def _resource_option(resource_type: str) -> str:
+    if resource_type == "user":
+        return "--user-principal"
+    return "--" + resource_type.replace("_", "-")

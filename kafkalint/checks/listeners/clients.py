@@ -307,7 +307,7 @@ def _rejected_authentication(
                 all_origins((written, accepted)),
                 prefix,
                 listener=listener,
-                user=rejected[0],
+                user=rejected.name,
             )
 
 

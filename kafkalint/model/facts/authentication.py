@@ -9,6 +9,7 @@ a server's JAAS configuration comes from), SaslChannelBuilder.createServerCallba
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import NamedTuple
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
@@ -27,7 +28,7 @@ from kafkalint.syntax.placeholders import placeholder
 INTER_BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol"
 CONTROLLER_MECHANISM = "sasl.mechanism.controller.protocol"
 HANDLER = "sasl.server.callback.handler.class"
-_OPTION = regex(r"""=\s*("[^"]*"|'[^']*'|\$\{[^}]*\}|\{\{.*?\}\})""")
+_OPTION_VALUE = regex(r"""=\s*("[^"]*"|'[^']*'|\$\{[^}]*\}|\{\{.*?\}\})""")
 
 
 @fact
@@ -42,52 +43,66 @@ def must_authenticate(listener: Listener) -> Value[bool]:
 def requires_authentication(listener: Listener) -> Value[bool]:
     """Return whether clients must authenticate, with SASL or with a certificate."""
     sasl = uses_sasl(listener)
-    return sasl if sasl.need() else client_auth(listener).map(lambda text: text == "required")
+    if sasl.need():
+        return sasl
+    return client_auth(listener).map(lambda mode: mode == "required")
 
 
 @fact
 def authenticates_clients(cluster: Cluster) -> Value[bool]:
     """Return whether every client listener requires authentication."""
-    required = [
-        requires_authentication(listener)
-        for node in cluster.nodes
-        for listener in listeners(node)
-        if listener.is_client.or_else(True)
-    ]
-    return all_of(required) if required else known(False, cluster.anchor)
+    results = []
+    for node in cluster.nodes:
+        for listener in listeners(node):
+            if not listener.is_client.is_false:
+                results.append(requires_authentication(listener))
+    if not results:
+        return known(False, cluster.anchor)
+    return all_of(results)
 
 
 @fact
 def mechanisms(listener: Listener) -> Value[tuple[str, ...]]:
     """Return the enabled SASL mechanisms, even if the listener does not use SASL."""
-    return effective_for(listener, "sasl.enabled.mechanisms").map(
-        lambda names: tuple(str(name) for name in names if name)
-    )
+    enabled: Value[tuple[str, ...]] = effective_for(listener, "sasl.enabled.mechanisms")
+    return enabled.map(lambda names: tuple(name for name in names if name))
 
 
 def login_modules(listener: Listener, mechanism: str) -> Value[tuple[LoginModule, ...]]:
     """Return the login modules of one mechanism; absent if none are configured.
 
     They are in `sasl.jaas.config` or in the JAAS file, for the listener or for all (KafkaServer).
+
+    Args:
+        listener: The listener that accepts the connections.
+        mechanism: The name of a SASL mechanism in any case, such as "SCRAM-SHA-512".
     """
-    node, key = listener.node, f"{listener.prefix}{mechanism.lower()}.sasl.jaas.config"
-    own = node.settings.get(key)
-    if own is not None:
-        if placeholder(_OPTION.sub("=x", own.or_else(""))):
-            return unknown(phrase("unknown.no-value", name=key), *own.origins)
-        return own.map(jaas.modules)
+    node = listener.node
+    key = f"{listener.prefix}{mechanism.lower()}.sasl.jaas.config"
+    inline = node.settings.get(key)
+    if inline is not None:
+        if _has_unresolved_structure(inline.or_else("")):
+            return unknown(phrase("unknown.no-value", name=key), *inline.origins)
+        return inline.map(jaas.modules)
     if node.partial:
         return unknown(f"the JAAS configuration is not known: {node.partial}", node.anchor)
+
     file = jaas_file(node)
-    if placeholder(_OPTION.sub("=x", file.or_else(""))):
-        return unknown(phrase("unknown.no-value", name="a part of the JAAS file"), *file.origins)
-    sections = jaas.sections(file.or_else(""))
-    section = sections.get(f"{listener.name.lower()}.KafkaServer") or sections.get("KafkaServer")
     if not file.is_known:
         return file.propagate()
+    if _has_unresolved_structure(file.data):
+        return unknown(phrase("unknown.no-value", name="a part of the JAAS file"), *file.origins)
+    sections = jaas.sections(file.data)
+    section = sections.get(f"{listener.name.lower()}.KafkaServer") or sections.get("KafkaServer")
     if section is None:
         return absent(*file.origins)
     return file.with_data(section)
+
+
+def _has_unresolved_structure(jaas_text: str) -> bool:
+    """Return whether the text has a placeholder outside the values of its options."""
+    without_values = _OPTION_VALUE.sub("=x", jaas_text)
+    return bool(placeholder(without_values))
 
 
 def jaas_file(node: Node) -> Value[str]:
@@ -108,27 +123,48 @@ def jaas_file(node: Node) -> Value[str]:
 def lists_users_in_jaas(listener: Listener) -> Value[bool]:
     """Return whether the listener's JAAS configuration lists the users and passwords of PLAIN."""
     modules = login_modules(listener, "PLAIN")
-    if effective_for(listener, HANDLER, "PLAIN").get() or modules.is_absent:
+    custom_handler = effective_for(listener, HANDLER, "PLAIN").get()
+    if custom_handler or modules.is_absent:
         return known(False, *modules.origins)
-    return modules.map(
-        lambda some: any(
-            option.startswith("user_")
-            for module in some
-            if module.short == "PlainLoginModule"
-            for option in module.options
-        )
-    )
+    return modules.map(_defines_plain_users)
+
+
+def _defines_plain_users(modules: Iterable[LoginModule]) -> bool:
+    for module in modules:
+        has_users = any(option.startswith("user_") for option in module.options)
+        if module.short == "PlainLoginModule" and has_users:
+            return True
+    return False
+
+
+class RejectedUser(NamedTuple):
+    """A user that cannot authenticate. If the server lists it, its password is wrong."""
+
+    name: str
+    is_listed: bool
 
 
 def rejected_user(
     client: Iterable[LoginModule], server: Iterable[LoginModule]
-) -> tuple[str, bool] | None:
-    """Return a PLAIN user that the server rejects, and whether the server lists that user."""
-    users = {key: text for module in server for key, text in module.options.items()}
+) -> RejectedUser | None:
+    """Return the first PLAIN user that the server certainly rejects, or None.
+
+    Args:
+        client: The login modules with the options `username` and `password`.
+        server: The login modules with an option `user_NAME` for each user's password.
+    """
+    server_options: dict[str, str] = {}
+    for module in server:
+        server_options.update(module.options)
+    if any(map(placeholder, server_options.values())):
+        return None
+
     for module in client:
-        name, password = (module.options.get(key, "") for key in ("username", "password"))
-        expected = users.get(f"user_{name}")
-        is_literal = not any(map(placeholder, (name, password, *users.values())))
-        if name and expected != password and is_literal:
-            return name, bool(expected)
+        name = module.options.get("username", "")
+        password = module.options.get("password", "")
+        if not name or placeholder(name) or placeholder(password):
+            continue
+        expected = server_options.get(f"user_{name}")
+        if password != expected:
+            return RejectedUser(name, is_listed=bool(expected))
     return None

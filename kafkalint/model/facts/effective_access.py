@@ -76,14 +76,16 @@ def anonymous_bypasses_acls(cluster: Cluster) -> bool:
 
     This proves an anonymous super user or allow.everyone.if.no.acl.found=true, which Kafka hides.
     """
-    observed = {name.lower() for name in powers_of_anonymous(cluster).or_else(())}
+    observed = {operation.lower() for operation in powers_of_anonymous(cluster).or_else(())}
     if not observed or cluster.gaps.unknown_acls_reason:
         return False
     resource = Resource("cluster", CLUSTER_RESOURCE)
-    granted = operations_by_host(cluster, authorization.ANONYMOUS, resource).values()
-    return bool(observed.difference(*granted)) and any(
-        authorization.serves_anonymous_clients(node).or_else(False) for node in cluster.nodes
-    )
+    granted: set[str] = set()
+    for operations in operations_by_host(cluster, authorization.ANONYMOUS, resource).values():
+        granted.update(operations)
+    if observed.issubset(granted):
+        return False
+    return any(authorization.serves_anonymous_clients(node).is_true for node in cluster.nodes)
 
 
 def notes(cluster: Cluster) -> Iterator[str]:

@@ -11,9 +11,9 @@ from collections.abc import Callable
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.missing_inputs import invalid_value
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Undecided, Value, all_origins, known, unknown
+from kafkalint.core.values import Value, all_origins, known, unknown
 from kafkalint.model import Listener, Node
-from kafkalint.model.addresses import QUORUM_KEYS
+from kafkalint.model.addresses import QUORUM_KEYS, voter_host
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.resolution import (
     PROTOCOL_MAP,
@@ -34,16 +34,16 @@ WEAK_CIPHER = regex(r"(?i)_(NULL|EXPORT|RC4|RC2|DES|DES40|3DES|anon|MD5)(_|\d|$)
 @fact
 def uses_tls(listener: Listener) -> Value[bool]:
     """Return whether the listener uses TLS (SSL or SASL_SSL); unknown for an invalid protocol."""
-    return _one_of(listener, "SSL", "SASL_SSL")
+    return _has_protocol(listener, "SSL", "SASL_SSL")
 
 
 @fact
 def uses_sasl(listener: Listener) -> Value[bool]:
     """Return whether it uses SASL (SASL_PLAINTEXT or SASL_SSL); unknown for an invalid protocol."""
-    return _one_of(listener, "SASL_PLAINTEXT", "SASL_SSL")
+    return _has_protocol(listener, "SASL_PLAINTEXT", "SASL_SSL")
 
 
-def _one_of(listener: Listener, *protocols: str) -> Value[bool]:
+def _has_protocol(listener: Listener, *protocols: str) -> Value[bool]:
     protocol = listener.protocol
     if protocol.is_known and protocol.data not in PROTOCOLS:
         reason = invalid_value(f"{protocol.data} is not a security protocol", PROTOCOL_MAP)
@@ -55,25 +55,34 @@ def _one_of(listener: Listener, *protocols: str) -> Value[bool]:
 def client_auth(listener: Listener) -> Value[str]:
     """Return the effective ssl.client.auth: "none", "requested" or "required".
 
-    For SASL_SSL listeners, Kafka reads only the key with the listener's prefix.
-
-    Raises:
-        Undecided: The listener's protocol is unknown, or Kafka rejects the value.
+    For SASL_SSL listeners, Kafka reads only the key with the listener's prefix. The result is
+    unknown if the listener's protocol is, or if Kafka rejects the value.
     """
-    key, protocol = "ssl.client.auth", listener.protocol
-    is_read = protocol.need() == "SSL" or f"{listener.prefix}{key}" in listener.node.settings
-    if not is_read or protocol.data not in ("SSL", "SASL_SSL"):
-        return known("none", *protocol.origins)
-    value = effective_for(listener, key)
-    text = str(value.data).lower()
-    if value.is_known and text not in ("none", "requested", "required"):
-        raise Undecided(f"Kafka does not start with ssl.client.auth={value.data}", *value.origins)
-    return value.map(lambda _: text)
+    key = "ssl.client.auth"
+    protocol = listener.protocol.need()
+    has_prefixed_key = listener.prefix + key in listener.node.settings
+    applies = protocol == "SSL" or (protocol == "SASL_SSL" and has_prefixed_key)
+    if not applies:
+        return known("none", *listener.protocol.origins)
+
+    value: Value[str] = effective_for(listener, key)
+    mode = value.map(str.lower)
+    if mode.is_known and mode.data not in ("none", "requested", "required"):
+        return unknown(f"Kafka does not start with ssl.client.auth={value.data}", *value.origins)
+    return mode
 
 
-_WEAKNESSES: dict[str, Callable[[str], object]] = {
-    "ssl.enabled.protocols": lambda name: name.strip().upper() in OLD_PROTOCOLS,
-    "ssl.cipher.suites": lambda name: WEAK_CIPHER.search(name),
+def _is_old_protocol(name: str) -> bool:
+    return name.strip().upper() in OLD_PROTOCOLS
+
+
+def _is_weak_suite(name: str) -> bool:
+    return WEAK_CIPHER.search(name) is not None
+
+
+_WEAKNESS_TESTS: dict[str, Callable[[str], bool]] = {
+    "ssl.enabled.protocols": _is_old_protocol,
+    "ssl.cipher.suites": _is_weak_suite,
 }
 """Predicates that detect weak entries, by TLS setting."""
 
@@ -86,42 +95,54 @@ def weak_tls(listener: Listener) -> Value[tuple[str, ...]]:
     """
     if listener.node.cluster.managed is not None:
         return known((), listener.anchor)
-    weak: dict[str, Value[object]] = {}
-    settings = [effective_for(listener, key) for key in _WEAKNESSES]
-    for value, is_weak in zip(settings, _WEAKNESSES.values(), strict=True):
-        weak |= {name: value for name in value.or_else(()) if is_weak(name)}
-    if weak:
-        causes = list(dict.fromkeys(weak.values()))
-        return Value(tuple(weak), all_origins(causes), causes[0].provenance, causes[0].reason)
-    for value in settings:
-        value.get()
+    settings = []
+    settings_by_weak_entry: dict[str, Value[tuple[str, ...]]] = {}
+    for key, is_weak in _WEAKNESS_TESTS.items():
+        setting = effective_for(listener, key)
+        settings.append(setting)
+        for entry in setting.or_else(()):
+            if is_weak(entry):
+                settings_by_weak_entry[entry] = setting
+
+    if settings_by_weak_entry:
+        entries = tuple(settings_by_weak_entry)
+        causes = list(settings_by_weak_entry.values())
+        return Value(entries, all_origins(causes), causes[0].provenance, causes[0].reason)
+    for setting in settings:
+        setting.get()  # An unknown setting may have weak entries, so the result is unknown too.
     return known((), *all_origins(settings))
 
 
 @fact
 def has_truststore(listener: Listener) -> bool:
     """Return whether the listener may have a truststore."""
-    stores = ("ssl.truststore.location", "ssl.truststore.certificates")
-    values = [effective_for(listener, key) for key in stores]
-    return any(value.is_unknown or value.data for value in values)
+    for key in ("ssl.truststore.location", "ssl.truststore.certificates"):
+        store = effective_for(listener, key)
+        if store.is_unknown or store.data:
+            return True
+    return False
 
 
 @fact
 def strong_tls_versions(listener: Listener) -> str:
     """Return the accepted TLS versions without outdated ones; "" if none is outdated."""
-    return _strong(listener, "ssl.enabled.protocols", "TLSv1.2")
+    return _without_weak_entries(listener, "ssl.enabled.protocols", fallback="TLSv1.2")
 
 
 @fact
 def strong_cipher_suites(listener: Listener) -> str:
     """Return the accepted cipher suites without weak ones; "" if none is weak."""
-    return _strong(listener, "ssl.cipher.suites")
+    return _without_weak_entries(listener, "ssl.cipher.suites")
 
 
-def _strong(listener: Listener, key: str, otherwise: str = "") -> str:
-    accepted = effective_for(listener, key).or_else(()) or ()
-    kept = [name for name in accepted if not _WEAKNESSES[key](name)]
-    return "" if len(kept) == len(accepted) else ",".join(kept) or otherwise
+def _without_weak_entries(listener: Listener, key: str, fallback: str = "") -> str:
+    """Return the strong entries of a setting, `fallback` if none is, or "" if all are."""
+    is_weak = _WEAKNESS_TESTS[key]
+    accepted = effective_for(listener, key).or_else(())
+    strong = [entry for entry in accepted if not is_weak(entry)]
+    if len(strong) == len(accepted):
+        return ""
+    return ",".join(strong) or fallback
 
 
 @fact
@@ -129,10 +150,20 @@ def unencrypted_controller_listeners(node: Node) -> Value[tuple[str, ...]]:
     """Return the unencrypted listeners that a broker uses for controllers outside the files."""
     if controllers(node.cluster) or node.explicit_listeners is not None:
         return known((), node.anchor)
-    quorum = [effective(node, key).or_else(()) or () for key in QUORUM_KEYS]
-    hosts = [entry.split("@")[-1].rpartition(":")[0] for entries in quorum for entry in entries]
-    names = controller_listener_names(node).need()[:1]  # brokers connect to the first one
-    if not names or (hosts and all(map(is_loopback, hosts))):
+    names = controller_listener_names(node).need()
+    if not names or _has_only_local_controllers(node):
         return known((), node.anchor)
-    protocol = protocol_of(node, names[0], listeners_setting(node), names)
-    return known(names if protocol.need().endswith("PLAINTEXT") else (), *protocol.origins)
+
+    name = names[0]  # Brokers connect to the first one.
+    protocol = protocol_of(node, name, listeners_setting(node), (name,))
+    if protocol.need().endswith("PLAINTEXT"):
+        return known((name,), *protocol.origins)
+    return known((), *protocol.origins)
+
+
+def _has_only_local_controllers(node: Node) -> bool:
+    hosts = []
+    for key in QUORUM_KEYS:
+        for entry in effective(node, key).or_else(()):
+            hosts.append(voter_host(entry))
+    return bool(hosts) and all(map(is_loopback, hosts))

@@ -194,22 +194,25 @@ def is_exempt_loopback(listener: Listener) -> bool:
     Such a listener serves tools on the same machine, so it needs neither TLS nor authentication.
     If all broker listeners are on loopback, they serve all clients, and none is exempt.
     """
-    if not is_bound_to_loopback(listener).or_else(False):
+    if not is_bound_to_loopback(listener).is_true:
         return False
     return not _listens_only_on_loopback(listener.node.cluster)
 
 
 @once
 def _listens_only_on_loopback(cluster: Cluster) -> bool:
-    bindings = [
-        is_bound_to_loopback(listener)
-        for broker in brokers(cluster)
-        for listener in listeners(broker)
-        if not listener.is_controller.or_else(False)
-    ]
-    if cluster.running is not None:  # a broker that is down does not show its bind addresses
-        bindings = [binding for binding in bindings if binding.is_known]
-    return bool(bindings) and all(binding.or_else(False) for binding in bindings)
+    has_loopback_listener = False
+    for broker in brokers(cluster):
+        for listener in listeners(broker):
+            if listener.is_controller.is_true:
+                continue
+            is_on_loopback = is_bound_to_loopback(listener)
+            if cluster.running is not None and not is_on_loopback.is_known:
+                continue  # A broker that is down does not report its bind addresses.
+            if not is_on_loopback.is_true:
+                return False
+            has_loopback_listener = True
+    return has_loopback_listener
 
 
 @fact
