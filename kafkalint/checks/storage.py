@@ -10,14 +10,13 @@ from __future__ import annotations
 
 import posixpath
 from collections import Counter, defaultdict
-from collections.abc import Callable
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, absent, any_of, derive, known, unknown
+from kafkalint.core.values import Value, absent, any_of, collect, known, unknown
 from kafkalint.knowledge import versions
-from kafkalint.model import Cluster, Directory, Node, Topic
+from kafkalint.model import Cluster, Directory, Mount, Node, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.nodes import (
     brokers,
@@ -54,7 +53,7 @@ _CODES_BY_STORAGE_KIND = {
     "renamed": "hostname-in-path",
 }
 
-_USERS = {
+_UIDS_BY_IMAGE_FAMILY = {
     "apache-kafka": "1000",
     "apache-kafka-native": "1000",
     "bitnami-kafka": "1001",
@@ -63,103 +62,134 @@ _USERS = {
     "cp-server": "1000",
     "cp-zookeeper": "1000",
 }
-_AS_ROOT_BEFORE = "2.6"
+_CONFLUENT_NON_ROOT_SINCE = "2.6"
 """The Kafka of Confluent Platform 6.0, whose images were the first with a user of their own."""
-_OF_IMAGES = regex(
+_IMAGE_OWNED_PATH = regex(
     r"/(?:var/lib/(?:kafka|zookeeper)|(?:opt/)?bitnami|opt/kafka|mnt/shared/config)(?:/|\Z)"
 )
 """Directories that the images give to their users; a new volume takes over the owner."""
 
-_COMPARES_IDS = "2.4"
+_CLUSTER_ID_CHECKED_SINCE = "2.4"
 """The first Kafka that compares the ID in meta.properties with ZooKeeper's (KAFKA-7335)."""
-_LOST: tuple[StorageKind, ...] = ("anonymous", "container", "memory", "pod", "emptied")
-_KEPT: tuple[StorageKind, ...] = ("volume", "host")
+_EPHEMERAL_STORAGE_KINDS: tuple[StorageKind, ...] = (
+    "anonymous",
+    "container",
+    "memory",
+    "pod",
+    "emptied",
+)
+_PERSISTENT_STORAGE_KINDS: tuple[StorageKind, ...] = ("volume", "host")
 
 # The mount table of a VM is not in the files, but mount points are often named after their type.
-_SHARE = regex(r"/(nfs|efs|cifs|smb|glusterfs|cephfs)(?![a-z])")
-_WITH_LOST_FILES = regex(r"ext[234]")
+_NETWORK_SHARE_PATH = regex(r"/(nfs|efs|cifs|smb|glusterfs|cephfs)(?![a-z])")
+_LOST_AND_FOUND_FILE_SYSTEM = regex(r"ext[234]")
 """File system types that are created with a lost+found directory."""
 
-_AHEAD = "log.message.timestamp.after.max.ms"
-_KEYS = (_AHEAD, "log.message.timestamp.difference.max.ms")
-"""The second one is for versions before 3.6, and holds in 3.6 to 3.9 where it is set."""
+_FUTURE_LIMIT_KEYS = (
+    "log.message.timestamp.after.max.ms",
+    "log.message.timestamp.difference.max.ms",
+)
+"""The second key is for versions before 3.6, and applies in 3.6 to 3.9 if it is set."""
+_FUTURE_LIMITED_BY_DEFAULT_SINCE = (4, 0)
 # Milliseconds. Our choice: a limit of over a year no longer protects time-based retention.
-_LONGEST = 366 * 86_400_000
+_MAX_FUTURE_LIMIT_MS = 366 * 86_400_000
 
-_SEGMENTS = 10
+_MAX_COMPACTED_SEGMENTS = 10
 """Segment limit for a replica with few keys; compaction leaves two or three segments."""
-_SIZE_FACTOR = 3  # how much larger than elsewhere a replica is that is not compacted any more
+_UNCOMPACTED_SIZE_RATIO = 3
+"""A replica this many times larger than the smallest of its partition is no longer compacted."""
 _MAX_LISTED = 3
 
 
 @check
 def persistence(directory: Directory) -> Problems:
-    """Yield a problem if the data does not outlive the container or the pod."""
+    """Yield a problem if the data does not outlive the container or the pod.
+
+    Raises:
+        Undecided: The kind of storage that holds the directory is unknown.
+    """
     kind = storage_kind(directory)
-    if code := _CODES_BY_STORAGE_KIND.get(kind.need()):
-        key = "dataDir" if directory.node.software == "zookeeper" else "log.dirs"
-        yield Problem(code, kind.origins, kind=kind, key=key, path=shown_path(directory) or key)
+    code = _CODES_BY_STORAGE_KIND.get(kind.need())
+    if code is None:
+        return
+    key = "dataDir" if directory.node.software == "zookeeper" else "log.dirs"
+    yield Problem(code, kind.origins, kind=kind, key=key, path=shown_path(directory) or key)
 
 
 @check
 def mount_target(directory: Directory) -> Problems:
     """Yield a problem if a volume that is meant for the data does not contain it."""
     target = misplaced_mount(directory)
-    if target.need():
-        code = "mount-hidden" if storage_kind(directory).data == "hidden" else "wrong-target"
-        yield Problem(code, target.origins, target=target)
+    if not target.need():
+        return
+    is_hidden = storage_kind(directory).data == "hidden"
+    code = "mount-hidden" if is_hidden else "wrong-target"
+    yield Problem(code, target.origins, target=target)
 
 
 @check
 def exclusive_use(directory: Directory) -> Problems:
-    """Yield a problem if another node or pod uses the same directory."""
-    node, other = directory.node, shared_with(directory)
-    if directory.claim.is_known and copies(node).or_else(1) > 1:
+    """Yield a problem if another node or pod uses the same directory.
+
+    Raises:
+        Undecided: It is unknown whether another node uses the directory.
+    """
+    if directory.claim.is_known and copies(directory.node).or_else(1) > 1:
         yield Problem("shared-claim", directory.claim.origins, claim=directory.claim)
-    elif other.need():
+        return
+    other = shared_with(directory)
+    if other.need():
         yield Problem("shared-directory", other.origins, other=other)
 
 
 @check
 def ownership(directory: Directory) -> Problems:
     """Yield a problem if root owns a new mount and the container runs as another user."""
-    node, mount = directory.node, mount_of(directory)
+    node = directory.node
+    mount = mount_of(directory)
     user = _image_user(node)
-    if mount is None or user is None or (node.container and node.container.has_prepared_mounts):
+    if mount is None or user is None:
         return
-    source = str(mount.source.or_else("") or "")
+    if node.container and node.container.has_prepared_mounts:
+        return
+
     if node.pod is not None:
         if mount.kind == "volume" and mount.source.is_known and not mount.file_server.data:
             yield Problem("fs-group-missing", [mount.origin], user=user)
     elif mount.kind == "bind":
-        if source and source[0] not in "~$" and ":" not in source:
+        if _is_plain_host_path(mount.source.or_else("")):
             yield Problem("host-directory", [mount.origin], user=user)
-    elif _is_unknown_to_image(directory):
+    elif _is_new_volume_outside_image(mount):
         yield Problem("volume-outside-image", [mount.origin], user=user)
+
+
+def _is_plain_host_path(source: str) -> bool:
+    """Return whether the path is known, and starts with no home directory, variable or drive."""
+    return bool(source) and not source.startswith(("~", "$")) and ":" not in source
 
 
 def _image_user(node: Node) -> str | None:
     """Return the non-root UID of the image, unless the container may run as another user."""
     container = node.container
-    if not (container and container.image) or container.is_built or not container.user.is_absent:
+    if container is None or container.image is None:
+        return None
+    if container.is_built or not container.user.is_absent:
         return None
     family = container.image.family
-    is_early = versions.at_least(node.version, _AS_ROOT_BEFORE).or_else(True) is False
-    return None if family.startswith("cp-") and is_early else _USERS.get(family)
+    is_confluent = family.startswith("cp-")
+    if is_confluent and versions.at_least(node.version, _CONFLUENT_NON_ROOT_SINCE).is_false:
+        return None
+    return _UIDS_BY_IMAGE_FAMILY.get(family)
 
 
-def _is_unknown_to_image(directory: Directory) -> bool:
-    """Whether it is a new volume of its own, where the image has no directory."""
-    mount = mount_of(directory)
-    if mount is None or mount.kind != "volume" or mount.external or mount.driver != "local":
+def _is_new_volume_outside_image(mount: Mount) -> bool:
+    """Return whether Docker creates the volume at a path where the image has no directory."""
+    if mount.kind != "volume" or mount.driver != "local":
         return False
-    target = mount.target.or_else("") or ""
-    return target.startswith("/") and not mount.shared_storage and not _OF_IMAGES.match(target)
-
-
-def _check_possible_versions(node: Node, check: Callable[[str], str]) -> Value[str]:
-    """Return the result of `check` for the node's version; `agree` decides if that is unknown."""
-    return combine_version_results([check(version) for version in possible_versions(node)], node)
+    if mount.external or mount.shared_storage:
+        return False
+    target = mount.target.or_else("")
+    return target.startswith("/") and not _IMAGE_OWNED_PATH.match(target)
 
 
 @fact
@@ -168,37 +198,42 @@ def gets_id_from_zookeeper(node: Node) -> bool:
 
     Operators give each pod the ID that is in its name.
     """
-    is_old = node.software == "kafka" and is_kraft(node).or_else(True) is False
-    return is_old and not (node.partial or runs(node)) and node_id(node).is_absent
+    if node.software != "kafka" or not is_kraft(node).is_false:
+        return False
+    if node.partial or runs(node):
+        return False
+    return node_id(node).is_absent
 
 
 @fact
 def locked_out_broker(directory: Directory) -> str:
     """Return a broker that fails to start once ZooKeeper loses this directory, or "" if none."""
     node = directory.node
-    return (
-        _broker_with_stored_id(node.cluster)
-        if node.software == "zookeeper" and _loses_cluster_id(node)
-        else ""
-    )
+    if node.software == "zookeeper" and _loses_cluster_id(node):
+        return _broker_with_stored_id(node.cluster)
+    return ""
 
 
 def _loses_cluster_id(node: Node) -> bool:
     """Return whether recreating the container loses the only copy of ZooKeeper's data."""
-    is_alone = len(zookeepers(node.cluster)) == 1 and copies(node).or_else(0) == 1
-    snapshots = [directory for directory in directories(node) if directory.purpose == "snapshot"]
-    return is_alone and any(
-        storage_kind(directory).or_else(None) in _LOST for directory in snapshots
-    )
+    if len(zookeepers(node.cluster)) != 1 or copies(node).or_else(0) != 1:
+        return False
+    for directory in directories(node):
+        kind = storage_kind(directory).or_else(None)
+        if directory.purpose == "snapshot" and kind in _EPHEMERAL_STORAGE_KINDS:
+            return True
+    return False
 
 
 @once
 def _broker_with_stored_id(cluster: Cluster) -> str:
-    for node in brokers(cluster):
-        kinds = [storage_kind(directory).or_else(None) for directory in directories(node)]
-        is_kept = bool(kinds) and all(kind in _KEPT for kind in kinds)
-        if is_kept and versions.at_least(node.version, _COMPARES_IDS).or_else(True):
-            return node.name
+    """Return the name of the first broker that stores the cluster ID and checks it, or ""."""
+    for broker in brokers(cluster):
+        if versions.at_least(broker.version, _CLUSTER_ID_CHECKED_SINCE).is_false:
+            continue
+        kinds = {storage_kind(directory).or_else(None) for directory in directories(broker)}
+        if kinds and kinds.issubset(_PERSISTENT_STORAGE_KINDS):
+            return broker.name
     return ""
 
 
@@ -215,11 +250,13 @@ def network_share(directory: Directory) -> Value[str]:
     On a VM, the type comes from a path such as /mnt/nfs/kafka.
     """
     mount = mount_of(directory)
-    is_on_machine = mount is None and directory.node.container is None
-    path = directory.path.or_else("") if is_on_machine else ""
-    if named := _SHARE.search(path):
-        return known(named[1], *directory.path.origins)
-    return directory.file_server if mount is None else mount.file_server
+    if mount is not None:
+        return mount.file_server
+    if directory.node.container is None:
+        match = _NETWORK_SHARE_PATH.search(directory.path.or_else(""))
+        if match:
+            return known(match[1], *directory.path.origins)
+    return directory.file_server
 
 
 @fact
@@ -228,28 +265,36 @@ def is_volume_root(directory: Directory) -> Value[bool]:
 
     Block volumes of Kubernetes have ext4 unless their class says otherwise.
     """
-    mount, path = mount_of(directory), str(directory.path.or_else("") or "")
-    if directory.node.software != "kafka" or directory.purpose != "log" or not path:
+    mount = mount_of(directory)
+    path = directory.path.or_else("")
+    is_log_directory = directory.node.software == "kafka" and directory.purpose == "log"
+    if not is_log_directory or not path or mount is None:
         return known(False, directory.anchor)
-    if mount is None or mount.kind != "volume" or mount.file_server.is_known:
-        return known(False, mount.origin if mount else directory.anchor)
-    is_top = normalize_path(path) == normalize_path(mount.target.or_else("") or "")
-    is_disk = directory.node.pod is not None or _WITH_LOST_FILES.fullmatch(mount.file_system)
-    return mount.source.map(lambda source: bool(is_top and is_disk and "/" not in source)).at(
-        (mount.origin,)
-    )
+    if mount.kind != "volume" or mount.file_server.is_known:
+        return known(False, mount.origin)
+
+    source = mount.source.at((mount.origin,))
+    if not source.is_known:
+        return source.propagate()
+    is_mount_point = normalize_path(path) == normalize_path(mount.target.or_else(""))
+    is_whole_volume = "/" not in source.data
+    is_in_pod = directory.node.pod is not None
+    has_lost_and_found = is_in_pod or bool(_LOST_AND_FOUND_FILE_SYSTEM.fullmatch(mount.file_system))
+    return source.with_data(is_mount_point and is_whole_volume and has_lost_and_found)
 
 
 @fact
 def paths_below_root(directory: Directory) -> Value[str]:
     """Return log.dirs with a subdirectory below each volume root: "/disk1/logs,/disk2/logs"."""
-    own = (other for other in directories(directory.node) if other.purpose == "log")
-    return derive(lambda *paths: ",".join(paths), *map(_path_below_root, own))
+    log_directories = [other for other in directories(directory.node) if other.purpose == "log"]
+    paths = collect(map(_path_below_root, log_directories))
+    return paths.map(",".join)
 
 
 def _path_below_root(directory: Directory) -> Value[str]:
-    is_root = is_volume_root(directory).or_else(False)
-    return directory.path.map(lambda path: posixpath.join(path, "logs") if is_root else path)
+    if is_volume_root(directory).is_true:
+        return directory.path.map(lambda path: posixpath.join(path, "logs"))
+    return directory.path
 
 
 @fact
@@ -258,31 +303,43 @@ def refuses_future_records(node: Node) -> Value[bool]:
 
     No release before 4.0 does by default.
     """
-    written = [effective(node, key) for key in _KEYS if is_set(node, key)]
-    if written:
-        return any_of([limit.map(_is_short) for limit in written])
-    is_open = _check_possible_versions(
-        node, lambda version: "" if (versions.parts(version) or ()) >= (4, 0) else "open"
-    )
-    chosen = node.settings.get("log.message.timestamp.type", absent()).origins  # by the producer
-    return is_open.map(lambda text: not text).at(chosen or is_open.origins or (node.anchor,))
+    limits = [effective(node, key) for key in _FUTURE_LIMIT_KEYS if is_set(node, key)]
+    if limits:
+        return any_of(limit.map(_protects_retention) for limit in limits)
+
+    defaults = [_default_future_limit(version) for version in possible_versions(node)]
+    is_limited = combine_version_results(defaults, node).map(bool)
+    # Point at the setting that lets producers choose the timestamps, if it is written.
+    timestamp_type = node.settings.get("log.message.timestamp.type", absent())
+    return is_limited.at(timestamp_type.origins or is_limited.origins or (node.anchor,))
 
 
-def _is_short(limit: int) -> bool:
-    return limit <= _LONGEST
+def _default_future_limit(version: str) -> str:
+    """Return "limited" if the version rejects far-future timestamps by default, otherwise ""."""
+    numbers = versions.parts(version)
+    if numbers is not None and numbers >= _FUTURE_LIMITED_BY_DEFAULT_SINCE:
+        return "limited"
+    return ""
+
+
+def _protects_retention(limit_ms: int) -> bool:
+    return limit_ms <= _MAX_FUTURE_LIMIT_MS
 
 
 @fact
 def knows_limit_ahead(node: Node) -> bool:
     """Return whether the broker supports log.message.timestamp.after.max.ms (Kafka 3.6)."""
-    return versions.at_least(node.version, "3.6").or_else(False) is True
+    return versions.at_least(node.version, "3.6").is_true
 
 
 @fact
 def size_limit(topic: Topic) -> Value[int]:
     """Return `retention_bytes`, located at the retention time if only that is set."""
-    size, age = retention_bytes(topic), retention_ms(topic)
-    return size.at(age.origins) if size.is_default and not age.is_default else size
+    max_bytes = retention_bytes(topic)
+    max_age = retention_ms(topic)
+    if max_bytes.is_default and not max_age.is_default:
+        return max_bytes.at(max_age.origins)
+    return max_bytes
 
 
 @fact
@@ -292,53 +349,69 @@ def uncompacted_replicas(node: Node) -> Value[tuple[str, ...]]:
     Internal topics hold few keys. Other topics are compared across replicas, because each broker
     compacts independently.
     """
-    limits = _compacted_size_limits(node.cluster)
-    grown = {
-        replica: size
-        for directory in directories(node)
-        for replica, size in directory.sizes.items()
-        if size > limits.get(name := replica.rpartition("-")[0], size)
-        and _is_uncompacted(replica, size, topics_by_name(node.cluster)[name])
-    }
-    largest = sorted(grown, key=grown.__getitem__, reverse=True)
-    texts = tuple(f"{replica} ({format_bytes(grown[replica])})" for replica in largest)
+    sizes: Counter[str] = Counter()
+    for directory in directories(node):
+        for replica, size in directory.sizes.items():
+            if _is_uncompacted(node.cluster, replica, size):
+                sizes[replica] = size
+
     unread = _unread_settings_reason(node.cluster)
-    if not texts and (unread or node.explicit_directories is None):
+    if not sizes and (unread or node.explicit_directories is None):
         return unknown(unread or "the log directories were not read", node.anchor)
-    return known(texts, node.anchor)
+    return known(_format_sizes(sizes.most_common()), node.anchor)
+
+
+def _format_sizes(sizes: list[tuple[str, int]]) -> tuple[str, ...]:
+    return tuple(f"{name} ({format_bytes(size)})" for name, size in sizes)
+
+
+def _topic_name(replica: str) -> str:
+    """Return "orders" for the replica "orders-7"."""
+    name, _, _ = replica.rpartition("-")
+    return name
 
 
 @once
 def _unread_settings_reason(cluster: Cluster) -> Reason:
-    reasons = (topic.partial for topic in topics_by_name(cluster).values())
-    return next(filter(None, reasons), cluster.gaps.unknown_topics_reason)
+    for topic in topics_by_name(cluster).values():
+        if topic.partial:
+            return topic.partial
+    return cluster.gaps.unknown_topics_reason
 
 
 @once
 def _compacted_size_limits(cluster: Cluster) -> dict[str, int]:
-    return {
-        name: _SEGMENTS * segment.data
-        for name, topic in topics_by_name(cluster).items()
-        if "compact" in (cleanup_policy(topic).or_else(None) or ())
-        and (segment := topic_setting(topic, "segment.bytes")).is_known
-    }
+    """Return the size in bytes up to which a replica counts as compacted, by topic."""
+    limits = {}
+    for name, topic in topics_by_name(cluster).items():
+        if "compact" not in cleanup_policy(topic).or_else(()):
+            continue
+        segment_bytes = topic_setting(topic, "segment.bytes")
+        if segment_bytes.is_known:
+            limits[name] = _MAX_COMPACTED_SEGMENTS * segment_bytes.data
+    return limits
 
 
-def _is_uncompacted(replica: str, size: int, topic: Topic) -> bool:
-    return topic.kind == "internal" or size > _SIZE_FACTOR * min(
-        _replica_sizes(topic.cluster)[replica]
-    )
+def _is_uncompacted(cluster: Cluster, replica: str, size: int) -> bool:
+    name = _topic_name(replica)
+    limit = _compacted_size_limits(cluster).get(name)
+    if limit is None or size <= limit:
+        return False
+    if topics_by_name(cluster)[name].kind == "internal":
+        return True
+    smallest = min(_replica_sizes(cluster)[replica])
+    return size > _UNCOMPACTED_SIZE_RATIO * smallest
 
 
 @once
 def _replica_sizes(cluster: Cluster) -> dict[str, list[int]]:
-    """Return the sizes of each replica on all brokers."""
-    copies = defaultdict[str, list[int]](list)
-    for node in brokers(cluster):
-        for directory in directories(node):
+    """Return the sizes in bytes that each partition has on its brokers."""
+    sizes: dict[str, list[int]] = defaultdict(list)
+    for broker in brokers(cluster):
+        for directory in directories(broker):
             for replica, size in directory.sizes.items():
-                copies[replica].append(size)
-    return copies
+                sizes[replica].append(size)
+    return sizes
 
 
 @fact
@@ -350,9 +423,7 @@ def largest_uncompacted(node: Node) -> Value[tuple[str, ...]]:
 @fact
 def largest_topics(directory: Directory) -> str:
     """Return the largest topics, as "clicks (420.0 GiB), orders (81.5 GiB)"; "" if unknown."""
-    sizes = Counter[str]()
+    sizes: Counter[str] = Counter()
     for replica, size in directory.sizes.items():
-        sizes[replica.rpartition("-")[0]] += size
-    return ", ".join(
-        f"{name} ({format_bytes(size)})" for name, size in sizes.most_common(_MAX_LISTED)
-    )
+        sizes[_topic_name(replica)] += size
+    return ", ".join(_format_sizes(sizes.most_common(_MAX_LISTED)))

@@ -3,29 +3,27 @@
 from __future__ import annotations
 
 import posixpath
-from collections import Counter
 from collections.abc import Iterable
 from functools import lru_cache
-from typing import Any
 
-from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Provenance, Value, known, negate, unknown
+from kafkalint.core.values import Origin, Value, known, negate, unknown
 from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform_of
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.nodes import copies
-from kafkalint.model.facts.settings import effective
+from kafkalint.model.facts.nodes import all_containers, copies
+from kafkalint.model.facts.settings import effective, setting_text
 from kafkalint.model.kinds import DirectoryPurpose, MountKind, StorageKind
 from kafkalint.syntax.placeholders import placeholder
 
 TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
-# Only its path shows the purpose of a mount. This pattern and `_AUXILIARY` are our lists of
+# Only its path shows the purpose of a mount. This pattern and `_NON_DATA_PREFIXES` are our lists of
 # conventional names, which keep other mounts from being taken for data volumes.
 _CONFIGURATION_PATH = regex(
     r"(?:/(?:conf|configs?|secrets|certs|localtime)/?|\.(?:properties|conf|cfg|jks|sh|sock))\Z"
 )
 PERSISTENT_MOUNT_KINDS: frozenset[MountKind] = frozenset({"volume", "bind"})
-_AUXILIARY = (
+_NON_DATA_PREFIXES = (
     "secret",
     "cert",
     "conf",
@@ -44,38 +42,41 @@ _AUXILIARY = (
 def directories(node: Node) -> tuple[Directory, ...]:
     """Return the node's log and metadata directories, or ZooKeeper's dataDir and dataLogDir."""
     if node.explicit_directories is not None:
-        return (
-            *node.explicit_directories,
-            *_configured_directory(node, "metadata.log.dir", "metadata"),
-        )
-    if node.software == "zookeeper":
-        snapshots = _configured_directory(node, "dataDir", "snapshot") or _unknown_directory(
-            node, "dataDir"
-        )
-        return (*snapshots, *_configured_directory(node, "dataLogDir", "journal"))
-    return configured_log_directories(node)
+        metadata = _configured_directory(node, "metadata.log.dir", "metadata")
+        return node.explicit_directories + metadata
+    if node.software != "zookeeper":
+        return configured_log_directories(node)
+    snapshots = _configured_directory(node, "dataDir", "snapshot")
+    if not snapshots:
+        snapshots = _unknown_directory(node, "dataDir")
+    return snapshots + _configured_directory(node, "dataLogDir", "journal")
 
 
 def configured_log_directories(node: Node) -> tuple[Directory, ...]:
     """Return the log and metadata directories as the settings of a Kafka node spell them."""
-    logs = effective(node, "log.dirs")
-    key = "log.dirs"
-    if logs.is_absent or (logs.is_known and not logs.data):
-        logs, key = effective(node, "log.dir"), "log.dir"
-    if not logs.is_known:
+    key = _log_directories_key(node)
+    setting: Value[str | tuple[str, ...]] = effective(node, key)
+    if not setting.is_known:
         return _unknown_directory(node, key)
-    paths = logs.data if isinstance(logs.data, tuple) else str(logs.data).split(",")
-    anchor = logs.origins[0] if logs.origins else node.anchor
-    log_directories = tuple(
-        Directory(path, anchor, node=node, path=Value(path, *_provenance_fields(logs)))
-        for path in (str(item).strip() for item in paths)
-        if path
-    )
+    entries = setting.data
+    if isinstance(entries, str):
+        entries = tuple(entries.split(","))
+
+    anchor = next(iter(setting.origins), node.anchor)
+    log_directories = []
+    for entry in entries:
+        path = Value(entry.strip(), setting.origins, setting.provenance, setting.reason)
+        if path.data:
+            log_directories.append(Directory(path.data, anchor, node=node, path=path))
     return (*log_directories, *_configured_directory(node, "metadata.log.dir", "metadata"))
 
 
-def _provenance_fields(value: Value[Any]) -> tuple[tuple[Origin, ...], Provenance, Reason]:
-    return value.origins, value.provenance, value.reason
+def _log_directories_key(node: Node) -> str:
+    """Return "log.dirs", or its fallback "log.dir" if it is empty or not set."""
+    log_dirs = effective(node, "log.dirs")
+    if log_dirs.is_unknown or log_dirs.or_else(()):
+        return "log.dirs"
+    return "log.dir"
 
 
 def _configured_directory(node: Node, key: str, purpose: DirectoryPurpose) -> tuple[Directory, ...]:
@@ -96,48 +97,54 @@ def _unknown_directory(node: Node, key: str) -> tuple[Directory, ...]:
     return (Directory("the data directory", node.anchor, node=node, path=path, parent=directory),)
 
 
-def _literal_parent(text: Value[str] | None) -> str:
+def _literal_parent(setting: Value[str] | None) -> str:
     """Return the literal directory of a path: /kafka for /kafka/logs-${HOSTNAME}.
 
     The result is "" if there is none.
     """
-    if text is None or not text.is_known or "," in text.data:
+    if setting is None or not setting.is_known or "," in setting.data:
         return ""
-    open_part = placeholder(text.data)
-    before = text.data.strip().partition(open_part)[0] if open_part else ""
-    directory = posixpath.dirname(before) if before.startswith("/") else ""
-    return "" if directory == "/" else directory
+    unresolved = placeholder(setting.data)
+    if not unresolved:
+        return ""
+    literal_prefix, _, _ = setting.data.strip().partition(unresolved)
+    parent = posixpath.dirname(literal_prefix)
+    if not posixpath.isabs(parent) or parent == "/":
+        return ""
+    return parent
 
 
 @subject("directory")
 def all_directories(cluster: Cluster) -> Iterable[Directory]:
     """Return every data directory of every node."""
-    return (directory for node in cluster.nodes for directory in directories(node))
+    for node in cluster.nodes:
+        yield from directories(node)
 
 
 @fact
 def is_temporary(directory: Directory) -> Value[bool]:
     """Return whether the system may delete its files, at a reboot or after some days."""
-    path = known(directory.parent, *directory.path.origins) if directory.parent else directory.path
     mount = mount_of(directory)
-    if mount is not None and mount.kind == "volume":  # nothing clears it, wherever it is mounted
-        return known(False, mount.origin)
+    if mount is not None and mount.kind == "volume":
+        return known(False, mount.origin)  # Nothing clears a volume, wherever it is mounted.
     if mount is not None and mount.kind == "bind":
-        return known(bool(_cleared_source(mount)), mount.origin)
-    return path.map(is_temporary_path)
+        return known(_binds_temporary_path(mount), mount.origin)
+    if directory.parent:
+        return known(is_temporary_path(directory.parent), *directory.path.origins)
+    return directory.path.map(is_temporary_path)
 
 
-def _cleared_source(mount: Mount) -> str:
-    """Return the source of a bind mount if it is a temporary host directory, otherwise ""."""
-    source = str(mount.source.or_else("")) if mount.kind == "bind" else ""
-    return source if source and is_temporary_path(source) else ""
+def _binds_temporary_path(mount: Mount) -> bool:
+    return mount.kind == "bind" and is_temporary_path(mount.source.or_else(""))
 
 
 @fact
 def temporary_path(directory: Directory) -> str:
     """Return the temporary path of the directory, on the host if it is bind-mounted."""
     mount = mount_of(directory)
-    return (_cleared_source(mount) if mount else "") or shown_path(directory)
+    if mount is not None and _binds_temporary_path(mount):
+        return mount.source.data
+    return shown_path(directory)
 
 
 def is_temporary_path(path: str) -> bool:
@@ -149,8 +156,9 @@ def is_temporary_path(path: str) -> bool:
 def is_writable(directory: Directory) -> Value[bool]:
     """Return whether the directory is not mounted read-only."""
     mount = mount_of(directory)
-    origin = mount.origin if mount else directory.anchor
-    return known(mount is None or not mount.read_only, origin)
+    if mount is None:
+        return known(True, directory.anchor)
+    return known(not mount.read_only, mount.origin)
 
 
 @fact
@@ -161,71 +169,105 @@ def storage_kind(directory: Directory) -> Value[StorageKind]:
     container = directory.node.container
     if container is None:
         return is_temporary(directory).map(lambda cleared: "cleared" if cleared else "disk")
-    if directory.path.is_unknown and not _has_one_mount(directory, container):
+    if directory.path.is_unknown and not _parent_decides_mount(directory, container):
         return _storage_of_unknown_path(directory, container)
     return _container_storage(directory, container)
 
 
 def _container_storage(directory: Directory, container: Container) -> Value[StorageKind]:
-    path = data_file_path(directory)
     mount = mount_of(directory)
-    image = [volume for volume in container.volumes_from_image if is_within(path, volume)]
-    deepest = max(image, key=len, default="")
     for emptied in container.emptied:
-        if is_within(path, normalize_path(emptied.data)):
-            return known("emptied", *emptied.origins, *([mount.origin] if mount else ()))
-    if mount is None and container.partial:
-        return unknown(container.partial, directory.node.anchor)
-    targets = [other.target for other in container.mounts if not other.target.is_known]
-    if mount is None and targets:
-        reason = phrase("unknown.no-value", name="a mount's target")
-        return unknown(reason.with_inputs(targets[0].reason.inputs), directory.node.anchor)
+        if is_within(data_file_path(directory), emptied.data):
+            origins = emptied.origins
+            if mount is not None:
+                origins += (mount.origin,)
+            return known("emptied", *origins)
     if mount is None:
-        kind: StorageKind = "anonymous" if deepest else "container"
-        # where a mount would be written
-        beside = [other.origin for other in container.mounts[:1]] or _image_line(container)
-        return known(kind, directory.node.anchor, *_written_origins(directory), *beside)
-    if len(deepest) > len(normalize_path(mount.target.data)):
+        return _unmounted_storage(directory, container)
+    return _mounted_storage(directory, container, mount)
+
+
+def _unmounted_storage(directory: Directory, container: Container) -> Value[StorageKind]:
+    anchor = directory.node.anchor
+    if container.partial:
+        return unknown(container.partial, anchor)
+    for mount in container.mounts:
+        if not mount.target.is_known:
+            reason = phrase("unknown.no-value", name="a mount's target")
+            return unknown(reason.with_inputs(mount.target.reason.inputs), anchor)
+
+    origins = (anchor, *_written_origins(directory), *_new_mount_origins(container))
+    if _image_volume(directory, container):
+        return known("anonymous", *origins)
+    return known("container", *origins)
+
+
+def _mounted_storage(
+    directory: Directory, container: Container, mount: Mount
+) -> Value[StorageKind]:
+    image_volume = _image_volume(directory, container)
+    is_image_volume_deeper = len(image_volume) > len(normalize_path(mount.target.data))
+    if is_image_volume_deeper:
         return known("hidden", mount.origin, directory.node.anchor)
     if mount.kind == "tmpfs":
         return known("memory", mount.origin)
     if mount.kind in ("anonymous", "pod"):
         return known(mount.kind, mount.origin)
-    if _has_name_of_container(directory, container):
+    if _contains_generated_hostname(directory, container):
         return known("renamed", mount.origin, directory.node.anchor)
-    return known("host" if mount.kind == "bind" else "volume", mount.origin)
+    if mount.kind == "bind":
+        return known("host", mount.origin)
+    return known("volume", mount.origin)
+
+
+def _image_volume(directory: Directory, container: Container) -> str:
+    """Return the deepest VOLUME of the image that contains the directory's files, or ""."""
+    path = data_file_path(directory)
+    volumes = [volume for volume in container.volumes_from_image if is_within(path, volume)]
+    return max(volumes, key=len, default="")
+
+
+def _new_mount_origins(container: Container) -> tuple[Origin, ...]:
+    """Return the location beside which a mount would be written, if there is one."""
+    if container.mounts:
+        return (container.mounts[0].origin,)
+    if container.image is not None:
+        return container.image.reference.origins[:1]
+    return ()
 
 
 @fact
 def is_persistent(directory: Directory) -> Value[bool]:
     """Return whether the directory's data outlives the process, the container and the pod."""
-    kept = storage_kind(directory).map(lambda kind: kind in ("volume", "host", "disk"))
+    is_kept = storage_kind(directory).map(lambda kind: kind in ("volume", "host", "disk"))
     temporary = is_temporary(directory)
-    return negate(temporary) if kept.or_else(False) and temporary.or_else(False) else kept
+    if is_kept.is_true and temporary.is_true:
+        return negate(temporary)
+    return is_kept
 
 
-def _image_line(container: Container) -> tuple[Origin, ...]:
-    return container.image.reference.origins[:1] if container.image else ()
-
-
-def _has_name_of_container(directory: Directory, container: Container) -> bool:
+def _contains_generated_hostname(directory: Directory, container: Container) -> bool:
     """Return whether the path contains the host name that Docker generates per container."""
-    written = directory.node.settings.get("log.dirs")
-    text = written.or_else("") if written is not None and directory.path.is_unknown else ""
-    is_docker = platform_of(directory.node.cluster).runs_on_docker
-    is_made_up = container.hostname.is_absent and is_docker
-    return "${HOSTNAME}" in text and is_made_up and container.network_mode.or_else("") != "host"
-
-
-def _has_one_mount(directory: Directory, container: Container) -> bool:
-    """Return whether nothing is mounted below the known part of the directory's path."""
-    parent = directory.parent
-    if not parent or any(not mount.target.is_known for mount in container.mounts):
+    node = directory.node
+    if not directory.path.is_unknown or "${HOSTNAME}" not in setting_text(node, "log.dirs"):
         return False
-    targets = [normalize_path(mount.target.data) for mount in container.mounts]
-    return all(
-        target == normalize_path(parent) or not is_within(target, parent) for target in targets
-    )
+    if not platform_of(node.cluster).runs_on_docker:
+        return False
+    return container.hostname.is_absent and container.network_mode.or_else("") != "host"
+
+
+def _parent_decides_mount(directory: Directory, container: Container) -> bool:
+    """Return whether nothing is mounted below the known part of the directory's path."""
+    if not directory.parent:
+        return False
+    parent = normalize_path(directory.parent)
+    for mount in container.mounts:
+        if not mount.target.is_known:
+            return False
+        target = normalize_path(mount.target.data)
+        if target != parent and is_within(target, parent):
+            return False
+    return True
 
 
 def _storage_of_unknown_path(directory: Directory, container: Container) -> Value[StorageKind]:
@@ -243,7 +285,9 @@ def _may_hold_data(mount: Mount) -> bool:
 
 
 def _written_origins(directory: Directory) -> tuple[Origin, ...]:
-    return () if directory.path.is_default else directory.path.origins
+    if directory.path.is_default:
+        return ()
+    return directory.path.origins
 
 
 def mount_of(directory: Directory) -> Mount | None:
@@ -266,63 +310,64 @@ def mount_of(directory: Directory) -> Mount | None:
 
 def data_file_path(directory: Directory) -> str:
     """Return the directory with the files: for ZooKeeper, version-2 inside (FileTxnSnapLog)."""
-    path: str = directory.path.data if directory.path.is_known else directory.parent
-    return posixpath.join(path, "version-2") if directory.node.software == "zookeeper" else path
+    path = directory.path.or_else(directory.parent)
+    if directory.node.software == "zookeeper":
+        return posixpath.join(path, "version-2")
+    return path
 
 
 @fact
 def misplaced_mount(directory: Directory) -> Value[str]:
     """Return the target of a mount meant for data that contains no data directory; "" if none."""
-    node, container = directory.node, directory.node.container
-    if container is None or storage_kind(directory).or_else(None) not in (
-        "container",
-        "anonymous",
-        "hidden",
-    ):
+    node = directory.node
+    kind = storage_kind(directory).or_else(None)
+    if node.container is None or kind not in ("container", "anonymous", "hidden"):
         return known("", node.anchor)
-    own = directories(node)
-    if any(not other.path.is_known for other in own):
+    if not all(other.path.is_known for other in directories(node)):
         return known("", node.anchor)
-    targets = [data_file_path(other) for other in own]
-    for mount in container.mounts:
+
+    for mount in node.container.mounts:
         if mount.kind not in PERSISTENT_MOUNT_KINDS or not mount.target.is_known:
             continue
         target = normalize_path(mount.target.data)
-        if storage_kind(directory).data == "hidden" and mount_of(directory) is mount:
+        if kind == "hidden" and mount_of(directory) is mount:
             return known(target, mount.origin)
-        is_exchange = str(mount.source.data) in _shared_host_directories(node.cluster)
-        if is_exchange or not _is_for_data(mount, target):
+        if mount.source.data in _shared_host_directories(node.cluster):
             continue
-        if not any(is_within(path, target) for path in targets):
+        if _is_for_data(mount, target) and not _contains_data_directory(target, node):
             return known(target, mount.origin, *_written_origins(directory))
     return known("", node.anchor)
+
+
+def _contains_data_directory(target: str, node: Node) -> bool:
+    return any(is_within(data_file_path(directory), target) for directory in directories(node))
 
 
 @once
 def _shared_host_directories(cluster: Cluster) -> frozenset[str]:
     """Return the host directories that several containers mount, which hold no node's data."""
-    containers = [node.container for node in cluster.nodes]
-    containers += [service.container for service in cluster.related_services]
-    sources = Counter(
-        source
-        for container in containers
-        if isinstance(container, Container)
-        for source in {str(m.source.data) for m in container.mounts if m.kind == "bind"}
-    )
-    return frozenset(source for source, count in sources.items() if count > 1)
+    seen: set[str] = set()
+    shared: set[str] = set()
+    for container in all_containers(cluster):
+        sources = {mount.source.data for mount in container.mounts if mount.kind == "bind"}
+        shared |= seen & sources
+        seen |= sources
+    return frozenset(shared)
 
 
 def _is_for_data(mount: Mount, target: str) -> bool:
     """Return whether a mount is meant for data, not for certificates, configuration or plug-ins."""
-    if posixpath.splitext(target)[1] or target.endswith(".sock"):
+    _, extension = posixpath.splitext(target)
+    if extension or target.endswith(".sock"):
         return False
-    parts = [part for part in target.lower().split("/") if part]
-    if any(part.startswith(_AUXILIARY) for part in parts[-1:]) or parts[:1] == ["etc"]:
+    segments = target.lower().strip("/").split("/")
+    name = segments[-1]
+    if segments[0] == "etc" or name.startswith(_NON_DATA_PREFIXES):
         return False
     if mount.kind == "volume":
         return True
     # Named volumes exist to keep data; bind mounts have many uses, so the name must indicate it.
-    return any(word in parts[-1] for word in ("data", "kafka", "zookeeper")) if parts else False
+    return any(word in name for word in ("data", "kafka", "zookeeper"))
 
 
 @fact
@@ -334,8 +379,10 @@ def has_one_copy(node: Node) -> Value[bool]:
 @fact
 def shown_path(directory: Directory) -> str:
     """Return the directory's path, or as much of it as is known; "" for nothing."""
-    anywhere = f"{directory.parent}/*" if directory.parent else ""
-    return str(directory.path.or_else("") or anywhere)
+    path = directory.path.or_else("")
+    if not path and directory.parent:
+        return f"{directory.parent}/*"
+    return path
 
 
 @lru_cache(maxsize=1024)
