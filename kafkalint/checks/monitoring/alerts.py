@@ -7,6 +7,8 @@ MSK's metrics by monitoring level are in schemas/data/platforms, from the develo
 from __future__ import annotations
 
 import operator
+from collections.abc import Callable
+from dataclasses import dataclass
 from difflib import get_close_matches
 
 from kafkalint.checks import Problem, Problems, check
@@ -48,84 +50,145 @@ from kafkalint.model.facts.monitoring import (
 from kafkalint.model.facts.nodes import brokers, is_kraft
 from kafkalint.syntax.placeholders import blank_to_fill_in
 
-_LEVELS = ("DEFAULT", "PER_BROKER", "PER_TOPIC_PER_BROKER", "PER_TOPIC_PER_PARTITION")
+_MONITORING_LEVELS = ("DEFAULT", "PER_BROKER", "PER_TOPIC_PER_BROKER", "PER_TOPIC_PER_PARTITION")
 
-_OUTAGES = ("offline partitions", "partitions below min.insync.replicas", "the active controller")
+_OUTAGE_SIGNALS = (
+    "offline partitions",
+    "partitions below min.insync.replicas",
+    "the active controller",
+)
 """Signals that indicate an outage in progress."""
-_KEEP_VALUES = frozenset(
+_VALUE_PRESERVING_FUNCTIONS = frozenset(
     "sum avg min max max_over_time min_over_time avg_over_time last_over_time".split()
 )
-_FLAGS = ("kafka_topic_partition_", "kafka_cluster_partition_")
+_PARTITION_FLAG_PREFIXES = ("kafka_topic_partition_", "kafka_cluster_partition_")
 """Prefixes of metrics that are 0 or 1 for each partition."""
-_SIGNS = {
-    **{"gt": operator.gt, "gte": operator.ge, "lt": operator.lt, "lte": operator.le},
-    **{"eq": operator.eq, "ne": operator.ne},
+_OPERATORS: dict[str, Callable[[float, float], bool]] = {
+    "gt": operator.gt,
+    "gte": operator.ge,
+    "lt": operator.lt,
+    "lte": operator.le,
+    "eq": operator.eq,
+    "ne": operator.ne,
 }
-_NEVER_NEGATIVE = ("rate", "irate", "increase", "changes", "resets", "count")
-_SYMBOLS = {"gt": ">", "gte": ">=", "lt": "<", "lte": "<=", "eq": "==", "ne": "!="}
-_CONTROLLER = "the active controller"
+_NON_NEGATIVE_FUNCTIONS = ("rate", "irate", "increase", "changes", "resets", "count")
+_OPERATOR_SYMBOLS = {"gt": ">", "gte": ">=", "lt": "<", "lte": "<=", "eq": "==", "ne": "!="}
+_CONTROLLER_SIGNAL = "the active controller"
+
+_MAX_DISK_THRESHOLD_PERCENT = 95
+# These limits are our choice: generous for damping noise, and lower for outages.
+_MAX_DELAY_MINUTES = 60
+_MAX_OUTAGE_DELAY_MINUTES = 15
+_SECONDS_PER_MINUTE = 60
+_EPSILON = 1e-9
+
+
+@dataclass(frozen=True)
+class _Comparison:
+    """The condition on which an alert fires, such as `> 0`."""
+
+    operator: str
+    threshold: float
+
+    @property
+    def fires_above(self) -> bool:
+        return self.operator in ("gt", "gte")
+
+    @property
+    def fires_below(self) -> bool:
+        return self.operator in ("lt", "lte")
+
+    def fires_at(self, value: float) -> bool:
+        return _OPERATORS[self.operator](value, self.threshold)
+
+    def __str__(self) -> str:
+        symbol = _OPERATOR_SYMBOLS.get(self.operator, self.operator)
+        return f"{symbol} {self.threshold:g}"
 
 
 @check
 def alert_metric(alert: Alert) -> Problems:
-    """Yield the reasons why an alert gets no data. Unrecognised metrics are accepted."""
-    if alert.system != "cloudwatch":
+    """Yield the reasons why an alert gets no data. Unrecognised metrics are accepted.
+
+    Raises:
+        Undecided: The metric, its namespace or its dimensions are unknown.
+    """
+    if alert.system == "cloudwatch":
+        yield from _cloudwatch_metric(alert)
+    else:
         yield from _prometheus_metric(alert)
         yield from broker_coverage(alert)
-        return
-    managed, platform = alert.cluster.managed, platform_of(alert.cluster)
+
+
+def _cloudwatch_metric(alert: Alert) -> Problems:
+    managed = alert.cluster.managed
+    platform = platform_of(alert.cluster)
     if managed is None or not alert.metric.get() or not platform.metrics:
         return
-    if alert.namespace.get() not in (None, platform.metrics_namespace):
+    namespace = alert.namespace.get()
+    expected = platform.metrics_namespace
+    if namespace is not None and namespace != expected:
         origins = all_origins([alert.namespace, alert.metric])
-        yield Problem(
-            "namespace-wrong", origins, actual=alert.namespace, expected=platform.metrics_namespace
-        )
-    if problem := _missing_metric(alert, platform):
-        yield problem
-    else:
-        yield from _monitoring_level(alert, platform, managed)
-        yield from _dimensions(alert, platform)
-        yield from broker_coverage(alert)
+        yield Problem("namespace-wrong", origins, actual=alert.namespace, expected=expected)
+
+    missing = _missing_metric(alert, platform)
+    if missing is not None:
+        yield missing
+        return
+    yield from _monitoring_level(alert, platform, managed)
+    yield from _dimension_problems(alert, platform)
+    yield from broker_coverage(alert)
 
 
 def _prometheus_metric(alert: Alert) -> Problems:
-    metric, origins = str(alert.metric.get() or ""), alert.metric.origins
-    if label := kafka_signals.foreign_label(metric, alert.dimensions):
-        yield Problem("label-unknown", origins, label=label)
+    metric = alert.metric.get() or ""
+    label = kafka_signals.foreign_label(metric, alert.dimensions)
+    if label:
+        yield Problem("label-unknown", alert.metric.origins, label=label)
     if alert.reported_as.is_known:
-        yield Problem("metric-renamed", origins)
+        yield Problem("metric-renamed", alert.metric.origins)
     if not kafka_signals.is_kafka_metric(metric) or not alert.cluster.nodes:
         return
+
     exporter = kafka_signals.exporter_of(metric)
     yield from rule_selection(alert)
     yield from monitor_selection(alert, exporter)
     if exporter == "jmx":
         yield from metric_filter(alert)
-    if alert.is_shared:
-        return
+    if not alert.is_shared:
+        yield from _exporter_problems(alert, exporter)
+
+
+def _exporter_problems(alert: Alert, exporter: str) -> Problems:
+    cluster = alert.cluster
+    origins = alert.metric.origins
     if exporter == "jmx":
-        exposed = any_of([exposes_metrics(node) for node in alert.cluster.nodes])
-        if not exposed.or_else(True):
-            yield Problem("jmx-exporter-missing", (*origins, *exposed.origins))
+        is_exposed = any_of(map(exposes_metrics, cluster.nodes))
+        if is_exposed.is_false:
+            yield Problem("jmx-exporter-missing", origins + is_exposed.origins)
             return
-        if exposed.is_unknown and any(map(unread_metrics_input, brokers(alert.cluster))):
-            yield exposed
+        if is_exposed.is_unknown and any(map(unread_metrics_input, brokers(cluster))):
+            yield is_exposed
     yield from metric_delivery(alert, exporter)
-    scraped = scraped_exporters(alert.cluster)
+    scraped = scraped_exporters(cluster)
     if scraped.is_known and exporter not in scraped.data:
-        yield Problem("exporter-not-scraped", (*origins, *scraped.origins), exporter=exporter)
+        yield Problem("exporter-not-scraped", origins + scraped.origins, exporter=exporter)
 
 
 def _missing_metric(alert: Alert, platform: Platform) -> Problem | None:
-    name, origins = alert.metric.data, alert.metric.origins
+    name = alert.metric.data
+    origins = alert.metric.origins
     if name in platform.not_emitted:
         return Problem("metric-unavailable", origins, platform=platform.title)
-    kraft = next(map(is_kraft, brokers(alert.cluster)), known(False))
-    if name.startswith("ZooKeeper") and kraft.or_else(False):
-        title = f"{platform.title} (KRaft)"
-        return Problem("metric-unavailable", (*origins, *kraft.origins), platform=title)
-    emitted = {*platform.own_metrics}.union(*platform.metrics.values())
+
+    nodes = brokers(alert.cluster)
+    if name.startswith("ZooKeeper") and nodes:
+        uses_kraft = is_kraft(nodes[0])
+        if uses_kraft.is_true:
+            title = f"{platform.title} (KRaft)"
+            return Problem("metric-unavailable", origins + uses_kraft.origins, platform=title)
+
+    emitted = set(platform.own_metrics).union(*platform.metrics.values())
     if name not in emitted and signals(alert).or_else(()):
         return Problem("metric-unknown", origins, similar=_similar_metrics(name, emitted))
     return None
@@ -140,145 +203,229 @@ def _similar_metrics(name: str, emitted: set[str]) -> tuple[str, ...]:
 
 
 def _monitoring_level(alert: Alert, platform: Platform, managed: Managed) -> Problems:
-    metric, level = alert.metric.data, managed.monitoring_level
-    needed = next((name for name in _LEVELS if metric in platform.metrics.get(name, ())), "DEFAULT")
+    needed = _lowest_level_with(alert.metric.data, platform)
     if needed == "DEFAULT":
         return
+    lower_levels = _MONITORING_LEVELS[: _MONITORING_LEVELS.index(needed)]
+    level = managed.monitoring_level
     if not level.is_known:
         yield unknown(level.reason or "the monitoring level is not known", *level.origins)
-    elif level.data in _LEVELS[: _LEVELS.index(needed)]:
+    elif level.data in lower_levels:
         origins = all_origins([alert.metric, level])
         yield Problem("monitoring-level-low", origins, level=level.data, needed=needed)
 
 
-def _dimensions(alert: Alert, platform: Platform) -> Problems:
-    valid = platform.metrics_dimensions.get(alert.metric.data)
-    if valid is None or frozenset(alert.dimensions) in valid:
+def _lowest_level_with(metric: str, platform: Platform) -> str:
+    for level in _MONITORING_LEVELS:
+        if metric in platform.metrics.get(level, ()):
+            return level
+    return "DEFAULT"
+
+
+def _dimension_problems(alert: Alert, platform: Platform) -> Problems:
+    valid_sets = platform.metrics_dimensions.get(alert.metric.data)
+    if valid_sets is None or frozenset(alert.dimensions) in valid_sets:
         return
     if alert.unknown_dimensions_reason:
         raise Undecided(alert.unknown_dimensions_reason, *alert.metric.origins)
-    closest = min(valid, key=lambda names: len(names.symmetric_difference(alert.dimensions)))
-    origins = all_origins([*alert.dimensions.values(), alert.metric])
-    actual, expected = tuple(sorted(alert.dimensions)), tuple(sorted(closest))
-    yield Problem("dimensions-wrong", origins, actual=actual, expected=expected)
+    closest = min(valid_sets, key=lambda names: len(names.symmetric_difference(alert.dimensions)))
+    yield Problem(
+        "dimensions-wrong",
+        all_origins([*alert.dimensions.values(), alert.metric]),
+        actual=tuple(sorted(alert.dimensions)),
+        expected=tuple(sorted(closest)),
+    )
 
 
 @check
 def alert_condition(alert: Alert) -> Problems:
-    """Yield the errors that apply to every workload; acceptable lag, for example, varies.
+    """Yield the problems of an alert's threshold, statistic and timing.
 
-    Thresholds and statistics are checked only if no function transforms the metric.
+    Only errors that apply to every workload count; acceptable lag, for example, varies. Thresholds
+    and statistics are checked only if no function transforms the metric.
+
+    Raises:
+        Undecided: The metric is unknown.
     """
     expression = alert.expression.or_else("")
     if alert.system != "cloudwatch" and not kafka_signals.is_about_kafka(expression):
         return
-    unreachable = list(_unreachable_condition(alert))
-    yield from unreachable
+    unreachable = _unreachable_condition(alert)
+    if unreachable is not None:
+        yield unreachable
+
     watched = signals(alert).need()
     if alert.is_combined or not watched:
         return
-    if not unreachable and _KEEP_VALUES.issuperset(alert.functions):
-        yield from _threshold(alert, watched[0])
-        yield from _statistic(alert, watched[0])
-    yield from _timing(alert, watched[0])
+    signal = watched[0]
+    if unreachable is None and _VALUE_PRESERVING_FUNCTIONS.issuperset(alert.functions):
+        yield from _threshold_problems(alert, signal)
+        yield from _statistic_problems(alert, signal)
+    yield from _timing_problems(alert, signal)
 
 
-def _comparison(sign: str, limit: float) -> str:
-    return f"{_SYMBOLS.get(sign, sign)} {limit:g}"
-
-
-def _unreachable_condition(alert: Alert) -> Problems:
-    sign, limit = alert.comparison.or_else(""), alert.threshold.or_else(None)
-    if limit is None or sign not in _SIGNS:
-        return
-    fires, origins, comparison = _SIGNS[sign], alert.comparison.origins, _comparison(sign, limit)
-    function = next((name for name in alert.functions if name not in ("sum", "avg", "max")), "")
-    least = 1 if function == "count" else 0
-    possible = [value for value in (least, limit, limit + 1) if value >= least]
-    is_bounded = function in _NEVER_NEGATIVE and not alert.is_combined
-    if is_bounded and not any(fires(value, limit) for value in possible):
-        code = "count-never-zero" if function == "count" else "never-negative"
-        yield Problem(code, origins, call=function, comparison=comparison)
-        return
-    # Grafana applies its condition to the result of the query: `up == 0` is never above 0.
-    then, bound = alert.condition.or_else(("", 0))
-    results = [
-        value for value in (limit - 1e-9, limit, max(limit, bound) + 1) if fires(value, limit)
-    ]
-    if then in ("gt", "gte") and not any(_SIGNS[then](value, bound) for value in results):
-        condition = _comparison(then, bound)
-        yield Problem("condition-unreachable", origins, comparison=comparison, condition=condition)
-
-
-def _threshold(alert: Alert, signal: str) -> Problems:
-    unclear = [value for value in (alert.comparison, alert.threshold) if not value.is_known]
-    if unclear:
-        yield from (value for value in unclear[:1] if value.is_unknown)
-        return
-    sign, limit = alert.comparison.data, alert.threshold.data
-    if code := _threshold_code(alert, signal, sign, limit):
-        origins = all_origins([alert.threshold, alert.comparison])
-        healthy = 1 if signal == _CONTROLLER else 0
-        yield Problem(code, origins, comparison=_comparison(sign, limit), healthy=healthy)
-
-
-def _threshold_code(alert: Alert, signal: str, sign: str, limit: float) -> str | None:
-    is_below, is_above = sign in ("lt", "lte"), sign in ("gt", "gte")
-    if _counts_replicas(alert):
-        return "replicas-summed" if alert.statistic.or_else("") == "Sum" and is_below else None
-    if kafka_signals.load()[signal].counts_problems:
-        return _count_code(alert, signal, sign, limit)
-    if signal == "consumer lag" and is_below:
-        return "comparison-inverted"
-    if "DiskUsed" in str(alert.metric.or_else("")) and is_above and limit > 95:  # percent
-        return "disk-threshold-high"
-    if signal != _CONTROLLER:
+def _unreachable_condition(alert: Alert) -> Problem | None:
+    threshold = alert.threshold.or_else(None)
+    if threshold is None or alert.comparison.or_else("") not in _OPERATORS:
         return None
-    if is_above:
-        return "always-fires" if sign == "gte" or limit < 1 else None
+    comparison = _Comparison(alert.comparison.data, threshold)
+    return _below_function_range(alert, comparison) or _contradicting_condition(alert, comparison)
+
+
+def _below_function_range(alert: Alert, comparison: _Comparison) -> Problem | None:
+    """Return a problem if the alert needs a lower value than its function can return."""
+    function = _outermost_transformation(alert)
+    if function not in _NON_NEGATIVE_FUNCTIONS or alert.is_combined:
+        return None
+    if function == "count":
+        minimum = 1  # The count of no series is an empty result, not 0.
+        code = "count-never-zero"
+    else:
+        minimum = 0
+        code = "never-negative"
+    for sample in (minimum, comparison.threshold, comparison.threshold + 1):
+        if sample >= minimum and comparison.fires_at(sample):
+            return None
+    return Problem(code, alert.comparison.origins, call=function, comparison=str(comparison))
+
+
+def _outermost_transformation(alert: Alert) -> str:
+    for function in alert.functions:
+        if function not in ("sum", "avg", "max"):
+            return function
+    return ""
+
+
+def _contradicting_condition(alert: Alert, query: _Comparison) -> Problem | None:
+    """Return a problem if no result of the query meets Grafana's condition.
+
+    Grafana applies its condition to the result of the query: `up == 0` is never above 0.
+    """
+    if not alert.condition.is_known:
+        return None
+    condition = _Comparison(*alert.condition.data)
+    if not condition.fires_above:
+        return None
+    just_below = query.threshold - _EPSILON
+    above_both = max(query.threshold, condition.threshold) + 1
+    for sample in (just_below, query.threshold, above_both):
+        if query.fires_at(sample) and condition.fires_at(sample):
+            return None
+    return Problem(
+        "condition-unreachable",
+        alert.comparison.origins,
+        comparison=str(query),
+        condition=str(condition),
+    )
+
+
+def _threshold_problems(alert: Alert, signal: str) -> Problems:
+    for value in (alert.comparison, alert.threshold):
+        if value.is_unknown:
+            yield value
+        if not value.is_known:
+            return
+    comparison = _Comparison(alert.comparison.data, alert.threshold.data)
+    code = _threshold_code(alert, signal, comparison)
+    if code is not None:
+        origins = all_origins([alert.threshold, alert.comparison])
+        healthy = 1 if signal == _CONTROLLER_SIGNAL else 0
+        yield Problem(code, origins, comparison=str(comparison), healthy=healthy)
+
+
+def _threshold_code(alert: Alert, signal: str, comparison: _Comparison) -> str | None:
+    if _counts_replicas(alert):
+        if alert.statistic.or_else("") == "Sum" and comparison.fires_below:
+            return "replicas-summed"
+        return None
+    if kafka_signals.load()[signal].counts_problems:
+        return _problem_count_code(alert, signal, comparison)
+    if signal == "consumer lag" and comparison.fires_below:
+        return "comparison-inverted"
+    limits_disk_use = "DiskUsed" in alert.metric.or_else("") and comparison.fires_above
+    if limits_disk_use and comparison.threshold > _MAX_DISK_THRESHOLD_PERCENT:
+        return "disk-threshold-high"
+    if signal == _CONTROLLER_SIGNAL:
+        return _controller_count_code(alert, comparison)
+    return None
+
+
+def _controller_count_code(alert: Alert, comparison: _Comparison) -> str | None:
+    """Return the problem code for a threshold on the active controllers, which should be 1."""
+    if comparison.fires_above:
+        if comparison.operator == "gte" or comparison.threshold < 1:
+            return "always-fires"
+        return None
     is_per_node = alert.system != "cloudwatch" and alert.statistic.is_absent
-    return "controllers-not-summed" if is_per_node else None
+    if is_per_node:
+        return "controllers-not-summed"
+    return None
 
 
 def _counts_replicas(alert: Alert) -> bool:
-    name = str(alert.metric.or_else(""))
-    return "in_sync_replica" in name or "replicas_in_sync" in name
+    metric = alert.metric.or_else("")
+    return "in_sync_replica" in metric or "replicas_in_sync" in metric
 
 
-def _count_code(alert: Alert, signal: str, sign: str, limit: float) -> str | None:
-    if sign in ("lt", "lte", "eq"):
+def _problem_count_code(alert: Alert, signal: str, comparison: _Comparison) -> str | None:
+    """Return the problem code for a threshold on a metric that is 0 in a healthy cluster."""
+    if comparison.fires_below or comparison.operator == "eq":
         return "comparison-inverted"
-    if sign == "gte" and limit <= 0:
+    if comparison.operator == "gte" and comparison.threshold <= 0:
         return "always-fires"
-    if (limit + 1 if sign == "gt" else limit) < 2:
+
+    lowest_firing_count = comparison.threshold
+    if comparison.operator == "gt":
+        lowest_firing_count += 1
+    if lowest_firing_count < 2:
         return None
-    if "sum" not in alert.functions and str(alert.metric.or_else("")).startswith(_FLAGS):
+    is_flag = alert.metric.or_else("").startswith(_PARTITION_FLAG_PREFIXES)
+    if is_flag and "sum" not in alert.functions:
         return "threshold-unreachable"
-    return "offline-threshold-high" if signal == "offline partitions" else None
+    if signal == "offline partitions":
+        return "offline-threshold-high"
+    return None
 
 
-def _statistic(alert: Alert, signal: str) -> Problems:
-    statistic = alert.statistic
-    if statistic.is_unknown:
-        yield statistic
-    elif statistic.or_else("") in ("Average", "Minimum") and not _counts_replicas(alert):
-        is_above_zero = alert.comparison.or_else("") == "gt" and alert.threshold.or_else(1) <= 0
-        is_diluted = statistic.data == "Minimum" or not is_above_zero
-        if signal == _CONTROLLER or (is_diluted and kafka_signals.load()[signal].counts_problems):
-            yield Problem("statistic-misleading", statistic.origins)
+def _statistic_problems(alert: Alert, signal: str) -> Problems:
+    if alert.statistic.is_unknown:
+        yield alert.statistic
+    elif _has_misleading_statistic(alert, signal):
+        yield Problem("statistic-misleading", alert.statistic.origins)
 
 
-def _timing(alert: Alert, signal: str) -> Problems:
-    periods, points = alert.evaluation_periods, alert.datapoints
-    if periods.is_known and points.is_known and points.data > periods.data:
-        yield Problem("datapoints-exceed-periods", all_origins([points, periods]))
-    # The limits, in minutes, are our choice: generous for damping noise, and lower for outages.
-    delays = ((alert.period, 60), (alert.duration, 15 if signal in _OUTAGES else 60))
-    for seconds, limit in delays:
-        if (minutes := seconds.or_else(0) / 60) > limit:
-            yield Problem("fires-late", seconds.origins, minutes=f"{minutes:g}", limit=limit)
-    if signal == _CONTROLLER and alert.missing_data.or_else("") == "notBreaching":
+def _has_misleading_statistic(alert: Alert, signal: str) -> bool:
+    statistic = alert.statistic.or_else("")
+    if statistic not in ("Average", "Minimum") or _counts_replicas(alert):
+        return False
+    if signal == _CONTROLLER_SIGNAL:
+        return True
+    fires_above_zero = alert.comparison.or_else("") == "gt" and alert.threshold.or_else(1) <= 0
+    if statistic == "Average" and fires_above_zero:
+        return False  # A single problem raises the average above 0.
+    return kafka_signals.load()[signal].counts_problems
+
+
+def _timing_problems(alert: Alert, signal: str) -> Problems:
+    periods = alert.evaluation_periods
+    datapoints = alert.datapoints
+    if periods.is_known and datapoints.is_known and datapoints.data > periods.data:
+        yield Problem("datapoints-exceed-periods", all_origins([datapoints, periods]))
+
+    yield from _excessive_delay(alert.period, _MAX_DELAY_MINUTES)
+    if signal in _OUTAGE_SIGNALS:
+        yield from _excessive_delay(alert.duration, _MAX_OUTAGE_DELAY_MINUTES)
+    else:
+        yield from _excessive_delay(alert.duration, _MAX_DELAY_MINUTES)
+
+    if signal == _CONTROLLER_SIGNAL and alert.missing_data.or_else("") == "notBreaching":
         yield Problem("missing-data-ignored", alert.missing_data.origins)
+
+
+def _excessive_delay(seconds: Value[float], limit_minutes: int) -> Problems:
+    minutes = seconds.or_else(0) / _SECONDS_PER_MINUTE
+    if minutes > limit_minutes:
+        yield Problem("fires-late", seconds.origins, minutes=f"{minutes:g}", limit=limit_minutes)
 
 
 @once
@@ -288,45 +435,57 @@ def working_alerts(cluster: Cluster) -> dict[str, Value[bool]]:
     Most managed platforms publish only consumer lag, and a single broker has no replicas that
     could fall behind.
     """
-    required = {"consumer lag": ["consumer lag"]}
+    required = []
     if has_partition_metrics(cluster):
-        required = {"offline partitions": ["offline partitions"], **required}
         if may_have_replicas(cluster):
-            required = {REPLICA_SIGNALS[0]: [*REPLICA_SIGNALS], **required}
-    reason = cluster.monitoring.unknown_alerts_reason
-    elsewhere = [unknown(reason, cluster.anchor)] if reason else []
-    return {
-        name: any_of(
-            [
-                *(_works(x, signal) for x in cluster.monitoring.alerts for signal in any_signal),
-                *elsewhere,
-            ]
-        )
-        for name, any_signal in required.items()
-    }
+            required.append("under-replicated partitions")
+        required.append("offline partitions")
+    required.append("consumer lag")
+    return {signal: _has_working_alert(cluster, signal) for signal in required}
+
+
+def _has_working_alert(cluster: Cluster, required_signal: str) -> Value[bool]:
+    results = []
+    for alert in cluster.monitoring.alerts:
+        for signal in _equivalent_signals(required_signal):
+            results.append(_is_working_alert(alert, signal))
+    if cluster.monitoring.unknown_alerts_reason:
+        results.append(unknown(cluster.monitoring.unknown_alerts_reason, cluster.anchor))
+    return any_of(results)
+
+
+def _equivalent_signals(signal: str) -> tuple[str, ...]:
+    if signal in REPLICA_SIGNALS:
+        return REPLICA_SIGNALS
+    return (signal,)
 
 
 def is_monitored(cluster: Cluster) -> bool:
     """Return whether working alerts certainly watch all signals that the guide requires."""
-    if not has_metrics_pipeline(cluster).or_else(True):
+    if has_metrics_pipeline(cluster).is_false:
         return False
-    return bool(all_of(working_alerts(cluster).values()).or_else(False))
+    return all_of(working_alerts(cluster).values()).is_true
 
 
-def _works(alert: Alert, signal: str) -> Value[bool]:
+def _is_working_alert(alert: Alert, signal: str) -> Value[bool]:
+    """Return whether the alert watches the signal, can fire and notifies somebody."""
     is_watching = watches(alert, signal)
-    if not is_watching.or_else(False):
+    if not is_watching.is_true:
         return is_watching
-    results = (alert_condition(alert), alert_metric(alert))
-    if problems := [problem for result in results for problem in result.problems]:
-        return known(False, *problems[0].origins)
-    texts = (
-        *(value.or_else("") for value in alert.dimensions.values()),
-        *alert.actions.or_else(()),
-    )
-    if blank := next(filter(None, map(blank_to_fill_in, texts)), None):
-        return unknown(f"{alert.name} still has the placeholder {blank}", alert.anchor)
-    return all_of([notifies(alert), *(result.unknown for result in results if result.unknown)])
+
+    conditions = [notifies(alert)]
+    for result in (alert_condition(alert), alert_metric(alert)):
+        if result.problems:
+            return known(False, *result.problems[0].origins)
+        if result.unknown is not None:
+            conditions.append(result.unknown.propagate())
+
+    dimensions = [value.or_else("") for value in alert.dimensions.values()]
+    for text in (*dimensions, *alert.actions.or_else(())):
+        blank = blank_to_fill_in(text)
+        if blank:
+            return unknown(f"{alert.name} still has the placeholder {blank}", alert.anchor)
+    return all_of(conditions)
 
 
 @fact
@@ -363,20 +522,21 @@ def watches_under_min_isr(cluster: Cluster) -> Value[bool]:
 def leaves_signal_unwatched(alert: Alert) -> Value[bool]:
     """Return whether it is meant for a signal that the guide requires, and no alert on it works."""
     gaps = []
-    for name, has_working_alert in working_alerts(alert.cluster).items():
-        equivalent = REPLICA_SIGNALS if name in REPLICA_SIGNALS else (name,)
-        is_meant = any_of([watches(alert, signal) for signal in equivalent])
-        gaps.append(all_of([is_meant, negate(has_working_alert)]))
+    for required, has_working_alert in working_alerts(alert.cluster).items():
+        is_watching = any_of(watches(alert, signal) for signal in _equivalent_signals(required))
+        gaps.append(all_of([is_watching, negate(has_working_alert)]))
     return any_of(gaps)
 
 
 @fact
 def missing_alarms(cluster: Cluster) -> Value[tuple[str, ...]]:
     """Return the platform's recommended metric expressions for the unwatched signals."""
+    unwatched = unwatched_signals(cluster)
+    if not unwatched.is_known:
+        return unwatched
     alarms = platform_of(cluster).alarms
-    return unwatched_signals(cluster).map(
-        lambda names: tuple(alarms[name] for name in names if name in alarms)
-    )
+    missing = tuple(alarms[signal] for signal in unwatched.data if signal in alarms)
+    return unwatched.with_data(missing)
 
 
 @fact
@@ -392,4 +552,6 @@ def proposed_query(alert: Alert) -> str:
 def proposed_duration(alert: Alert) -> str:
     """Return the `for` duration that suits its signal; "" if the signal is unknown."""
     names = signals(alert).or_else(())
-    return kafka_signals.load()[names[0]].duration if names else ""
+    if not names:
+        return ""
+    return kafka_signals.load()[names[0]].duration

@@ -11,7 +11,16 @@ from kafkalint.checks.monitoring.selection import is_selected
 from kafkalint.core import bounded_patterns
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, absent, all_origins, any_of, derive, known, unknown
+from kafkalint.core.values import (
+    Value,
+    absent,
+    all_origins,
+    any_of,
+    collect,
+    derive,
+    known,
+    unknown,
+)
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert, Cluster, Container, Node, ScrapeTarget
 from kafkalint.model.facts import fact, managed, once, subject
@@ -23,7 +32,7 @@ from kafkalint.model.facts.monitoring import (
     unscraped_exporters,
     watches,
 )
-from kafkalint.model.facts.nodes import broker_count, brokers
+from kafkalint.model.facts.nodes import anchors_of, broker_count, brokers
 from kafkalint.syntax.placeholders import literal, may_be_same_name, placeholder
 
 REPLICA_SIGNALS = ("under-replicated partitions", "partitions below min.insync.replicas")
@@ -37,7 +46,7 @@ _STRIMZI_PORTS = frozenset({"tcp-prometheus", "9404"})
 _SERIES_SUFFIX = regex(r"_(?:total|count|sum|info)\Z")
 """The suffixes that the Prometheus format adds to the name of a metric."""
 
-_OWN_EXPORTER = regex(r"EXPORTER|PROMETHEUS|METRICS")
+_EXPORTER_VARIABLE = regex(r"EXPORTER|PROMETHEUS|METRICS")
 """In the names of variables that make some images expose metrics."""
 
 _DEBUG_PORT = regex(r"jdwp\S*\baddress=(?:\*|0\.0\.0\.0|\[?::\]?):(\d{1,5})")
@@ -45,94 +54,134 @@ _DEBUG_PORT = regex(r"jdwp\S*\baddress=(?:\*|0\.0\.0\.0|\[?::\]?):(\d{1,5})")
 
 def broker_coverage(alert: Alert) -> Problems:
     """Yield a problem if the alerts on replicas together miss a broker."""
-    alerts, total = _replica_alerts(alert.cluster), broker_count(alert.cluster)
-    if alert not in alerts:
+    cluster = alert.cluster
+    if alert not in _replica_alerts(cluster):
         return
-    watched = _watched_count(alert.cluster)
+    watched = _watched_count(cluster)
     if watched.is_absent:
         return
-    is_short = derive(lambda some, every: some < every, watched, total)
-    if not is_short.is_known:
-        yield is_short
-    elif is_short.data and alert.cluster.monitoring.unknown_alerts_reason:
-        yield unknown(alert.cluster.monitoring.unknown_alerts_reason, alert.anchor)
-    elif is_short.data:
-        yield Problem(
-            "brokers-unwatched", alert.metric.origins, watched=watched.data, total=total.data
-        )
+    total = broker_count(cluster)
+    misses_brokers = derive(lambda count, needed: count < needed, watched, total)
+    if misses_brokers.is_false:
+        return
+
+    if misses_brokers.is_unknown:
+        yield misses_brokers
+    elif cluster.monitoring.unknown_alerts_reason:
+        yield unknown(cluster.monitoring.unknown_alerts_reason, alert.anchor)
+    else:
+        origins = alert.metric.origins
+        yield Problem("brokers-unwatched", origins, watched=watched.data, total=total.data)
 
 
 @once
 def _replica_alerts(cluster: Cluster) -> list[Alert]:
-    return [
-        alert
-        for alert in cluster.monitoring.alerts
-        if any(watches(alert, signal).or_else(True) for signal in REPLICA_SIGNALS)
-    ]
+    """Return the alerts that may watch one of the `REPLICA_SIGNALS`."""
+    alerts = []
+    for alert in cluster.monitoring.alerts:
+        if any(not watches(alert, signal).is_false for signal in REPLICA_SIGNALS):
+            alerts.append(alert)
+    return alerts
 
 
 @once
 def _watched_count(cluster: Cluster) -> Value[int]:
     """Return how many brokers the alerts on replicas watch; absent if one watches them all."""
-    selections = [_watched_brokers(alert) for alert in _replica_alerts(cluster)]
-    if any(selection.is_absent for selection in selections):
-        return absent()
-    return derive(lambda *names: len(set().union(*names)), *selections)
+    selections = []
+    names: set[str] = set()
+    for alert in _replica_alerts(cluster):
+        selection = _watched_brokers(alert)
+        if selection.is_absent:
+            return absent()
+        selections.append(selection)
+        names.update(selection.or_else(set()))
+    return collect(selections).map(lambda _: len(names))
 
 
 def _watched_brokers(alert: Alert) -> Value[set[str]]:
     """Return the only brokers whose metrics an alert gets; absent if nothing limits them."""
     if alert.system == "cloudwatch":
-        # MSK numbers its brokers from 1.
-        return literal(alert.dimensions.get("Broker ID", absent())).map(lambda id_: {id_} - {"0"})
+        broker_id = literal(alert.dimensions.get("Broker ID", absent()))
+        return broker_id.map(lambda text: {text} - {"0"})  # MSK numbers its brokers from 1.
     if alert.is_shared or kafka_signals.exporter_of(alert.metric.or_else("")) != "jmx":
         return absent()
     for label in _BROKER_LABELS:
-        names = alert.dimensions.get(label, absent()).or_else("").split("|")
-        if all(map(_NUMBERED_HOST.fullmatch, names)):
-            return known(set(names))
-    members, unscraped = brokers(alert.cluster), unscraped_exporters(alert.cluster).or_else(())
-    reporting = {
-        node.name
-        for node in members
-        if exposes_metrics(node).or_else(True) and node.name not in unscraped
-    }
-    return known(reporting) if 0 < len(reporting) < len(members) else absent()
+        pattern = alert.dimensions.get(label, absent()).or_else("")
+        hosts = pattern.split("|")
+        if all(map(_NUMBERED_HOST.fullmatch, hosts)):
+            return known(set(hosts))
+
+    reporting = _reporting_brokers(alert.cluster)
+    if 0 < len(reporting) < len(brokers(alert.cluster)):
+        return known(reporting)
+    return absent()
+
+
+def _reporting_brokers(cluster: Cluster) -> set[str]:
+    """Return the names of the brokers whose metrics may reach Prometheus."""
+    exposing = {node.name for node in brokers(cluster) if not exposes_metrics(node).is_false}
+    return exposing.difference(unscraped_exporters(cluster).or_else(()))
 
 
 def metric_delivery(alert: Alert, exporter: str) -> Problems:
-    """Yield a problem if the alert's exporter reaches no broker, or Prometheus misses it."""
-    cluster, origins = alert.cluster, alert.metric.origins
-    services = [service for service in cluster.related_services if exporter_of(service) == exporter]
-    failures = [failure for service in services if (failure := bootstrap_failure(service))]
-    if services and len(failures) == len(services):
-        yield Problem("exporter-disconnected", (*origins, *failures[0].origins), exporter=exporter)
-    is_in_pods = cluster.platform == "strimzi" and (exporter == "jmx" or services)
-    targets = cluster.monitoring.scrape_targets
-    if not (is_in_pods and targets and all(map(misses_strimzi, targets))):
+    """Yield a problem if the alert's exporter reaches no broker, or Prometheus misses it.
+
+    Args:
+        alert: An alert on a Prometheus metric.
+        exporter: The source of that metric, by its name in `schemas/data/alerts.yaml`.
+    """
+    yield from _disconnected_exporter(alert, exporter)
+    if _strimzi_component(alert.cluster, exporter):
+        yield from _unselected_pods(alert)
+
+
+def _disconnected_exporter(alert: Alert, exporter: str) -> Problems:
+    failures = []
+    for service in alert.cluster.related_services:
+        if exporter_of(service) != exporter:
+            continue
+        failure = bootstrap_failure(service)
+        if failure is None:
+            return  # One connected instance is enough.
+        failures.append(failure)
+    if failures:
+        origins = alert.metric.origins + failures[0].origins
+        yield Problem("exporter-disconnected", origins, exporter=exporter)
+
+
+def _unselected_pods(alert: Alert) -> Problems:
+    targets = alert.cluster.monitoring.scrape_targets
+    if not targets or not all(map(misses_strimzi, targets)):
         return
-    if cluster.unit and any("kustomization" in path.lower() for path in cluster.unit.files):
+    origins = alert.metric.origins
+    unit = alert.cluster.unit
+    if unit and any("kustomization" in path.lower() for path in unit.files):
         yield unknown("its monitors select other pods, unless an overlay changes them", *origins)
     else:
-        yield Problem("pods-not-selected", (*origins, *(target.anchor for target in targets)))
+        yield Problem("pods-not-selected", origins + anchors_of(targets))
 
 
 def metric_filter(alert: Alert) -> Problems:
     """Yield a problem if the Strimzi Metrics Reporter does not export the alert's metric."""
     metric = alert.metric.or_else("")
-    allow_list = next((node.allowed_metrics for node in brokers(alert.cluster)), absent())
-    if allow_list.is_absent or ":" in metric:  # a colon marks the result of a recording rule
+    is_recording_rule = ":" in metric
+    nodes = brokers(alert.cluster)
+    if is_recording_rule or not nodes:
+        return
+    allow_list = nodes[0].allowed_metrics
+    if allow_list.is_absent:
         return
     if allow_list.is_unknown:
         yield allow_list
         return
+
     # The operator joins the entries with commas, at which the reporter splits them.
     patterns = ",".join(allow_list.data).split(",")
-    is_allowed = any_of([_allows(pattern.strip(), metric) for pattern in patterns])
+    is_allowed = any_of(_allows(pattern.strip(), metric) for pattern in patterns)
     if is_allowed.is_unknown:
         yield is_allowed.at(allow_list.origins)
-    elif not is_allowed.data:
-        yield Problem("metric-filtered", (*alert.metric.origins, *allow_list.origins))
+    elif is_allowed.is_false:
+        yield Problem("metric-filtered", alert.metric.origins + allow_list.origins)
 
 
 def _allows(pattern: str, metric: str) -> Value[bool]:
@@ -159,20 +208,29 @@ def rule_selection(alert: Alert) -> Problems:
 
 
 def monitor_selection(alert: Alert, exporter: str) -> Problems:
-    """Yield a problem if Prometheus loads none of the monitors that may scrape the exporter."""
+    """Yield a problem if Prometheus loads none of the monitors that may scrape the exporter.
+
+    Args:
+        alert: An alert on a Prometheus metric.
+        exporter: The source of that metric, by its name in `schemas/data/alerts.yaml`.
+    """
     cluster = alert.cluster
     targets = list(cluster.monitoring.scrape_targets)
     component = _strimzi_component(cluster, exporter)
     if component:
         targets = [target for target in targets if may_scrape(target, component)]
     verdicts = {target: is_selected(target) for target in targets}
-    selected = [target for target in targets if verdicts[target].or_else(False)]
-    if selected == targets or (component and any(map(has_strimzi_port, selected))):
+    selected = [target for target in targets if verdicts[target].is_true]
+    if selected == targets:
         return
-    if undecided := [verdict for verdict in verdicts.values() if verdict.is_unknown]:
-        yield undecided[0]
+    if component and any(map(has_strimzi_port, selected)):
         return
-    origins = (*alert.metric.origins, *all_origins(verdicts.values()))
+    for verdict in verdicts.values():
+        if verdict.is_unknown:
+            yield verdict
+            return
+
+    origins = alert.metric.origins + all_origins(verdicts.values())
     # Other platforms have monitors that the files do not show, such as those of a public chart.
     shows_all_monitors = bool(component) or cluster.platform == "kubernetes"
     if selected or not shows_all_monitors:
@@ -187,18 +245,27 @@ def _strimzi_component(cluster: Cluster, exporter: str) -> str:
         return ""
     if exporter == "jmx":
         return "kafka"
-    return "kafka-exporter" if exporter in map(exporter_of, cluster.related_services) else ""
+    if exporter in map(exporter_of, cluster.related_services):
+        return "kafka-exporter"
+    return ""
 
 
 def may_scrape(target: ScrapeTarget, component: str) -> bool:
-    """Return whether a target may select the pods of a component of its Strimzi cluster."""
-    labels = {
+    """Return whether a target may select the pods of a component of its Strimzi cluster.
+
+    Args:
+        target: A target that is attached to a Strimzi cluster.
+        component: "kafka" or "kafka-exporter".
+    """
+    pod_labels = {
         "strimzi.io/name": f"{target.cluster.name}-{component}",
         "strimzi.io/component-type": component,
         "app.kubernetes.io/name": component,
     }
-    has_labels = all(target.labels.get(key, value) == value for key, value in labels.items())
-    return has_labels and not misses_strimzi(target)
+    for label, value in pod_labels.items():
+        if label in target.labels and target.labels[label] != value:
+            return False
+    return not misses_strimzi(target)
 
 
 def has_strimzi_port(target: ScrapeTarget) -> bool:
@@ -221,30 +288,44 @@ def misses_strimzi(target: ScrapeTarget) -> bool:
 
 @check
 def scraped_port(target: ScrapeTarget) -> Problems:
-    """Yield the reason why a target has no metrics, unless an unknown agent may serve them."""
+    """Yield the reason why a target has no metrics, unless an unknown agent may serve them.
+
+    Raises:
+        Undecided: It is unknown whether the node exposes metrics.
+    """
     if target.monitor:
         yield from _strimzi_monitor(target)
         return
-    node, port, anchor = _scraped_node(target), target.port, target.anchor
-    if node is None or node.container is None or not port:
+    node = _scraped_node(target)
+    if node is None or node.container is None or not target.port:
         return
-    listener = next(
-        (listener for listener in listeners(node) if listener.port.or_else(0) == port), None
-    )
-    options = " ".join(option.or_else("") or "" for option in node.jvm_options)
-    agents, exposed = tuple(AGENT_PORT.findall(options)), exposes_metrics(node)
-    if listener is not None:
-        yield Problem("kafka-listener", (anchor, *listener.port.origins), listener=listener)
-    elif f"jmxremote.port={port} " in f"{options} ":
+    for listener in listeners(node):
+        if listener.port.or_else(0) == target.port:
+            origins = (target.anchor, *listener.port.origins)
+            yield Problem("kafka-listener", origins, listener=listener)
+            return
+    yield from _agent_problems(target, node, node.container)
+
+
+def _agent_problems(target: ScrapeTarget, node: Node, container: Container) -> Problems:
+    options = " ".join(option.or_else("") for option in node.jvm_options)
+    if f"jmxremote.port={target.port} " in f"{options} ":
         yield Problem("jmx-port")
-    elif str(port) in agents or (exposed.need() and not agents):
         return
-    elif agents:
-        yield Problem("exporter-port-differs", (anchor, *exposed.origins), ports=agents)
-    elif any(_OWN_EXPORTER.search(variable.name) for variable in node.container.variables):
-        yield unknown("the image may expose metrics itself", anchor)
+    agent_ports = tuple(AGENT_PORT.findall(options))
+    if str(target.port) in agent_ports:
+        return
+    is_exposed = exposes_metrics(node)
+    if is_exposed.need() and not agent_ports:
+        return  # Another agent or a reporter may serve this port.
+
+    origins = (target.anchor, *is_exposed.origins)
+    if agent_ports:
+        yield Problem("exporter-port-differs", origins, ports=agent_ports)
+    elif any(_EXPORTER_VARIABLE.search(variable.name) for variable in container.variables):
+        yield unknown("the image may expose metrics itself", target.anchor)
     else:
-        yield Problem("exporter-missing", (anchor, *exposed.origins))
+        yield Problem("exporter-missing", origins)
 
 
 def _strimzi_monitor(target: ScrapeTarget) -> Problems:
@@ -257,7 +338,11 @@ def _strimzi_monitor(target: ScrapeTarget) -> Problems:
 
 @check
 def log_delivery(node: Node) -> Problems:
-    """Yield a problem if the platform delivers the broker's logs nowhere."""
+    """Yield a problem if the platform delivers the broker's logs nowhere.
+
+    Raises:
+        Undecided: The logging settings of the cluster are unknown.
+    """
     delivered = managed.managed_settings(node.cluster).logs_delivered
     if not delivered.need():
         yield Problem("delivery-disabled", delivered.origins, delivered=delivered)
@@ -265,19 +350,26 @@ def log_delivery(node: Node) -> Problems:
 
 @check
 def jmx_exposure(node: Node) -> Problems:
-    """Yield a problem if remote JMX requires no credentials."""
+    """Yield a problem if remote JMX requires no credentials.
+
+    Raises:
+        Undecided: The JMX options of the node are unknown.
+    """
     port = open_jmx_port(node)
     if not port.need():
         return
-    is_exposed = runs_on_machine(node) or publishes_open_jmx(node).need()
-    yield Problem("exposed" if is_exposed else "unpublished", port.origins)
+    if runs_on_machine(node) or publishes_open_jmx(node).need():
+        yield Problem("exposed", port.origins)
+    else:
+        yield Problem("unpublished", port.origins)
 
 
 @fact
 def debug_port(node: Node) -> Value[int]:
     """Return the port on which Java waits for debuggers from other hosts; 0 if there is none."""
     for option in node.jvm_options:
-        if match := _DEBUG_PORT.search(option.or_else("") or ""):
+        match = _DEBUG_PORT.search(option.or_else(""))
+        if match:
             return known(int(match[1]), *option.origins)
     return known(0, node.anchor)
 
@@ -295,52 +387,51 @@ def publishes_open_jmx(node: Node) -> Value[bool]:
 
 
 def _publishes(node: Node, port: Value[int]) -> Value[bool]:
+    """Return whether a port of the node's container is published beyond this machine."""
+    number = port.need()
     container = node.container
-    if not port.need():
+    if not number or container is None:
         return known(False, *port.origins)
-    if container is not None and container.network_mode.or_else("") == "host":
+    if container.network_mode.or_else("") == "host":
         return known(True, *container.network_mode.origins, *port.origins)
-    shown = _is_port_published(container, port.data)
-    return known(shown.data, *shown.origins, *port.origins)
+    for mapping in container.ports:
+        if mapping.target.or_else(0) == number and not is_loopback(mapping.host_ip.or_else("")):
+            return known(True, mapping.origin, *port.origins)
+    return known(False, *port.origins)
 
 
 @subject("scrape-target")
 def scraped_brokers(cluster: Cluster) -> Iterable[ScrapeTarget]:
     """Return every address of a Kafka node, and every monitor of Strimzi's pods."""
-    return [
-        target
-        for target in cluster.monitoring.scrape_targets
-        if _scraped_node(target) or _selects_strimzi(target)
-    ]
+    targets = []
+    for target in cluster.monitoring.scrape_targets:
+        if _scraped_node(target) or _selects_strimzi(target):
+            targets.append(target)
+    return targets
 
 
 def _selects_strimzi(target: ScrapeTarget) -> bool:
-    name, labels = target.cluster.name, target.labels
-    return (
-        target.cluster.platform == "strimzi"
-        and labels.get("strimzi.io/cluster", name) == name
-        and (
-            labels.get("strimzi.io/kind") == "Kafka"
-            or labels.get("strimzi.io/name") == f"{name}-kafka"
-        )
-    )
+    cluster = target.cluster
+    if cluster.platform != "strimzi":
+        return False
+    if target.labels.get("strimzi.io/cluster", cluster.name) != cluster.name:
+        return False
+    selects_kind = target.labels.get("strimzi.io/kind") == "Kafka"
+    selects_name = target.labels.get("strimzi.io/name") == f"{cluster.name}-kafka"
+    return selects_kind or selects_name
 
 
 def _scraped_node(target: ScrapeTarget) -> Node | None:
     """Return the Kafka node at the target's address, if there is one."""
-    member = None if target.is_shared else target.cluster.member(target.host)
-    return member if isinstance(member, Node) and member.software == "kafka" else None
+    if target.is_shared:
+        return None
+    member = target.cluster.member(target.host)
+    if isinstance(member, Node) and member.software == "kafka":
+        return member
+    return None
 
 
 @fact
 def can_deliver_logs(node: Node) -> bool:
     """Return whether the node's platform delivers its logs on request."""
     return not managed.managed_settings(node.cluster).logs_delivered.is_absent
-
-
-def _is_port_published(container: Container | None, number: int) -> Value[bool]:
-    """Return whether the container's port `number` is published beyond this machine."""
-    for port in container.ports if container else ():
-        if port.target.or_else(0) == number and not is_loopback(port.host_ip.or_else("")):
-            return known(True, port.origin)
-    return known(False)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator
+from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
@@ -16,10 +17,10 @@ from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.resolution import all_listeners
 from kafkalint.model.facts.nodes import (
-    broker_count,
+    anchors_of,
     brokers,
-    controllers,
-    is_broker,
+    dedicated_controllers,
+    has_one_broker,
     is_kraft,
     is_operated,
 )
@@ -36,22 +37,29 @@ _JMX_PORT = regex(r"-Dcom\.sun\.management\.jmxremote\.port=(\d{1,9})")
 @fact
 def exposes_metrics(node: Node) -> Value[bool]:
     """Return whether an agent, a remote JMX port or a metrics reporter exposes its metrics."""
-    container = node.container
     for option in node.jvm_options:
-        if _AGENT.search(option.get() or "") or _JMX_PORT.search(option.data):
+        text = option.get() or ""
+        if _AGENT.search(text) or _JMX_PORT.search(text):
             return known(True, *option.origins)
-        if "${" in option.data:
+        if "${" in text:
             return unknown("the Java options have no value in these files", *option.origins)
     for key in ("metric.reporters", "kafka.metrics.reporters"):
         if is_set(node, key):
             return known(True, *node.settings[key].origins)
+    return _exposes_metrics_elsewhere(node)
+
+
+def _exposes_metrics_elsewhere(node: Node) -> Value[bool]:
+    """Return false if the files describe the whole process, and otherwise an unknown value."""
+    container = node.container
     if node.cluster.running is not None:
         return unknown("a running broker does not report its Java options", node.anchor)
     if container is None and not is_operated(node.cluster):
         return unknown("property files do not contain the Java options", node.anchor)
     if container is not None and container.partial:
         return unknown(container.partial, node.anchor)
-    if reason := unread_metrics_input(node):
+    reason = unread_metrics_input(node)
+    if reason:
         return unknown(reason, node.anchor)
     if container is not None and container.image is not None:
         reference = container.image.reference
@@ -69,13 +77,12 @@ def unread_metrics_input(node: Node) -> Reason:
 
 def exporter_of(service: RelatedService) -> str:
     """Return the service's exporter name in `schemas/data/alerts.yaml`, or "" if it is none."""
-    image = service.container.image if service.container else None
-    name = image.reference.or_else("") if image else ""
-    return (
-        kafka_signals.exporter_called(f"{service.name} {name}")
-        if service.role == "exporter"
-        else ""
-    )
+    if service.role != "exporter":
+        return ""
+    image = ""
+    if service.container and service.container.image:
+        image = service.container.image.reference.or_else("")
+    return kafka_signals.exporter_called(f"{service.name} {image}")
 
 
 @fact
@@ -83,21 +90,20 @@ def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
     """Return whether an exporter, the brokers or a platform expose the metrics."""
     if cluster.managed is not None:
         return known(True, cluster.anchor)
-    exporters = [
-        service for service in cluster.related_services if service.role in ("exporter", "collector")
-    ]
-    if exporters:
-        return known(True, *(exporter.anchor for exporter in exporters))
+    services = cluster.related_services
+    exporting = [service for service in services if service.role in ("exporter", "collector")]
+    if exporting:
+        return known(True, *anchors_of(exporting))
     for target in cluster.monitoring.scrape_targets:
-        exporter = kafka_signals.exporter_called(target.name)
-        if exporter not in ("", _NODE_EXPORTER) and cluster.member(target.host) is None:
+        is_kafka_exporter = kafka_signals.exporter_called(target.name) not in ("", _NODE_EXPORTER)
+        if is_kafka_exporter and cluster.member(target.host) is None:
             return unknown(f"{target.name} is scraped, but not in these files", target.anchor)
-    return any_of([exposes_metrics(node) for node in brokers(cluster)])
+    return any_of(map(exposes_metrics, brokers(cluster)))
 
 
 AGENT_PORT = regex(r"-javaagent:[^\s=]*jmx_prometheus[^\s=]*=(?:[^\s:=]*:)?(\d{1,5}):")
 # Prometheus's default port: such a target is taken for Prometheus scraping itself.
-_PROMETHEUS = 9090
+_PROMETHEUS_PORT = 9090
 _UNRELATED_HOST = regex(
     r"prometheus|alertmanager|grafana|cadvisor|node.exporter|postgres|mysql|redis|mongo"
 )
@@ -107,34 +113,36 @@ _UNRELATED_HOST = regex(
 @fact
 def unscraped_exporters(cluster: Cluster) -> Value[tuple[str, ...]]:
     """Return the exporters and brokers that expose metrics but are not scraped by Prometheus."""
-    services = [service.name for service in cluster.related_services if service.role == "exporter"]
-    exporters = [*services, *(node.name for node in brokers(cluster) if _has_agent(node))]
-    if not exporters:
+    names = [service.name for service in cluster.related_services if service.role == "exporter"]
+    names += [broker.name for broker in brokers(cluster) if _has_agent(broker)]
+    if not names:
         return known((), cluster.anchor)
-    return _scraped_members(cluster).map(
-        lambda names: tuple(name for name in exporters if name not in names)
-    )
+    scraped = _scraped_members(cluster)
+    if not scraped.is_known:
+        return scraped.propagate()
+    return scraped.with_data(tuple(name for name in names if name not in scraped.data))
 
 
 @fact
 def unscraped_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
     """Return the dedicated controllers without metrics, if the brokers have them."""
-    watched = any_of([exposes_metrics(node) for node in brokers(cluster)])
-    if not watched.or_else(False):
+    brokers_expose_metrics = any_of(map(exposes_metrics, brokers(cluster)))
+    if not brokers_expose_metrics.is_true:
         return known((), cluster.anchor)
-    reached = _scraped_members(cluster).or_else(frozenset())
-    are_brokers_reached = any(node.name in reached for node in brokers(cluster))
+    scraped = _scraped_members(cluster).or_else(frozenset())
+    are_brokers_scraped = any(broker.name in scraped for broker in brokers(cluster))
+
     missing = []
-    for node in controllers(cluster):
-        if is_broker(node).or_else(True):
-            continue
-        if not exposes_metrics(node).need() or (are_brokers_reached and node.name not in reached):
-            missing.append(node)
-    return known(tuple(node.name for node in missing), *(node.anchor for node in missing))
+    for controller in dedicated_controllers(cluster):
+        is_omitted = are_brokers_scraped and controller.name not in scraped
+        if not exposes_metrics(controller).need() or is_omitted:
+            missing.append(controller)
+    names = tuple(controller.name for controller in missing)
+    return known(names, *anchors_of(missing))
 
 
 def _has_agent(node: Node) -> bool:
-    return any(AGENT_PORT.search(option.or_else("") or "") for option in node.jvm_options)
+    return any(AGENT_PORT.search(option.or_else("")) for option in node.jvm_options)
 
 
 @once
@@ -160,7 +168,7 @@ def _scraped_members(cluster: Cluster) -> Value[frozenset[str]]:
 def _may_be_member(target: ScrapeTarget) -> bool:
     """Return whether it may reach a port that a container of the cluster publishes."""
     if is_loopback(target.host):
-        return target.port != _PROMETHEUS
+        return target.port != _PROMETHEUS_PORT
     # An IP address or host.docker.internal may be the host that publishes the ports.
     return target.host[:1].isdigit() or "docker" in target.host or is_about_kafka(target.host)
 
@@ -168,19 +176,26 @@ def _may_be_member(target: ScrapeTarget) -> bool:
 @once
 def scraped_exporters(cluster: Cluster) -> Value[frozenset[str]]:
     """Return the Kafka exporters that Prometheus scrapes, if all its targets are known."""
+    targets = cluster.monitoring.scrape_targets
     scraped = set()
-    for target in cluster.monitoring.scrape_targets:
-        member = None if target.is_shared else cluster.member(target.host)
-        exporter = "jmx" if isinstance(member, Node) else exporter_of(member) if member else ""
+    for target in targets:
+        exporter = _exporter_at(cluster, target)
         if exporter:
             scraped.add(exporter)
-        elif not (_UNRELATED_HOST.search(target.host) or target.port == _PROMETHEUS):
+        elif not _UNRELATED_HOST.search(target.host) and target.port != _PROMETHEUS_PORT:
             return unknown(f"{target.name} may report it", target.anchor)
     if not scraped:
         return unknown("these files do not configure its Prometheus", cluster.anchor)
-    return known(
-        frozenset(scraped), *(target.anchor for target in cluster.monitoring.scrape_targets)
-    )
+    return known(frozenset(scraped), *anchors_of(targets))
+
+
+def _exporter_at(cluster: Cluster, target: ScrapeTarget) -> str:
+    member = cluster.member(target.host)
+    if member is None or target.is_shared:
+        return ""
+    if isinstance(member, Node):
+        return "jmx"
+    return exporter_of(member)
 
 
 @fact
@@ -191,7 +206,7 @@ def has_alerts(cluster: Cluster) -> Value[bool]:
     """
     if cluster.monitoring.alerts:
         return known(True, *_alert_origins(cluster))
-    if cluster.running is not None or has_metrics_pipeline(cluster).or_else(True) is False:
+    if cluster.running is not None or has_metrics_pipeline(cluster).is_false:
         return known(False, cluster.anchor)
     return unknown(cluster.monitoring.unknown_alerts_reason, cluster.anchor)
 
@@ -206,7 +221,9 @@ def signals(alert: Alert) -> Value[tuple[str, ...]]:
 @fact
 def is_enabled(alert: Alert) -> Value[bool]:
     """Return whether the alert can send notifications; CloudWatch: actions_enabled."""
-    return known(True, alert.anchor) if alert.enabled.is_absent else alert.enabled
+    if alert.enabled.is_absent:
+        return known(True, alert.anchor)
+    return alert.enabled
 
 
 @fact
@@ -215,11 +232,15 @@ def notifies(alert: Alert) -> Value[bool]:
 
     Other systems than CloudWatch route alerts, mostly in files that are not here.
     """
-    if alert.part_of or (alert.system != "cloudwatch" and alert.actions.is_absent):
+    is_routed_elsewhere = alert.system != "cloudwatch" and alert.actions.is_absent
+    if alert.part_of or is_routed_elsewhere:
         return known(True, alert.anchor)
-    if not is_enabled(alert).need():
-        return is_enabled(alert)
-    return known(False, alert.anchor) if alert.actions.is_absent else alert.actions.map(bool)
+    enabled = is_enabled(alert)
+    if not enabled.need():
+        return enabled
+    if alert.actions.is_absent:
+        return known(False, alert.anchor)
+    return alert.actions.map(bool)
 
 
 @fact
@@ -228,7 +249,7 @@ def watched_signals(cluster: Cluster) -> dict[str, Value[bool]]:
 
     The result is unknown if one may, or if others exist.
     """
-    return {signal: _watches(cluster, signal) for signal in kafka_signals.load()}
+    return {signal: _is_watched(cluster, signal) for signal in kafka_signals.load()}
 
 
 def watches(alert: Alert, signal: str) -> Value[bool]:
@@ -239,12 +260,14 @@ def watches(alert: Alert, signal: str) -> Value[bool]:
     return all_of(parts)
 
 
-def _watches(cluster: Cluster, signal: str) -> Value[bool]:
-    own = [watches(alert, signal) for alert in cluster.monitoring.alerts]
+def _is_watched(cluster: Cluster, signal: str) -> Value[bool]:
+    results = [watches(alert, signal) for alert in cluster.monitoring.alerts]
     if cluster.monitoring.unknown_alerts_reason:
-        own.append(unknown(cluster.monitoring.unknown_alerts_reason, cluster.anchor))
-    watched = any_of(own)
-    return watched if watched.or_else(True) else known(False, *_alert_origins(cluster))
+        results.append(unknown(cluster.monitoring.unknown_alerts_reason, cluster.anchor))
+    is_watched = any_of(results)
+    if is_watched.is_false:
+        return known(False, *_alert_origins(cluster))
+    return is_watched
 
 
 def _alert_origins(cluster: Cluster) -> tuple[Origin, ...]:
@@ -258,18 +281,20 @@ def _alert_origins(cluster: Cluster) -> tuple[Origin, ...]:
 @fact
 def may_have_replicas(cluster: Cluster) -> bool:
     """Return whether partitions can have replicas to lose: not with a single broker."""
-    count: int = broker_count(cluster).or_else(2)
-    return count != 1
+    return not has_one_broker(cluster)
 
 
 @fact
 def unwatched_signals(cluster: Cluster) -> Value[tuple[str, ...]]:
     """Return the recommended signals without an alert, apart from those with rules of their own."""
-    coverage = {signal: watched_signals(cluster)[signal] for signal in recommended(cluster)}
-    missing = tuple(signal for signal, value in coverage.items() if not value.or_else(True))
-    if not missing:
-        all_of(coverage.values()).need()
-    return known(missing, *(_alert_origins(cluster) if missing else [cluster.anchor]))
+    is_watched = watched_signals(cluster)
+    expected = recommended(cluster)
+    missing = tuple(signal for signal in expected if is_watched[signal].is_false)
+    if missing:
+        return known(missing, *_alert_origins(cluster))
+    for signal in expected:
+        is_watched[signal].need()  # A signal that may be unwatched makes the result unknown.
+    return known((), cluster.anchor)
 
 
 @fact
@@ -291,21 +316,26 @@ def recommended(cluster: Cluster) -> tuple[str, ...]:
     """
     if cluster.managed is not None:
         return tuple(platform_of(cluster).alarms)
+    features = _features(cluster)
+    names = []
+    for signal in kafka_signals.load().values():
+        if signal.recommended_with is None:
+            continue
+        applies = all(features[name] for name in signal.recommended_with)
+        if applies and proposed_expression(cluster, signal.name):
+            names.append(signal.name)
+    return tuple(sorted(names, key=_is_critical, reverse=True))
+
+
+def _features(cluster: Cluster) -> dict[str, bool]:
+    """Return whether the cluster has each feature that a signal can be recommended with."""
     uses_kraft = {is_kraft(node).or_else(None) for node in brokers(cluster)}
-    features = {
+    return {
         "replicas": may_have_replicas(cluster),
         "KRaft": uses_kraft == {True},
         "ZooKeeper": uses_kraft == {False},
-        "TLS": any_of([uses_tls(listener) for listener in all_listeners(cluster)]).or_else(False),
+        "TLS": any_of(map(uses_tls, all_listeners(cluster))).is_true,
     }
-    names = (
-        signal.name
-        for signal in kafka_signals.load().values()
-        if signal.recommended_with is not None
-        and all(features[name] for name in signal.recommended_with)
-        and proposed_expression(cluster, signal.name)
-    )
-    return tuple(sorted(names, key=_is_critical, reverse=True))
 
 
 _JMX_EXPORTER_JAR = "jmx_prometheus"
@@ -315,14 +345,25 @@ _JMX_EXPORTER_JAR = "jmx_prometheus"
 def proposed_expression(cluster: Cluster, signal: str, planned: Collection[str] = ()) -> str:
     """Return the expression of an alert on a signal; "" if no exporter reports it.
 
-    `planned` are exporters that the model does not show yet. The JMX exporter is preferred.
+    Args:
+        cluster: The cluster whose exporters decide the metric. The JMX exporter is preferred.
+        signal: The name of a signal in `schemas/data/alerts.yaml`.
+        planned: Further exporters, which the model does not show yet.
     """
-    reported = dict.fromkeys(planned, "") | exporters(cluster)
-    proposals = (
-        kafka_signals.load()[signal].expression(exporter, selector)
-        for exporter, selector in sorted(reported.items(), key=lambda item: item[0] != "jmx")
-    )
-    return next(filter(None, proposals), "").replace("{claims}", f".*{cluster.name}-.+")
+    selectors = dict.fromkeys(planned, "") | exporters(cluster)
+    jmx_first = sorted(selectors, key=lambda exporter: exporter != "jmx")
+    for exporter in jmx_first:
+        expression = kafka_signals.load()[signal].expression(exporter, selectors[exporter])
+        if expression:
+            return expression.replace("{claims}", f".*{cluster.name}-.+")
+    return ""
+
+
+class _ExporterSample(NamedTuple):
+    """An exporter, and a metric selector that shows its naming scheme if one is known."""
+
+    exporter: str
+    selector: str = ""
 
 
 @once
@@ -331,29 +372,41 @@ def exporters(cluster: Cluster) -> dict[str, str]:
 
     The sample shows the naming scheme.
     """
-    known: dict[str, str] = {}
-    for exporter, selector in _exporters(cluster):
-        if not known.get(exporter) or "{" in selector:
-            known[exporter] = selector
-    return known
+    selectors: dict[str, str] = {}
+    for sample in (*_deployed_exporters(cluster), *_exporters_in_alerts(cluster)):
+        has_labels = "{" in sample.selector
+        if has_labels or not selectors.get(sample.exporter):
+            selectors[sample.exporter] = sample.selector
+    return selectors
 
 
-def _exporters(cluster: Cluster) -> Iterator[tuple[str, str]]:
-    if cluster.managed and cluster.managed.open_monitoring.or_else(False):
-        yield from (("jmx", "kafka_server_ReplicaManager_Value{name}"), ("msk", ""))
-    yield from ((exporter, "") for exporter in platform_of(cluster).exporters)
-    for node in brokers(cluster):
-        if any(_JMX_EXPORTER_JAR in (option.or_else("") or "") for option in node.jvm_options):
-            yield "jmx", ""
+def _deployed_exporters(cluster: Cluster) -> Iterator[_ExporterSample]:
+    if cluster.managed and cluster.managed.open_monitoring.is_true:
+        yield _ExporterSample("jmx", "kafka_server_ReplicaManager_Value{name}")
+        yield _ExporterSample("msk")
+    for exporter in platform_of(cluster).exporters:
+        yield _ExporterSample(exporter)
+    for broker in brokers(cluster):
+        if any(_JMX_EXPORTER_JAR in option.or_else("") for option in broker.jvm_options):
+            yield _ExporterSample("jmx")
     for service in cluster.related_services:
-        if exporter := exporter_of(service):
-            yield exporter, ""
+        exporter = exporter_of(service)
+        if exporter:
+            yield _ExporterSample(exporter)
     for target in cluster.monitoring.scrape_targets:
         exporter = kafka_signals.exporter_called(target.name)
-        if exporter not in ("", "jmx"):  # that one may report the metrics of other programs
-            yield exporter, ""
+        if exporter and exporter != "jmx":  # A JMX exporter may belong to another program.
+            yield _ExporterSample(exporter)
+
+
+def _exporters_in_alerts(cluster: Cluster) -> Iterator[_ExporterSample]:
     for alert in cluster.monitoring.alerts:
-        metric = alert.metric.or_else("") or ""
-        exporter = kafka_signals.exporter_of(metric)
-        if alert.system != "cloudwatch" and exporter:
-            yield exporter, f"{metric}{{name}}" if "name" in alert.dimensions else metric
+        if alert.system == "cloudwatch":
+            continue
+        selector = alert.metric.or_else("")
+        exporter = kafka_signals.exporter_of(selector)
+        if not exporter:
+            continue
+        if "name" in alert.dimensions:
+            selector += "{name}"
+        yield _ExporterSample(exporter, selector)
