@@ -11,7 +11,7 @@ from kafkalint.audit.reading import Parts
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice, hint
 from kafkalint.core.phrases import phrase
-from kafkalint.core.render_commands import CHECK_COMMAND
+from kafkalint.core.render_commands import advised_pipeline
 from kafkalint.core.values import PIPED
 from kafkalint.readers import input_hints
 from kafkalint.readers.kubernetes.helm.dependencies import chart_index
@@ -34,7 +34,7 @@ def hints(
         notices: The notices from reading and linking them.
         options: The options of the audit.
     """
-    advised = {notice.path for notice in notices if CHECK_COMMAND.search(notice.message)}
+    advised = {notice.path for notice in notices if advised_pipeline(notice)}
     has_failure = any(notice.kind in ("unreadable", "bug") for notice in notices)
     requested = [parts for parts in units if parts.unit.is_requested]
 

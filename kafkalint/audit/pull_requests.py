@@ -129,7 +129,9 @@ class PullRequest:
             consequence = "the whole checkout was checked, and no suppressions count"
             report = _with_missing_base(report, revision, consequence)
         return replace(
-            report, findings=tuple(findings), notices=[*report.notices, *sorted(notices)]
+            report,
+            findings=tuple(findings),
+            notices=[*report.notices, *sorted(notices, key=Notice.sort_key)],
         )
 
     def mark_old_findings(self, report: Report, revision: str) -> Report:

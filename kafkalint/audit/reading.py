@@ -261,8 +261,8 @@ class Parts:
         is_loaded = discovery.is_loaded_by_name(file.path, readers.conventions())
         may_deploy = is_loaded or discovery.looks_like_kafka(file.path)
         if may_deploy or b"kafka" in file.content.lower():
-            return Notice("unreadable", file.path, problem.line, problem.message)
-        return Notice("skipped", file.path, problem.line, problem.message)
+            return Notice("unreadable", file.path, problem.line, problem.text)
+        return Notice("skipped", file.path, problem.line, problem.text)
 
     def _read_all(self) -> dict[str, Reading]:
         """Return the result of each reader and renderer, by name."""

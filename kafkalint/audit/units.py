@@ -11,7 +11,8 @@ from kafkalint import readers
 from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.options import Inputs, Options, is_tfvars, read_var_file
 from kafkalint.core.errors import InputError, UsageError
-from kafkalint.core.notices import MISSING_PATH, Notice
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record, field, replace
 from kafkalint.workspace import discovery, disk
 from kafkalint.workspace.boundary import Boundary
@@ -97,7 +98,7 @@ def _piped(content: bytes, inputs: Inputs) -> AuditUnit:
     try:
         return AuditUnit(inputs=inputs, contents=readers.piped_files(content), is_exact=True)
     except InputError as problem:
-        notice = Notice("unreadable", problem.path, 0, problem.message)
+        notice = Notice("unreadable", problem.path, 0, problem.text)
         return AuditUnit(notices=(notice,))
 
 
@@ -143,14 +144,14 @@ class _DeclaredUnits:
     def _unit(self, declaration: Declaration, paths: tuple[str, ...]) -> AuditUnit:
         for path in (*paths, *declaration.input_files):
             if not disk.exists(path):
-                message = f"{path} {MISSING_PATH.format(declaration.name)}"
+                message = phrase("input.missing-path", path=path, cluster=declaration.name)
                 configuration_path = self._options.configuration.path
                 notice = Notice("unreadable", configuration_path, declaration.line, message)
                 return AuditUnit(declaration=declaration, notices=(notice,))
         try:
             variables = self._variables(declaration)
         except UsageError as problem:
-            notice = Notice("unreadable", problem.path, problem.line, problem.message)
+            notice = Notice("unreadable", problem.path, problem.line, problem.text)
             return AuditUnit(declaration=declaration, notices=(notice,))
 
         supplied = self._options.inputs

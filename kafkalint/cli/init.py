@@ -19,7 +19,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.model import Cluster
-from kafkalint.readers.assembly.report_scope import UNATTACHED
+from kafkalint.readers.assembly.report_scope import is_about_unattached_alerts
 from kafkalint.reporters._language import plural
 from kafkalint.workspace import disk
 
@@ -162,7 +162,8 @@ def _render(entries: Mapping[str, _Entry], report: Report) -> str:
         lines += [f"{prefix}{_yaml(name)}:", *(f"{prefix}  {x}" for x in _keys(entry, report))]
     lines += ["", "fail-on: high  # lowest severity that fails a check"]
     lines += ["# discover: false  # audit only the clusters above"]
-    if alerts := tuple(x.path for x in report.notices if x.message == UNATTACHED.format("alerts")):
+    alerts = tuple(notice.path for notice in report.notices if is_about_unattached_alerts(notice))
+    if alerts:
         lines += [f"# alerts: {_yaml(alerts)}  # guess: these may watch the clusters above"]
     return "\n".join(lines) + "\n"
 

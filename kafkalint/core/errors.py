@@ -16,19 +16,30 @@ from __future__ import annotations
 import difflib
 from collections.abc import Iterable
 
+from kafkalint.core.phrases import Reason
 from kafkalint.core.visible import visible, visible_name
 
 
 class KafkalintError(Exception):
-    """A problem that the user can fix; `remedy` says how."""
+    """A problem that the user can fix; `remedy` says how.
+
+    A notice about it takes `text`, which keeps a reason as data. `message` is that text in English.
+    """
 
     exit_status = 2
 
     def __init__(
-        self, message: str, *, path: str = "", line: int = 0, column: int = 0, remedy: str = ""
+        self,
+        message: Reason | str,
+        *,
+        path: str = "",
+        line: int = 0,
+        column: int = 0,
+        remedy: str = "",
     ) -> None:
         super().__init__(message)
-        self.message = message
+        self.text = message
+        self.message = str(message)
         self.path = path
         self.line = line
         self.column = column

@@ -3,13 +3,11 @@
 from collections.abc import Callable
 from typing import Literal, NamedTuple, Self
 
-from kafkalint.core.phrases import Reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.visible import visible
 
-NO_CLUSTER = "creates no cluster"
-"""Marks the notice for a cluster that a count, a condition or a kustomization leaves out."""
-MISSING_PATH = "of cluster '{}' does not exist"
-"""Ends the notice for a path in the entry of a declared cluster that does not exist."""
+NO_CLUSTER = phrase("input.no-cluster")
+"""Part of the notice for a cluster that a count, a condition or a kustomization leaves out."""
 
 NoticeKind = Literal[
     "unreadable",  # an input could not be read, so the audit is incomplete
@@ -26,22 +24,38 @@ NoticeKind = Literal[
 
 
 class Notice(NamedTuple):
-    """A remark about the audit itself."""
+    """A remark about the audit itself.
+
+    Attributes:
+        text: What reports show. A notice on which a decision depends needs a reason with a key.
+        original: The text before `sanitized` changed it. Only `find` reads it, because it may
+            contain a secret.
+    """
 
     kind: NoticeKind
     path: str
     line: int
     text: Reason | str
+    original: Reason = NO_REASON
 
     @property
     def message(self) -> str:
         """The text in English."""
-        return str(self.text)
+        return str(as_reason(self.text))
+
+    def find(self, key: str) -> Reason:
+        """Return the part of the text that has `key`, or `NO_REASON`. It is not redacted."""
+        reason = self.original or as_reason(self.text)
+        return reason.find(key)
 
     def sanitized(self, sanitize: Callable[[str], str]) -> Self:
         """Return the notice with its text redacted or escaped, like `Reason.sanitized`."""
         message = sanitize(self.message)
-        return self if message == self.message else self._replace(text=message)
+        if message == self.message:
+            return self
+        if isinstance(self.text, str):
+            return self._replace(text=message)
+        return self._replace(text=message, original=self.text)
 
     def sort_key(self) -> tuple[str, str, int, str]:
         """Return its position in a report."""

@@ -78,6 +78,13 @@ class Reason:
             if isinstance(value, Reason):
                 yield from value.walk()
 
+    def find(self, key: str) -> Reason:
+        """Return this reason or the first nested one that has `key`, or else `NO_REASON`."""
+        for part in self.walk():
+            if part.key == key:
+                return part
+        return NO_REASON
+
     def render(self, language: str = "en") -> str:
         """Return the text in `language`, neither redacted nor escaped.
 

@@ -10,6 +10,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from kafkalint.core import shell_words
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 
 PIPE_TO_CHECK = " | kafkalint check -"
@@ -57,9 +59,15 @@ def for_path(command: str, path: str) -> str:
     return command.format(file=word(path, "FILE"), directory=word(directory, "DIR"))
 
 
-def run(command: str, directory: str = "") -> str:
+def run(command: str, directory: str = "") -> Reason:
     """Return the advice to check the output of a command that must run in `directory`."""
-    return f"run `{pipeline(command, directory)}`"
+    return phrase("advice.run", pipeline=pipeline(command, directory))
+
+
+def advised_pipeline(advice: Reason | Notice) -> str:
+    """Return the command line of the result of `run` in a hint or notice, or "" if it has none."""
+    part = advice.find("advice.run")
+    return str(part.value("pipeline")) if part else ""
 
 
 def pipeline(command: str, directory: str = "") -> str:
@@ -76,7 +84,7 @@ def pipeline(command: str, directory: str = "") -> str:
 
 
 def split_pipeline(message: str) -> tuple[str, str]:
-    """Return the text of a message and its final pipeline in backticks, or "" if it has none."""
+    """Split a rendered message for layout: its text, and its final pipeline in backticks or ""."""
     text, _, rest = message.rpartition(" `")
     command = f"`{rest}"
     return (text, command) if CHECK_COMMAND.fullmatch(command) else (message, "")
@@ -96,18 +104,18 @@ def cdktf_command() -> str:
     return f"cdktf synth >&2 && cd cdktf.out/stacks/STACK && {plan_command()}"
 
 
-def plan(directory: str, program: str = "terraform") -> str:
+def plan(directory: str, program: str = "terraform") -> Reason:
     """Return the advice for a root module or a Terragrunt unit."""
     return run(plan_command(program), directory)
 
 
-def kustomize(directory: str, has_charts: bool = False) -> str:
+def kustomize(directory: str, has_charts: bool = False) -> Reason:
     """Return the advice for an overlay. `has_charts` means that it or a base has `helmCharts`."""
     option = " --enable-helm" if has_charts else ""
     return run(f"kustomize build{option} {word(directory or '.', 'DIR')}")
 
 
-def helmfile(path: str, environment: str = "") -> str:
+def helmfile(path: str, environment: str = "") -> Reason:
     """Return the advice for a helmfile."""
     return run(f"helmfile -f {word(path, 'FILE')}{_options(environment=environment)} template")
 
@@ -131,7 +139,7 @@ def helm_command(
     return " && ".join(steps)
 
 
-def helm(chart: str) -> str:
+def helm(chart: str) -> Reason:
     """Return the advice for a chart of which only the path is known; "" if that is unknown too."""
     return run(helm_command(chart))
 
@@ -143,7 +151,7 @@ def _add_repository(url: str) -> str:
     return f"helm repo add {word(name, 'NAME')} {word(url, 'URL')} >&2"
 
 
-def helm_archive(path: str) -> str:
+def helm_archive(path: str) -> Reason:
     """Return the advice for a chart archive: its parent chart, if it is a dependency."""
     parent, separator, _ = f"./{path}".rpartition("/charts/")
     return helm(parent.removeprefix("./") if separator else path)

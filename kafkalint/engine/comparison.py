@@ -11,7 +11,7 @@ from itertools import product
 from pathlib import PurePath
 from typing import TypeVar
 
-from kafkalint.core.notices import MISSING_PATH, NO_CLUSTER, Notice
+from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.problems import Effect
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
@@ -279,10 +279,12 @@ class Comparison:
             return next(moved, base.anchor.path)
         directories = set(map(posixpath.dirname, inputs))
         old = {notice[:2] for notice in self.base.notices}
-        for kind, path, _, message in self.head.notices:
+        for notice in self.head.notices:
+            kind = notice.kind
+            path = notice.path
             former = self.changes.get(path) or path
             is_used = any(path in cluster.files for cluster in self.head.clusters)
-            is_used = is_used or NO_CLUSTER in str(message)
+            is_used = is_used or bool(notice.find(NO_CLUSTER.key))
             if not path or ((kind, former) in old and (is_used or former not in inputs)):
                 continue
             is_broken = kind in ("unreadable", "bug") and posixpath.dirname(former) in directories
@@ -292,9 +294,10 @@ class Comparison:
 
     def _has_wrong_entry(self, base: Cluster) -> bool:
         """Return whether a declared cluster is lost to a missing path, but no file was deleted."""
-        missing = MISSING_PATH.format(base.configured.declaration)
+        reasons = [notice.find("input.missing-path") for notice in self.head.notices]
+        declarations = [reason.value("cluster") for reason in reasons if reason]
         return (
-            any(notice.message.endswith(missing) for notice in self.head.notices)
+            base.configured.declaration in declarations
             and base not in self._heads
             and self.base.inputs.keys() <= {*self.head.inputs, *self.changes.values()}
         )

@@ -407,7 +407,7 @@ class _ClusterEvaluator:
         if program := uncovered_program(entity):
             return as_reason(f"kafkalint has no data for {program}; use `kafkalint live`")
         unresolved = (
-            UnreadInput(value.reason, "supply the value or use `kafkalint live`")
+            UnreadInput(value.reason, as_reason("supply the value or use `kafkalint live`"))
             for value in problem.values.values()
             if isinstance(value, Value) and value.is_unknown
         )

@@ -131,9 +131,9 @@ def _files_can_show_quorum(cluster: Cluster) -> bool:
 def _render_pipeline(assessment: Assessment, cluster: Cluster) -> str:
     """Return the command line that checks the output of an unevaluated chart, or ""."""
     for unread in cluster.gaps.unread:
-        _, command = render_commands.split_pipeline(unread.hint)
+        command = render_commands.advised_pipeline(unread.hint)
         if command:
-            return command.strip("`")
+            return command
     for missing in _missing_inputs(assessment):
         if missing.kind is InputKind.CHART:
             return render_commands.pipeline(render_commands.helm_command("", [missing.name]))

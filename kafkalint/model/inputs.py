@@ -6,9 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import IntEnum
 
-from kafkalint.core.phrases import Reason
+from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.values import Value, unknown
 
+_USE_LIVE = as_reason("use `kafkalint live`")
 _IDENTITY = ("process.roles",)
 """Without its role, a node would no longer count as a broker or a controller."""
 
@@ -75,7 +76,7 @@ class UnreadInput:
     """
 
     reason: Reason
-    hint: str = "use `kafkalint live`"
+    hint: Reason = _USE_LIVE
     keys: frozenset[str] | None = None
     edited: frozenset[str] = frozenset()
     default_files: frozenset[str] = frozenset()

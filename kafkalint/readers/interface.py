@@ -10,6 +10,7 @@ from typing import NamedTuple, Protocol
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.phrases import Reason
 from kafkalint.core.record import Record
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.model.cluster import Observer
@@ -138,7 +139,7 @@ class Reading(Record):
         self.consumed.update(other.consumed)
         self.mounted_paths.update(other.mounted_paths)
 
-    def cut_short(self, path: str, reason: str) -> None:
+    def cut_short(self, path: str, reason: Reason | str) -> None:
         """Record a notice that part of a file is not audited."""
         self.notices.append(Notice("unreadable", path, 0, reason))
 
@@ -162,9 +163,11 @@ class Traits(Record):
     """
 
     group: Callable[[SourceFile], Hashable] = lambda file: file.unit
-    binary_notice: Callable[[str, bytes], tuple[NoticeKind | None, str]] = lambda path, content: (
-        None,
-        "",
+    binary_notice: Callable[[str, bytes], tuple[NoticeKind | None, Reason | str]] = (
+        lambda path, content: (
+            None,
+            "",
+        )
     )
     revise_notices: Callable[[Iterable[Notice], Sequence[Cluster]], Iterable[Notice]] = (
         lambda notices, audited: notices

@@ -11,6 +11,7 @@ from pathlib import PurePosixPath
 
 from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.phrases import Reason, as_reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
 from kafkalint.readers.interface import Reading, SourceFile, Traits, Workspace, read_or_none
@@ -54,12 +55,12 @@ class _Format:
     confirm: Callable[[str, Workspace], bool] | None = None
 
     @property
-    def reason(self) -> str:
-        return f"{self.action}, but {self.title} are not read"
+    def reason(self) -> Reason:
+        return phrase("input.unread-format", action=self.action, title=self.title)
 
-    def _advice(self, path: str, workspace: Workspace | None) -> str:
+    def _advice(self, path: str, workspace: Workspace | None) -> Reason:
         if not self.command:
-            return self.way_out
+            return as_reason(self.way_out)
         command = render_commands.for_path(self.command, path)
         if not self.project or workspace is None:
             return render_commands.run(command)
@@ -88,7 +89,7 @@ class _Format:
             return None
         if self.confirm and workspace and not self.confirm(path, workspace):
             return None
-        message = f"{self.reason}; {self._advice(path, workspace)}"
+        message = joined("; ", (self.reason, self._advice(path, workspace)))
         return Notice(self.kind, path, code.count(b"\n", 0, first.start()) + 1, message)
 
 
@@ -527,7 +528,7 @@ def without_audited(notices: Iterable[Notice], clusters: Sequence[Cluster]) -> I
     inputs = {path for cluster in clusters if cluster.unit for path in cluster.unit.files}
     node_files = {node.anchor.path for cluster in clusters for node in cluster.nodes}
     for notice in notices:
-        form = forms.get(notice.message.partition("; ")[0])
+        form = forms.get(notice.find("input.unread-format"))
         if form is None:
             yield notice
         elif notice.path in node_files and _NODE_TEMPLATE.search(notice.path):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import is_dataclass
-from functools import cache, cached_property
+from functools import cache, cached_property, partial
 from itertools import groupby
 from operator import itemgetter
 from typing import Any
@@ -326,7 +326,7 @@ class Redaction:
                     words.update(pattern.findall(line[match.start() : match.end()]))
         quoted = [word for word in words if word in notice.message]
         if quoted:
-            notice = notice._replace(text=_any_of(quoted).sub(HIDDEN, notice.message))
+            notice = notice.sanitized(partial(_any_of(quoted).sub, HIDDEN))
         is_read = self._content(notice.path) is not None  # else a variable may have named it
         path = notice.path if is_read else self._named(notice.path)
         return notice._replace(path=path).sanitized(self._sentence)

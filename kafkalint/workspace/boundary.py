@@ -236,7 +236,7 @@ class Boundary:
             Notice("unreadable" if reason in _INCOMPLETE else "skipped", visible(path), 0, reason)
             for path, reason in self._refused.items()
         }
-        return refused.union(notice for notice in others if notice.message not in _REASONS)
+        return refused.union(notice for notice in others if notice.text not in _REASONS)
 
     def _real_path(self, path: str) -> str:
         """Resolve the links in `path`, caching the result for its directory."""

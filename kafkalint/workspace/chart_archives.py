@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator, Mapping
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, LimitExceeded, UnreadableError
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import joined
 from kafkalint.core.visible import visible
 from kafkalint.workspace import exclusion
 
@@ -49,7 +50,7 @@ class ChartArchives:
             try:
                 self._members[archive] = dict(self._unpack(archive, self._load(archive)))
             except LimitExceeded as problem:
-                message = f"{problem.message}: {render_commands.helm_archive(archive)}"
+                message = joined(": ", (problem.message, render_commands.helm_archive(archive)))
                 self._report(Notice("skipped", visible(archive), 0, message))
             except (InputError, OSError):
                 pass  # the same as a dependency that is not vendored

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from kafkalint.core.errors import InputError, LimitExceeded, UsageError
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.syntax.text import MAX_BYTES
@@ -131,7 +132,7 @@ def discover(
     if not search.claimed:
         search.report_ignored()
     files = sorted(search.claimed.values())
-    notices = sorted(set(search.notices))
+    notices = sorted(set(search.notices), key=Notice.sort_key)
     return Discovery(
         files,
         notices,
@@ -362,7 +363,7 @@ class _Search:
             is_large = isinstance(problem, LimitExceeded)
             is_kafka = is_named or looks_like_kafka(path) or (is_large and self._is_broker(path))
             if is_kafka or not is_large or disk.file_matches(path, _KAFKA):
-                self._notify("unreadable" if is_kafka else "skipped", path, problem.message)
+                self._notify("unreadable" if is_kafka else "skipped", path, problem.text)
         except OSError:
             pass  # gone since its directory was listed
         return False
@@ -380,5 +381,5 @@ class _Search:
             return True
         return is_loaded_by_name(path, self.conventions) and disk.file_matches(path, _KAFKA)
 
-    def _notify(self, kind: NoticeKind, path: str, message: str) -> None:
+    def _notify(self, kind: NoticeKind, path: str, message: Reason | str) -> None:
         self.notices.append(Notice(kind, visible(path), 0, message))

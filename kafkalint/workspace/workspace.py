@@ -137,7 +137,7 @@ class Files:
         """Record that a values file is unreadable. Syntax errors count only in pull requests."""
         is_declared = path in self.declared.var_files and not path.endswith(".env")
         if self._boundary.base or is_declared or not isinstance(problem, SyntaxProblem):
-            self.left_out.add(Notice("unreadable", path, problem.line, problem.message))
+            self.left_out.add(Notice("unreadable", path, problem.line, problem.text))
 
     def list(self, directory: str) -> Sequence[str]:
         """Return the sorted paths of the files directly in a directory."""

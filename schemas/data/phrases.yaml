@@ -499,6 +499,20 @@ nothing.looks-for:
 nothing.running-cluster:
   en: "For a running cluster, use `kafkalint live HOST:PORT` or `live --msk ARN`."
   ko: "실행 중인 클러스터에는 `kafkalint live HOST:PORT` 또는 `live --msk ARN`을 사용하세요."
+advice.run:
+  en: run `{pipeline}`
+input.no-cluster:
+  en: creates no cluster
+input.unread-format:
+  en: "{action}, but {title} are not read"
+input.unattached:
+  en: "{subject} without a Kafka cluster; pass the files by name to check them"
+input.missing-path:
+  en: "{path} of cluster '{cluster}' does not exist"
+  ko: "클러스터 '{cluster}'의 {path} 경로가 없습니다"
+input.undefined-name:
+  en: "{name} is not a parameter or resource of the template"
+  ko: "템플릿에 {name} 파라미터나 리소스가 없습니다"
 nothing.undeclared:
   en: "`discover: false` limits the audit to declared clusters, and none is at these paths. Add one to `clusters:`, or pass --no-config."
   ko: "`discover: false`이면 선언된 클러스터만 검사하는데, 이 경로에는 없습니다. `clusters:`에 추가하거나 --no-config를 지정하세요."

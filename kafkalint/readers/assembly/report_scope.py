@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.knowledge.roles import ServiceRole
@@ -15,7 +15,7 @@ from kafkalint.model.facts.nodes import brokers, is_sample
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.workspace.exclusion import TEST_DATA
 
-UNATTACHED = "{} without a Kafka cluster; pass the files by name to check them"
+_ALERTS = "alerts"
 _SAMPLE = "an unchanged sample of a Kafka release; pass the file by name to check it"
 _OBSERVERS: frozenset[ServiceRole] = frozenset({"ui", "exporter", "collector", "host"})
 """The roles of services that are not Kafka's own resources."""
@@ -47,7 +47,9 @@ def mark_fixtures(clusters: Iterable[Cluster], named_files: Set[str]) -> Iterato
 
     Fixtures that only configure clients are dropped. Tests run Compose projects as they are.
     """
-    unread = UnreadInput(as_reason("a test may complete this fixture"), "pass the file by name")
+    unread = UnreadInput(
+        as_reason("a test may complete this fixture"), as_reason("pass the file by name")
+    )
     for cluster in clusters:
         is_fixture = cluster.files and all(map(TEST_DATA.match, cluster.files))
         if not is_fixture or cluster.platform == "compose" or named_files & {*cluster.files}:
@@ -92,8 +94,15 @@ def select_audited(
         if not subject or not named_files.isdisjoint(cluster.used_files):
             audited.append(cluster)
         else:
-            notices.append(Notice("skipped", cluster.path, 0, UNATTACHED.format(subject)))
+            reason = phrase("input.unattached", subject=subject)
+            notices.append(Notice("skipped", cluster.path, 0, reason))
     return audited, notices
+
+
+def is_about_unattached_alerts(notice: Notice) -> bool:
+    """Return whether a notice reports alerts that belong to no cluster."""
+    reason = notice.find("input.unattached")
+    return bool(reason) and reason.value("subject") == _ALERTS
 
 
 def _foreign_subject(cluster: Cluster) -> str:
@@ -102,4 +111,4 @@ def _foreign_subject(cluster: Cluster) -> str:
         return ""
     if cluster.nodes:
         return "ZooKeeper"
-    return "a console or exporter" if roles else "alerts" if cluster.monitoring.alerts else ""
+    return "a console or exporter" if roles else _ALERTS if cluster.monitoring.alerts else ""

@@ -153,7 +153,7 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
         )
     if described.missing:
         keys = None if described.missing == UNRENDERED_VARIABLES else frozenset[str]()
-        yield UnreadInput(described.missing, "check the rendered manifest", keys)
+        yield UnreadInput(described.missing, as_reason("check the rendered manifest"), keys)
 
 
 def _unknown_jvm_options_reason(described: DescribedContainer) -> Reason:

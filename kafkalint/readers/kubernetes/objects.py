@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import joined
 from kafkalint.core.regex import regex
 from kafkalint.core.values import is_piped
 from kafkalint.model.kubernetes.objects import KubernetesObject
@@ -37,9 +38,9 @@ class BrokenDocument(NamedTuple):
         if is_template and isinstance(self.problem, SyntaxProblem):
             chart, separator, _ = f"./{path}".rpartition("/templates/")
             advice = render_commands.helm(chart.removeprefix("./") if separator else "")
-            message = f"this template is not read: {advice}"
+            message = joined(": ", ("this template is not read", advice))
             return Notice("skipped", path, self.problem.line, message)
-        return Notice("unreadable", path, self.problem.line, self.problem.message)
+        return Notice("unreadable", path, self.problem.line, self.problem.text)
 
 
 class Manifest(NamedTuple):

@@ -11,6 +11,7 @@ from itertools import count
 from kafkalint.core.visible import visible
 from kafkalint.readers.live import offered_tls
 from kafkalint.readers.live.client.single_connection import Address, UnresolvedError
+from kafkalint.readers.live.snapshot import CONNECTION_TIMEOUT
 
 # OpenSSL's X509_V_ERR_* verification codes.
 EXPIRED, NOT_YET_VALID = 10, 9
@@ -57,7 +58,7 @@ def socket_problem(address: Address, problem: OSError) -> ConnectionProblem:
         )
     if isinstance(problem, TimeoutError):
         return ConnectionProblem(
-            f"{address}: connection timed out",
+            f"{address}: {CONNECTION_TIMEOUT}",
             "Check the address, firewalls and security groups.",
             "timeout",
         )

@@ -335,6 +335,10 @@ class Canary(Plain, frozen=True):
     records: tuple[CanaryRecord, ...] = ()
 
 
+CONNECTION_TIMEOUT = "connection timed out"
+"""In `Refusal.error`, marks a host that accepted no connection. Saved snapshots contain it."""
+
+
 class Refusal(Plain, frozen=True):
     """A failed request, which leaves the facts of `scope` unknown.
 

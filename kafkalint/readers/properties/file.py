@@ -115,7 +115,9 @@ class PropertyFile:
             if value.origins[:1] == self.settings[key].origins[:1]
         )
         reason = as_reason(f"line {line} is a placeholder that may override earlier settings")
-        return (UnreadInput(reason, "check the rendered file", earlier),) if earlier else ()
+        return (
+            (UnreadInput(reason, as_reason("check the rendered file"), earlier),) if earlier else ()
+        )
 
     @property
     def open_keys(self) -> KeysUnder | None:

@@ -19,7 +19,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget
 from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import Notice, NoticeKind
-from kafkalint.core.phrases import NO_REASON
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
 from kafkalint.knowledge.secrets.detection import is_distinct
@@ -36,7 +36,6 @@ _MAX_STEPS = 200_000
 _NESTED = {"AWS::CloudFormation::Stack": "TemplateURL", "AWS::Serverless::Application": "Location"}
 
 _MAX_DEPTH = 80
-UNDEFINED = " is not a parameter or resource of the template"
 _SHORT_FORMS = {"!Ref": "Ref", "!Condition": "Condition"}
 _PSEUDO = {
     "AWS::AccountId": "depends on the AWS account",
@@ -100,9 +99,9 @@ class StackContext:
         template = self.template
         return self.once("Parameters", name, lambda: template.parameter(name, self.supplied(name)))
 
-    def tell(self, message: str, origin: Origin, kind: NoticeKind = "unresolved") -> None:
+    def tell(self, message: Reason | str, origin: Origin, kind: NoticeKind = "unresolved") -> None:
         """Add a notice unless it is a duplicate; use "unreadable" for an invalid template."""
-        if all((message, origin.path) != (notice.message, notice.path) for notice in self.notices):
+        if all((message, origin.path) != (notice.text, notice.path) for notice in self.notices):
             self.notices.append(Notice(kind, origin.path, origin.line, message))
 
     def declared(self) -> Iterator[tuple[str, Entry, str, Mapping]]:
@@ -137,7 +136,7 @@ class StackLoader:
                 text = self.workspace.read(path)
                 self.templates[path] = read(text) if text is not None else None
             except InputError as problem:
-                self.notices.append(Notice("unreadable", path, problem.line, problem.message))
+                self.notices.append(Notice("unreadable", path, problem.line, problem.text))
         return self.templates[path]
 
     def open(self, template: Template, parameters: dict[str, Value[Any]]) -> list[StackContext]:
@@ -283,7 +282,7 @@ def _resolve_name(name: str, scope: StackContext, place: Location) -> Value[Any]
         return unknown(f"{resource} is not created, because of its condition", *place.origins)
     if scope.template.macros:
         return unknown(f"{scope.template.macros[0]} may create {resource}", *place.origins)
-    scope.tell(f"{resource}{UNDEFINED}", place.origins[0], "unreadable")
+    scope.tell(phrase("input.undefined-name", name=resource), place.origins[0], "unreadable")
     return unknown(f"the template has no {resource}", *place.origins)
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, as_reason, joined
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.model.cluster import StackState
@@ -17,7 +17,6 @@ from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud import aws_shapes, platforms
 from kafkalint.readers.cloud.assembled_text import Encoded
 from kafkalint.readers.cloud.cloudformation.evaluation import (
-    UNDEFINED,
     Location,
     StackContext,
     StackLoader,
@@ -64,7 +63,7 @@ def read_stacks(
             opener.templates[file.path] = read(file.text)
         except InputError as problem:
             opener.templates[file.path] = None
-            broken.append(Notice("unreadable", file.path, problem.line, problem.message))
+            broken.append(Notice("unreadable", file.path, problem.line, problem.text))
     parameters = {
         name: Value(text, (Origin("--var-file", None, name),), Provenance.SUPPLIED)
         for name, text in workspace.variables().items()
@@ -79,7 +78,7 @@ def read_stacks(
             stack, absent = _deploy(template, {**beside, **parameters}, opener)
             opened.append((path, stack, [*opener.notices, *absent]))
         except InputError as problem:
-            broken.append(Notice("unreadable", path, problem.line, problem.message))
+            broken.append(Notice("unreadable", path, problem.line, problem.text))
         except BudgetExceeded as problem:
             broken.append(Notice("unreadable", path, 0, str(problem)))
     for path, stack, notices in opened:
@@ -107,7 +106,7 @@ def _merge_undefined(notices: list[Notice]) -> list[Notice]:
     undefined: dict[str, list[Notice]] = {}
     others = []
     for notice in notices:
-        if notice.message.endswith(UNDEFINED):
+        if notice.find("input.undefined-name"):
             undefined.setdefault(notice.path, []).append(notice)
         else:
             others.append(notice)
@@ -116,7 +115,7 @@ def _merge_undefined(notices: list[Notice]) -> list[Notice]:
             others.extend(same_file)
             continue
         first, line = same_file[0], min(notice.line for notice in same_file)
-        names = [notice.message.removesuffix(UNDEFINED) for notice in same_file]
+        names = [str(notice.find("input.undefined-name").value("name")) for notice in same_file]
         shown = ", ".join(names[:_MAX_LISTED])
         more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
         message = f"{shown}{more} are not parameters or resources of the template"
@@ -214,8 +213,7 @@ def _disabled_clusters(scopes: Iterable[StackContext]) -> Iterator[tuple[Notice,
             names = dict.fromkeys(origin.logical.partition(".") for origin in value.origins)
             parameters = [name for section, _, name in names if section == "Parameters"]
             because = f" with the value of {' and '.join(parameters)}" if parameters else ""
-            message = (
-                f"{entry.key.text} {NO_CLUSTER}: condition {wanted} is false{because}; "
-                "pass other values with --var-file"
-            )
+            outcome = joined(" ", (entry.key.text, NO_CLUSTER))
+            cause = f"condition {wanted} is false{because}; pass other values with --var-file"
+            message = joined(": ", (outcome, cause))
             yield Notice("skipped", entry.key.path, entry.key.span.line, message), parameters

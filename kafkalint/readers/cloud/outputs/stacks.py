@@ -41,7 +41,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         try:
             reading.add(_read_file(file, workspace))
         except InputError as problem:
-            reading.notices.append(Notice("unreadable", file.path, problem.line, problem.message))
+            reading.notices.append(Notice("unreadable", file.path, problem.line, problem.text))
         except BudgetExceeded as problem:
             reading.cut_short(file.path, str(problem))
     return reading

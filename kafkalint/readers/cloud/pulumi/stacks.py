@@ -23,7 +23,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.package_data import json_table
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, as_reason, joined
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
@@ -107,7 +107,7 @@ def read_stacks(
                 elif _project_mentions_kafka(file.text, workspace):
                     languages.append((runtime, file.text))
         except InputError as problem:
-            notices.append(Notice("unreadable", file.path, problem.line, problem.message))
+            notices.append(Notice("unreadable", file.path, problem.line, problem.text))
         except BudgetExceeded as problem:
             notices.append(Notice("unreadable", file.path, 0, str(problem)))
         if stack is not None:
@@ -117,7 +117,7 @@ def read_stacks(
             advice = render_commands.run(
                 render_commands.PULUMI_PREVIEW, posixpath.dirname(text.path)
             )
-            message = f"a Pulumi program for {runtime} is not evaluated: {advice}"
+            message = joined(": ", (f"a Pulumi program for {runtime} is not evaluated", advice))
             notices.append(Notice("skipped", text.path, 1, message))
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
@@ -108,7 +108,7 @@ def _node(value: Value[Any], around: Origin) -> Node:
     return Scalar(place.path, span, text)
 
 
-def _advice(release: Resource) -> str:
+def _advice(release: Resource) -> Reason:
     """Return the command for the installed release, because Terraform computes its values."""
     name, namespace = (
         render_commands.word(str(release.value(key).or_else("") or ""), key.upper())

@@ -13,7 +13,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, as_reason, joined
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -590,9 +590,9 @@ def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
     if not module.published and (may_be_cluster or _MSK_NAMESPACE in inputs):  # may define an alarm
         module.root.partial = module.root.partial or as_reason(why)
     if _deploys_kafka(module, block):
-        message = f"module {block.labels[0]} is not evaluated: {why}"
+        message = as_reason(f"module {block.labels[0]} is not evaluated: {why}")
         if not is_local_source(call_source(block)):
-            message += f", or {render_commands.plan(module.root.directory)}"
+            message = joined(", or ", (message, render_commands.plan(module.root.directory)))
         module.root.notices[Notice("unreadable", block.origin.path, block.span.line, message)] = (
             None
         )

@@ -9,7 +9,7 @@ from typing import TypeVar
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, as_reason, joined
 from kafkalint.readers.cloud.terraform import is_configuration, is_override, is_variables
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import hcl, json, scalar
@@ -162,10 +162,10 @@ def _read(path: str, workspace: Workspace, configuration: Configuration) -> Body
             return read_variables(text)
         if path.endswith(".json"):
             advice = render_commands.plan(posixpath.dirname(path))
-            raise SyntaxProblem(f"Terraform in JSON is not read: {advice}", path=path)
+            raise SyntaxProblem(joined(": ", ("Terraform in JSON is not read", advice)), path=path)
         return hcl.read(text)
     except InputError as problem:
-        configuration.notices.append(Notice("unreadable", path, problem.line, problem.message))
+        configuration.notices.append(Notice("unreadable", path, problem.line, problem.text))
         configuration.partial = as_reason(
             f"{posixpath.basename(path)} in the same directory cannot be read"
         )

@@ -8,8 +8,9 @@ from contextlib import suppress
 from itertools import islice
 
 from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice
-from kafkalint.core.phrases import NO_REASON
+from kafkalint.core.phrases import NO_REASON, joined
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
 from kafkalint.model.cluster import StackState, without_keys
@@ -124,10 +125,12 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
     where = f" for {directory}" if posixpath.dirname(place.path) != directory else ""
     if module.root.supplied.files:
         where = f" for {module.root.supplied.files[-1]}"
-    message = (
-        f"{name} {NO_CLUSTER}{where}: its {kind} evaluates to none"
+    cause = (
+        f"its {kind} evaluates to none"
         f"{' with the value of ' if causes else ''}{causes}; pass other values with --var-file"
     )
+    outcome = joined("", (f"{name} ", NO_CLUSTER, where))
+    message = because(outcome, cause)
     module.root.left_out[Notice("skipped", place.path, place.line, message)] = None
 
 

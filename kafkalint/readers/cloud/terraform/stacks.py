@@ -13,6 +13,7 @@ from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import joined
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.knowledge.platforms import all_platforms, keywords
@@ -194,7 +195,7 @@ def _build_stack(root: RootModule) -> Stack | None:
         return module_resources.build_stack(root)
     except BudgetExceeded as problem:
         path = (root.configuration.files or [root.directory])[0]
-        message = f"{problem}; {render_commands.plan(root.directory)}"
+        message = joined("; ", (str(problem), render_commands.plan(root.directory)))
         root.notices[Notice("unreadable", path, 0, message)] = None
         return None
 

@@ -22,6 +22,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason, joined
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -138,7 +139,7 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
                 yield _unit(_File(file.text, workspace, Budget()), workspace)
         except InputError as problem:
             is_kafka = _names_kafka(file)  # then even a syntax error leaves it unchecked
-            unread = InputError(problem.message, line=problem.line) if is_kafka else problem
+            unread = InputError(problem.text, line=problem.line) if is_kafka else problem
             workspace.leave_out(file.path, unread)
         except (BudgetExceeded, RecursionError) as problem:
             workspace.leave_out(file.path, InputError(str(problem)))
@@ -442,8 +443,8 @@ def _directory(file: SourceFile) -> list[str]:
     return [posixpath.basename(directory)] if name == UNIT else []
 
 
-def _with_command(reason: str, path: str) -> str:
+def _with_command(reason: str, path: str) -> Reason:
     directory = posixpath.dirname(path)
     if path.endswith(_STACK):  # each generated unit has its own plan
         directory = posixpath.join(directory, ".terragrunt-stack/UNIT")
-    return f"{reason}; {render_commands.plan(directory, 'terragrunt')}"
+    return joined("; ", (reason, render_commands.plan(directory, "terragrunt")))

@@ -90,7 +90,7 @@ class Documents:
         try:
             return self.workspace.read(path)
         except InputError as problem:
-            self.notices.append(Notice("unreadable", path, problem.line, problem.message))
+            self.notices.append(Notice("unreadable", path, problem.line, problem.text))
             return None
 
     def perhaps(self, path: str) -> Text | None:
@@ -136,7 +136,7 @@ class Documents:
         # Docker may still run a file that exceeds the limits, but not one with invalid YAML.
         exceeds_limit = isinstance(problem, LimitExceeded)
         if _SERVICES.search(text.plain) and (exceeds_limit or _BROKER.search(text.plain)):
-            self.notices.append(Notice("unreadable", text.path, problem.line, problem.message))
+            self.notices.append(Notice("unreadable", text.path, problem.line, problem.text))
 
 
 def _joined(roots: Sequence[Node | None]) -> Mapping | None:

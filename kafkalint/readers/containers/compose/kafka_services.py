@@ -105,7 +105,7 @@ def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Clust
     )
     reason = as_reason(f"COMPOSE_FILE in {stack.env_file} lists a file that could not be loaded")
     unread = (
-        (UnreadInput(reason, "add that file", default_files=frozenset(unit.files)),)
+        (UnreadInput(reason, as_reason("add that file"), default_files=frozenset(unit.files)),)
         if stack.is_incomplete
         else ()
     )

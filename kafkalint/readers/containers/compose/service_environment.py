@@ -170,7 +170,7 @@ def _load_env_file(
         try:
             file_variables = read_env_file(project, text, outer, _as_variables(variables), is_raw)
         except InputError as problem:
-            notice = Notice("unreadable", text.path, problem.line, problem.message)
+            notice = Notice("unreadable", text.path, problem.line, problem.text)
             project.documents.notices.append(notice)
             return as_reason(f"its env file {written} cannot be read")
         project.env_files[text.path, is_raw] = file_variables

@@ -268,7 +268,7 @@ class ProjectFiles:
         try:
             entries = properties.read(text)
         except InputError as problem:
-            notice = Notice("unreadable", text.path, problem.line, problem.message)
+            notice = Notice("unreadable", text.path, problem.line, problem.text)
             self.project.documents.notices.append(notice)
             return None
         if inline is None:

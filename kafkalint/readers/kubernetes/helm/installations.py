@@ -12,7 +12,7 @@ from itertools import islice, product
 from pathlib import Path
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts, images
@@ -115,7 +115,7 @@ def bind(
     written: Mapping,
     place: Origin,
     notices: list[Notice],
-    advice: str,
+    advice: Reason,
     *beside: str,
 ) -> list[ChartValues]:
     """Bind values to the referenced chart, adding a notice for an unknown Kafka chart."""
@@ -151,9 +151,9 @@ def in_release(values: ChartValues, release: Release) -> ChartValues:
     )
 
 
-def unknown_chart(place: Origin, advice: str) -> Notice:
+def unknown_chart(place: Origin, advice: Reason) -> Notice:
     """Return the notice for a Kafka chart whose templates and defaults are unavailable."""
-    message = f"this Kafka chart is not in the repository; {advice}"
+    message = joined("; ", ("this Kafka chart is not in the repository", advice))
     return Notice("unreadable", place.path, place.line, message)
 
 
@@ -238,7 +238,7 @@ class _Directory:
         chart = _PRIVATE if is_local else _infer_chart(written)
         # A public chart is inferred from generic keys, a private one from broker properties.
         if chart is not _PRIVATE and not named and not self._says_kafka(text, written):
-            self._notices.append(Notice("skipped", path, 0, _UNNAMED + advice))
+            self._notices.append(Notice("skipped", path, 0, joined("", (_UNNAMED, advice))))
             return []
         bound = list(_stacked(chart, [Layer(path, written)], releases.empty_values(path)))
         overrides = written.mapping(_OVERRIDES) if not bound and not is_local else None

@@ -9,6 +9,7 @@ from functools import cache
 
 from kafkalint.core.limits import Budget
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import charts
 from kafkalint.model.kubernetes.objects import Field
@@ -97,7 +98,7 @@ class KnownCharts:
             for copy in copies:
                 yield copy._replace(replaced_templates=rendered.templates_of(directory))
 
-    def advice(self, directory: str, values: Sequence[str] = ()) -> str:
+    def advice(self, directory: str, values: Sequence[str] = ()) -> Reason:
         """Return the advice to check the output of Helm for a local chart."""
         chart = releases.ChartReference(directory=directory)
         return chart.advice(values, needs=self.prerequisites(directory))

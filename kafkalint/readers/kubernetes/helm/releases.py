@@ -16,6 +16,7 @@ from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, MissingInput
+from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
@@ -78,7 +79,7 @@ class ChartReference(NamedTuple):
         name: str = "",
         namespace: str = "",
         needs: render_commands.HelmPrerequisites | None = None,
-    ) -> str:
+    ) -> Reason:
         """Return the advice to check the output of Helm for this chart."""
         chart, url = self._location()
         version = self.version if self.directory is None else ""
@@ -139,7 +140,7 @@ class Release:
             MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.directory, tuple(files))
         ]
 
-    def advice(self, needs: render_commands.HelmPrerequisites | None = None) -> str:
+    def advice(self, needs: render_commands.HelmPrerequisites | None = None) -> Reason:
         """Return the advice to check the real tool's output for this release."""
         if is_helmfile(self.unit.entry):
             return render_commands.helmfile(self.unit.entry, self.unit.environment)

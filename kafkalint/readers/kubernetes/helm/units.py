@@ -12,8 +12,9 @@ from typing import Any, NamedTuple
 
 from kafkalint.core import crashes, render_commands
 from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
@@ -58,7 +59,9 @@ _TOO_LONG = "the scripts are too long to search for Helm's commands; use --value
 _TOO_MANY = f"only the first {MAX_RELEASES} installations of this chart are checked; use --values"
 
 _SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
-_NO_BROKERS = f"{NO_CLUSTER}: the values in these files switch its brokers off"
+_NO_BROKERS = because(
+    NO_CLUSTER, "the values in these files switch its brokers off; pass others with --values"
+)
 _RENDER = ChartReference().advice([""])
 _PACKED = "no cluster could be read from this archive"
 
@@ -181,7 +184,7 @@ class Output(Rendering):
             parent = path.rpartition("charts/")[0]
             if f"{parent}Chart.yaml" not in audited_files:
                 is_off = parent.rstrip("/") in self.switched_off
-                unread = f"{_PACKED}: {render_commands.helm_archive(path)}"
+                unread = joined(": ", (_PACKED, render_commands.helm_archive(path)))
                 yield Notice("skipped", path, 0, _SWITCHED_OFF if is_off else unread)
 
 
@@ -344,7 +347,7 @@ class Units:
                 reason = f"its environment '{helmfile.failures[0]}' cannot be rendered"
                 reason += f" without {helmfile.missing}" if helmfile.missing else ""
                 advice = render_commands.helmfile(helmfile.path, helmfile.failures[0])
-                self._report(helmfile.path, f"{reason}; {advice}")
+                self._report(helmfile.path, joined("; ", (reason, advice)))
             for release in helmfile.releases:
                 if release.chart.directory is not None:
                     yield release
@@ -381,13 +384,13 @@ class Units:
         origin = self._known.defaults(directory).origin
         return Release(ChartReference(directory=directory), origin, tuple(stack), unit)
 
-    def _unread_release(self, result: _Result) -> tuple[str, Reason, str] | None:
+    def _unread_release(self, result: _Result) -> tuple[str, Reason, Reason] | None:
         """Return the file, the reason and the hint if the deployed values are not all known."""
         release = result.release
         if release.missing:
             reason = as_reason(f"the values of {release.missing} are unavailable")
             reason = reason.with_inputs(release.missing_inputs)
-            return release.origin.path, reason, "pass them with --values"
+            return release.origin.path, reason, as_reason("pass them with --values")
         directory = release.chart.directory
         is_conventional = release.unit.uses_defaults or release.unit.values
         if directory is None or not is_conventional or self._selection.values:
@@ -464,7 +467,9 @@ class Units:
             if declared:
                 self._report_unevaluated(directory)
         except BudgetExceeded as problem:
-            self._report(directory, f"this chart {problem}; {self._known.advice(directory)}")
+            self._report(
+                directory, joined("; ", (f"this chart {problem}", self._known.advice(directory)))
+            )
 
     def _report_unevaluated(self, directory: str) -> None:
         if not any(known_dependencies.broker_sources(directory, self._index)):
@@ -472,7 +477,8 @@ class Units:
         for chart, path in self._unevaluated:
             if chart.directory == directory and "/templates/" not in f"/{path}":
                 self._report(
-                    path, f"{_unevaluated_reason(path)}; {self._known.advice(directory, [''])}"
+                    path,
+                    joined("; ", (_unevaluated_reason(path), self._known.advice(directory, [""]))),
                 )
 
     def _if_enabled(self, directory: str, results: Iterator[_Result]) -> Iterator[_Result]:
@@ -503,7 +509,7 @@ class Units:
         uses_defaults = any(result.release.unit.uses_defaults for result in results)
         is_unknown = uses_defaults or any(map(self._unread_release, results))
         advice = self._known.advice(directory, [""])
-        message = f"{_NO_BROKERS}; pass others with --values, or {advice}"
+        message = joined(", or ", (_NO_BROKERS, advice))
         kind: NoticeKind = "unreadable" if is_unknown else "skipped"
         self._output.without_brokers[chart] = Notice(kind, source, 0, message)
 
@@ -589,7 +595,9 @@ class Units:
         self._add_clusters(release, known, unread[1] if unread and release.layers else NO_REASON)
         for path, problem in problems:
             advice = release.advice(self._known.prerequisites(chart.directory))
-            self._report(path, f"{problem}; pass its values with --values, or {advice}")
+            self._report(
+                path, joined(", or ", (f"{problem}; pass its values with --values", advice))
+            )
             self._output.unread[release.unit] = UnreadInput(
                 as_reason(f"{path} is not fully rendered"), advice
             )
@@ -602,7 +610,7 @@ class Units:
             self._output.unread[release.unit] = UnreadInput(
                 reason, hint, default_files=frozenset(defaults)
             )
-            self._report(path, f"{reason}; {hint}")
+            self._report(path, joined("; ", (reason, hint)))
         self._files.charts.append(chart)
         self._output.charts.append(chart)
         self._installed.update(chart.texts)

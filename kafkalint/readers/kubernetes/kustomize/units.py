@@ -11,7 +11,9 @@ from pathlib import PurePosixPath
 from kafkalint.core import crashes, render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.phrases import joined
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
 from kafkalint.readers.interface import Selection, SourceFile, Workspace, read_or_none
@@ -46,7 +48,7 @@ _BROKER_NAME = regex(r"(?i)\bkafka(?:-(?:cluster|brokers?|base|kraft))?(?![\w-])
 _BASES = {"base", "bases"}
 _MAX_STEPS = 8_000_000
 """The limit for all builds together, since any number of overlays can share a large base."""
-_OMITTED = f"{NO_CLUSTER}: its kustomization omits it; pass the file by name to check it"
+_OMITTED = because(NO_CLUSTER, "its kustomization omits it; pass the file by name to check it")
 
 _LISTING_KEYS = {"apiVersion", "kind", "metadata", "resources", "bases"}
 
@@ -219,14 +221,16 @@ def _notices(top: Kustomization, build: Build, texts: Sequence[Text]) -> Iterato
         gap = build.gaps[0]
         place = "" if gap.path in ("", path) else f" ({gap.path}:{gap.line})"
         line = 0 if place else gap.line
-        yield Notice("unreadable", path, line, f"{gap.message}{place}; {advice}")
+        yield Notice("unreadable", path, line, joined("; ", (f"{gap.message}{place}", advice)))
         return
     changes_brokers = any(map(_is_for_brokers, build.unmatched))
     for item in build.unread:
         name = text_of(item)
         if is_remote(name) and (changes_brokers or _BROKER_NAME.search(name)):
             line = item.span.line if item.path == path else 0
-            yield Notice("unreadable", path, line, f"its remote base is not fetched; {advice}")
+            yield Notice(
+                "unreadable", path, line, joined("; ", ("its remote base is not fetched", advice))
+            )
             return
 
 

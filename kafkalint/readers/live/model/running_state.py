@@ -16,9 +16,15 @@ from kafkalint.model.kinds import BrokerStatus
 from kafkalint.model.running import Canary, CanaryBroker
 from kafkalint.readers.live.model.liveness import Liveness, listed_voters
 from kafkalint.readers.live.model.settings import logical_origin
+from kafkalint.readers.live.snapshot import (
+    CONNECTION_TIMEOUT,
+    Probe,
+    QuorumMember,
+    Refusal,
+    Snapshot,
+)
 from kafkalint.readers.live.snapshot import Certificate as SeenCertificate
 from kafkalint.readers.live.snapshot import OpenPort as SeenPort
-from kafkalint.readers.live.snapshot import Probe, QuorumMember, Refusal, Snapshot
 
 T = TypeVar("T")
 
@@ -60,7 +66,7 @@ def _unresponsive(snapshot: Snapshot) -> dict[int, BrokerStatus]:
     for refused in snapshot.refusals:
         if refused.kind != "timeout" or not (broker := _BROKER.fullmatch(refused.scope)):
             continue
-        is_silent = refused.call == "Connect" and "connection timed out" not in refused.error
+        is_silent = refused.call == "Connect" and CONNECTION_TIMEOUT not in refused.error
         # If no broker responded, the time limit of the audit may be too short.
         is_stalled = refused.call == "DescribeConfigs" and responding
         if is_silent or (is_stalled and int(broker[1]) not in responding):

@@ -387,7 +387,7 @@ def record_script_edits(file: PropertyFile, workspace: Workspace) -> None:
         return
     reason = as_reason(f"{script.path} changes the settings before Kafka starts")
     edited = frozenset(_EDITED_KEY.findall(script.content))
-    hint = "check the resulting file or use `kafkalint live`"
+    hint = as_reason("check the resulting file or use `kafkalint live`")
     file.script = UnreadInput(reason, hint, edited=edited)
 
 

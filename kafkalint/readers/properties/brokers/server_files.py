@@ -105,7 +105,7 @@ def broker_files(
         settings = read_settings(text, workspace)
     except InputError as problem:
         if brokers.looks_like_broker(text):
-            notices.append(Notice("unreadable", file.path, problem.line, problem.message))
+            notices.append(Notice("unreadable", file.path, problem.line, problem.text))
         return
     if brokers.is_fully_generated(settings, text):
         message = (

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core import render_commands
 from kafkalint.core.notices import NoticeKind
+from kafkalint.core.phrases import Reason, joined
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.readers.interface import Traits, reader
@@ -36,7 +37,7 @@ def is_plan_file(content: bytes) -> bool:
     return content.startswith(_ARCHIVE) and content[30:36] == b"tfplan"
 
 
-def refusal(path: str, content: bytes) -> tuple[NoticeKind | None, str]:
+def refusal(path: str, content: bytes) -> tuple[NoticeKind | None, Reason | str]:
     """Return the notice kind and message for a binary plan, or empty strings.
 
     The plan counts as skipped because it may be unrelated to Kafka.
@@ -44,7 +45,7 @@ def refusal(path: str, content: bytes) -> tuple[NoticeKind | None, str]:
     directory, _, name = path.rpartition("/")
     plan_file = render_commands.word(name, "PLANFILE")
     command = f"terraform init >&2 && terraform show -json {plan_file}"
-    message = f"a binary Terraform plan: {render_commands.run(command, directory)}"
+    message = joined(": ", ("a binary Terraform plan", render_commands.run(command, directory)))
     return ("skipped", message) if is_plan_file(content) else (None, "")
 
 

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from kafkalint.core import render_commands
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.package_data import json_table
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
 from kafkalint.knowledge.platforms import all_platforms
@@ -37,9 +37,12 @@ _OLD_STATE = (
 )
 _IDENTITY = ("address", "mode", "type", "name")
 _NEW_STATE = "unknown state format {}; the newest known is 4"
-_STREAM = (
-    "the events of `terraform plan -json` lack the arguments of resources: "
-    + render_commands.plan("")
+_STREAM = joined(
+    ": ",
+    (
+        "the events of `terraform plan -json` lack the arguments of resources",
+        render_commands.plan(""),
+    ),
 )
 
 Path = tuple[str | int, ...]

@@ -85,7 +85,7 @@ def read_file(text: Text, workspace: Workspace, notices: list[Notice]) -> Terraf
             return None
         stack, covers = _build_stack(document, text, workspace)
     except InputError as problem:
-        notices.append(Notice("unreadable", text.path, problem.line, problem.message))
+        notices.append(Notice("unreadable", text.path, problem.line, problem.text))
         return None
     return TerraformOutput(document.kind, stack, covers)
 
