@@ -64,3 +64,8 @@ def not_set_here(key: str, cause: Reason) -> Reason:
 def because(text: Reason | str, cause: Reason | str) -> Reason:
     """Return "text: cause" with the inputs of the cause, which formatting would lose."""
     return joined(": ", (text, cause)).with_inputs(as_reason(cause).inputs)
+
+
+def is_about(reason: Reason, name: str) -> bool:
+    """Return whether a reason is `because(name, ...)`, where `name` is the key of a setting."""
+    return reason.parts[0] == as_reason(name)

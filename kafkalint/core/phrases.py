@@ -48,6 +48,13 @@ class Reason:
         """Return the English text."""
         return self.render()
 
+    @property
+    def parts(self) -> list[Reason]:
+        """The reasons that `joined` combined, or else only this one."""
+        if self.key != _JOINED:
+            return [self]
+        return [value for _, value in self.values if isinstance(value, Reason)]
+
     def value(self, name: str) -> Argument:
         """Return the value of a placeholder. Raises KeyError if it has none of that name."""
         return dict(self.values)[name]

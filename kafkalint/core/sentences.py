@@ -15,7 +15,7 @@ _WORD = regex(r"(pool |user |[A-Z]\w+ |(?!kafka$|zookeeper$))([A-Z]?[a-z]+)")
 _LEADING_WORDS = ("the ", "broker ", "brokers ", "controller ", "controllers ", "pool ", "pools ")
 """The ordinary words with which the name of a node can start. Other names keep their case."""
 _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")
-_DEFAULT = regex(r"(.+ (?:defaults to|sets) )(\S+=\S+)")
+_ASSIGNMENT = regex(r"\S+=\S+")
 
 
 def quoted_name(name: str, is_label: bool = False) -> str:
@@ -54,11 +54,26 @@ def overriding_input(reason: Reason) -> str:
 
 def joined_reasons(reasons: Iterable[Reason]) -> Reason:
     """Join distinct reasons, merging defaults of one source: "Kafka defaults to a=1 and b=2"."""
-    groups: dict[str, list[Reason | str]] = {}
+    groups: dict[tuple[Reason, ...], list[Reason | str]] = {}
     for reason in dict.fromkeys(reasons):
-        source, setting = (
-            match.groups() if (match := _DEFAULT.fullmatch(str(reason))) else (str(reason), "")
-        )
-        group = groups.setdefault(source, [])
-        group.append(setting if group else reason)
+        *leading, last = reason.parts
+        assignment = _default_assignment(last)
+        if not assignment:
+            groups[(reason,)] = [reason]
+            continue
+        source = (*leading, last.with_values(setting=""))
+        if source in groups:
+            groups[source].append(assignment)
+        else:
+            groups[source] = [reason]
     return joined("; ", (joined(" and ", group) for group in groups.values()))
+
+
+def _default_assignment(reason: Reason) -> str:
+    """Return the `key=value` that a default supplies, or "" for any other reason."""
+    if reason.key not in ("default.of-source", "default.of-image"):
+        return ""
+    setting = reason.value("setting")
+    if isinstance(setting, str) and _ASSIGNMENT.fullmatch(setting):
+        return setting
+    return ""

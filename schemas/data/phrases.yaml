@@ -615,6 +615,9 @@ unknown.version:
 unknown.zone:
   en: the zone of {node} is not known
   ko: "{node}의 가용 영역을 알 수 없습니다"
+unknown.other-namespace:
+  en: the Service is in the namespace {namespace}
+  ko: Service가 {namespace} 네임스페이스에 있습니다
 unknown.voters:
   en: not every voter is described here
   ko: 일부 voter가 파일에 없습니다

@@ -125,7 +125,7 @@ def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterat
         if is_described and all(defect.is_known for defect in defects):
             code, host = defects[0].data, addresses[0].host
             values = (
-                {"qualified": f"{host}.{container.service_ports[host].reason}"}
+                {"qualified": f"{host}.{container.service_ports[host].reason.value('namespace')}"}
                 if code == "service-in-other-namespace"
                 else {}
             )

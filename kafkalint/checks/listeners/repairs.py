@@ -15,7 +15,7 @@ from typing import NamedTuple
 from kafkalint.checks.listeners.admin_consoles import admin_interface
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
-from kafkalint.knowledge.images.configuration import CONTAINER_ADDRESS
+from kafkalint.knowledge.images.configuration import CONTAINER_ADDRESS_INPUT
 from kafkalint.model import Cluster, Container, Listener, Node, platform_of
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.listeners.client_connections import redirects_containers
@@ -244,7 +244,7 @@ def internal_listener(node: Node) -> Value[Listener]:
         port, host = published.get(bound.or_else(-1)), candidate.advertised_host
         if port is None:
             continue
-        if CONTAINER_ADDRESS in str(host.reason):
+        if CONTAINER_ADDRESS_INPUT in host.reason.inputs:
             internal.append(known(candidate, port.origin, *host.origins))
             continue
         if not host.is_known:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from kafkalint.core.errors import SyntaxProblem
+from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
@@ -24,6 +25,8 @@ from kafkalint.syntax.text import Text
 
 CONTAINER_ADDRESS = "${CONTAINER_ADDRESS}"
 """The IP address that Docker gives to the container, in a text that an image writes by itself."""
+CONTAINER_ADDRESS_INPUT = MissingInput(InputKind.SHELL_VARIABLE, "CONTAINER_ADDRESS")
+"""What a value lacks that contains `CONTAINER_ADDRESS`."""
 RANDOM_ID = as_reason("every start of a container makes up a cluster id")
 """Why the id with which a node formats its storage is not known."""
 _YES = ("1", "y", "yes", "true")

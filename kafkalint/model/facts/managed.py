@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.core.missing_inputs import not_set_here
+from kafkalint.core.missing_inputs import is_about, not_set_here
 from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import (
@@ -108,7 +108,7 @@ def inherits_unclean_election(cluster: Cluster) -> Value[bool]:
             raise Undecided(reason, node.anchor)
         if value is None:
             break
-        is_set_to_unknown = str(value.reason).startswith(f"{_UNCLEAN_ELECTION}: ")
+        is_set_to_unknown = is_about(value.reason, _UNCLEAN_ELECTION)
         may_be_default = value.is_default or value.is_unknown
         if may_be_default and not is_set_to_unknown:
             return known(value.need() == "true", *(value.origins or [cluster.anchor]))

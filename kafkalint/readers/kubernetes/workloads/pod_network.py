@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.model import Port
@@ -65,7 +65,7 @@ def service_ports(
     A Service that selects no pod has no ports. Other headless Services are omitted because
     they do not restrict ports. The value is absent for an unqualified host without a Service
     if this pod has Services, or if the Service is in another namespace, which is then the
-    value's reason.
+    `namespace` of the value's reason.
     """
     written = {name: str(value.or_else("") or "") for name, value in variables.items()}
     hosts = {address.host for text in written.values() for address in find_addresses(text)}
@@ -79,7 +79,8 @@ def service_ports(
         if service is None and "." not in host:
             if (other := resources.named("Service", host, "")) and pod.namespace:
                 place = root(other).place
-                by_host[host] = Value((), (place,), Provenance.ABSENT, as_reason(other.namespace))
+                reason = phrase("unknown.other-namespace", namespace=other.namespace)
+                by_host[host] = Value((), (place,), Provenance.ABSENT, reason)
             elif is_served:
                 by_host[host] = absent(pod.workload.resource.root.origin)
         if service is None or spec is None or selector is None or not selector.is_filled:
