@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from kafkalint.checks.authorization import breadth, is_named_by_acl, principals, reads_groups
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.engine import vocabulary
 from kafkalint.model import Acl, Cluster, Gaps, Topic
@@ -40,7 +40,9 @@ def acl(**changes: Any) -> Acl:
     return Acl("an entry", HERE, **parts)
 
 
-def cluster(*entries: Acl, unknown_nodes_reason: str = "", unnamed: str = "") -> Cluster:
+def cluster(
+    *entries: Acl, unknown_nodes_reason: Reason = NO_REASON, unnamed: Reason = NO_REASON
+) -> Cluster:
     topic = Topic("orders", HERE, replicas=known(3), unnamed=unnamed)
     return Cluster(
         "x",
@@ -99,7 +101,7 @@ def test_detects_overbroad_acls(changes: dict[str, Any], codes: list[str]) -> No
 
 class TestTopics:
     def named(
-        self, *entries: Acl, unknown_nodes_reason: str = "", unnamed: str = ""
+        self, *entries: Acl, unknown_nodes_reason: Reason = NO_REASON, unnamed: Reason = NO_REASON
     ) -> bool | None:
         [topic] = cluster(
             *entries, unknown_nodes_reason=unknown_nodes_reason, unnamed=unnamed
@@ -140,7 +142,9 @@ class TestTopics:
 
 
 class TestPrincipals:
-    def may_read_groups(self, *entries: Acl, unknown_nodes_reason: str = "") -> bool | None:
+    def may_read_groups(
+        self, *entries: Acl, unknown_nodes_reason: Reason = NO_REASON
+    ) -> bool | None:
         found = cluster(*entries, unknown_nodes_reason=unknown_nodes_reason)
         [principal] = [each for each in principals(found) if each.name == "User:app"]
         result: bool | None = reads_groups(principal).data

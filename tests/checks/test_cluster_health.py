@@ -150,9 +150,9 @@ class TestRacks:
         assert failure_outcomes.writes_survive_zone_loss(crowded).data is False
         assert failure_outcomes.reads_survive_zone_loss(crowded).data is True
         [cause] = [
-            outcome.cause
+            str(outcome.cause)
             for outcome in failure_outcomes.outcomes(crowded.cluster)
-            if (outcome.failure, outcome.subject) == ("any zone", "topic orders")
+            if (outcome.failure, str(outcome.subject)) == ("any zone", "topic orders")
         ]
         assert "replication factor 3 over 3 zones loses 2 of 3 replicas" in cause
 

@@ -21,21 +21,21 @@ from kafkalint.checks.settings.validity import (
     is_of_minor_importance,
 )
 from kafkalint.checks.settings.values import invalid_value
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.values import Origin, Provenance, Span, Value, unknown
 from kafkalint.engine.expression.builtin_functions import show
 from kafkalint.model import Node, Setting
 from kafkalint.model.facts.nodes import possible_versions
 
 
-def node(version: str = "4.1", partial: str = "", **settings: str) -> Node:
+def node(version: str = "4.1", partial: Reason = NO_REASON, **settings: str) -> Node:
     roles = {} if "zookeeper__connect" in settings else {"process__roles": "broker"}
     made = kafka("kafka", version, partial, **roles, **settings)
     cluster(made)
     return made
 
 
-def setting(version: str = "4.1", partial: str = "", **settings: str) -> Setting:
+def setting(version: str = "4.1", partial: Reason = NO_REASON, **settings: str) -> Setting:
     """The first of `settings`, on a node that has them all."""
     made = node(version, partial, **settings)
     key = next(iter(settings)).replace("__", ".")
@@ -76,7 +76,7 @@ class TestSettingSelection:
     def test_undisclosed_platform_settings_are_not_explicit(self) -> None:
         made = node()
         made.settings["num.partitions"] = unknown("nobody documents it", made.anchor)
-        reason = "MSK's default of min.insync.replicas depends on the number of zones"
+        reason = phrase("default.by-zones", platform="MSK", key="min.insync.replicas")
         zones = Origin("main.tf", Span(7, 1, 7, 9))
         made.settings["min.insync.replicas"] = unknown(reason, zones)
         assert invalid_settings(made) == ()

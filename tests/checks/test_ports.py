@@ -218,7 +218,7 @@ def test_container_listening_ports(
     "options",
     [
         {"environment": {"KAFKA_JMX_PORT": "${JMX_PORT}"}},
-        {"partial": "an env file is not here"},
+        {"partial": as_reason("an env file is not here")},
         {"command": known("/opt/start", HERE)},
         {"mounts": (mount("bind", "./agent.jar", "/opt/agent.jar"),)},
     ],

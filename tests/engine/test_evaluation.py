@@ -213,7 +213,9 @@ class TestLocations:
         assert finding.locations == (at(1),)
 
     def test_default_reports_its_origin(self) -> None:
-        defaulted = Value(1, (at(1),), Provenance.KAFKA, "Kafka 4.1 defaults to num.partitions=1")
+        defaulted = Value(
+            1, (at(1),), Provenance.KAFKA, as_reason("Kafka 4.1 defaults to num.partitions=1")
+        )
         (finding,) = judge(rule(), of=cluster(topic("orders", defaulted))).findings
         assert (
             finding.message == '"orders" has 1 partition (Kafka 4.1 defaults to num.partitions=1)'

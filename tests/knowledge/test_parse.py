@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent, unknown
 from kafkalint.knowledge.definitions import settings
 
@@ -89,7 +90,7 @@ def test_a_placeholder_in_a_secret_is_not_named() -> None:
 
 
 def test_origins_provenance_and_reason_are_kept() -> None:
-    written = Value("3", (HERE,), Provenance.IMAGE, "the image writes it")
+    written = Value("3", (HERE,), Provenance.IMAGE, as_reason("the image writes it"))
     value = settings.parse("default.replication.factor", written)
     assert (value.data, value.origins) == (3, (HERE,))
     assert (value.provenance, str(value.reason)) == (Provenance.IMAGE, "the image writes it")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.model import Cluster, Container, Gaps, Node, RelatedService, Topic
@@ -34,7 +34,7 @@ def node(path: str, written: dict[str, Value[str]], *names: str, software: str =
 
 
 def described(
-    path: str, *nodes: Node, unknown_nodes_reason: str = "", platform: str = "vm"
+    path: str, *nodes: Node, unknown_nodes_reason: Reason = NO_REASON, platform: str = "vm"
 ) -> Cluster:
     return Cluster(
         name=path,

@@ -6,6 +6,7 @@ from typing import Any
 
 from model_builders import HERE, written
 
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.knowledge import images
 from kafkalint.model import Cluster, Container, Image, Node, Port, RelatedService, Variable
@@ -39,7 +40,7 @@ def node(
     software: str = "kafka",
     environment: dict[str, str] | None = None,
     jvm_options: tuple[str, ...] = (),
-    partial: str = "",
+    partial: Reason = NO_REASON,
     **container: Any,
 ) -> Node:
     """A node of this image; `container` are fields of its Container."""

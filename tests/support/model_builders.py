@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.checks import CheckResult
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.values import Origin, Span, Value, absent, known, unknown
 from kafkalint.model import Cluster, Container, Gaps, Mount, Node, Topic
 
@@ -13,7 +14,9 @@ def written(text: str, line: int = 1) -> Value[str]:
     return Value(text, (Origin("server.properties", Span(line, 1, line, len(text) + 1)),))
 
 
-def kafka(name: str = "kafka", version: str = "", partial: str = "", **settings: str) -> Node:
+def kafka(
+    name: str = "kafka", version: str = "", partial: Reason = NO_REASON, **settings: str
+) -> Node:
     """A Kafka node; `node__id="1"` is node.id=1."""
     keys = {key.replace("__", "."): text for key, text in settings.items()}
     return Node(
@@ -48,7 +51,7 @@ def zookeeper(name: str = "zk", **settings: str) -> Node:
 
 
 def cluster(
-    *nodes: Node, unknown_nodes_reason: str = "", topics: tuple[Topic, ...] = ()
+    *nodes: Node, unknown_nodes_reason: Reason = NO_REASON, topics: tuple[Topic, ...] = ()
 ) -> Cluster:
     return Cluster(
         "c",

@@ -9,6 +9,7 @@ from at import written
 from effort import effort
 
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.engine.expression import Expression
 from kafkalint.model import Node
@@ -121,12 +122,12 @@ class TestIsSet:
     def asked(node: Node, key: str) -> Value[Any]:
         return Expression(f'is_set(node["{key}"])').evaluate({"node": node})
 
-    def node(self, partial: str = "") -> Node:
-        unresolved = Value(None, (), Provenance.UNKNOWN, "${RACK} is not resolved")
+    def node(self, partial: Reason = NO_REASON) -> Node:
+        unresolved = Value(None, (), Provenance.UNKNOWN, as_reason("${RACK} is not resolved"))
         settings = {
             "node.id": written("1", 1),
             "broker.rack": unresolved,
-            "log.dirs": Value("/data", (), Provenance.IMAGE, "the image writes it"),
+            "log.dirs": Value("/data", (), Provenance.IMAGE, as_reason("the image writes it")),
         }
         return Node("kafka", Origin("x"), settings=settings, partial=partial)
 

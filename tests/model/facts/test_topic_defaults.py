@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from model_builders import cluster, kafka
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.engine.vocabulary import load
 from kafkalint.model import Node
 from kafkalint.model.facts.topics import common_broker_value
@@ -15,7 +15,7 @@ load()
 FACTOR = "offsets.topic.replication.factor"
 
 
-def broker(number: int, factor: str = "", partial: str = "") -> Node:
+def broker(number: int, factor: str = "", partial: Reason = NO_REASON) -> Node:
     settings = {"offsets__topic__replication__factor": factor} if factor else {}
     return kafka(f"kafka-{number}", "4.1", partial, zookeeper__connect="zk:2181", **settings)
 

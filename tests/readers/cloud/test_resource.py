@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.values import Origin, Span, Value, unknown
 from kafkalint.readers.cloud.resource import Reference, Resource, wrap
 
@@ -14,7 +14,7 @@ PLACE = Origin("main.tf", Span(1, 1, 1, 10))
 INNER = Origin("main.tf", Span(3, 1, 3, 10))
 
 
-def resource(arguments: dict[str, Value[Any]], partial: str = "") -> Resource:
+def resource(arguments: dict[str, Value[Any]], partial: Reason = NO_REASON) -> Resource:
     return Resource("aws_msk_cluster", "aws_msk_cluster.orders", PLACE, arguments, partial)
 
 
