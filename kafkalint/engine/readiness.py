@@ -1,27 +1,34 @@
 """The status of the readiness requirements.
 
 A requirement is not met exactly when a finding violates it. The absence of a violation proves
-nothing, so each function below proves from the model that its requirement is met, or explains why
-that is unknown.
+nothing, so each requirement has a proof: a function that shows from the model that the requirement
+is met, or explains why that is unknown.
+
+A proof has two steps. First it asserts that the known values show no violation, because a rule
+would have reported one. Then it reads the values that it depends on with `Value.need`, which raises
+`Undecided` for an unknown one.
+
+The requirements, their sections of the guide, and the texts for the evidence and hint keys used
+here are in `schemas/data/requirements.yaml`.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import NamedTuple
 
 from kafkalint.checks.authorization import lacks_working_authorizer
 from kafkalint.checks.monitoring.alerts import working_alerts
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
-from kafkalint.core.values import Undecided, Value, all_of, any_of, derive, negate
+from kafkalint.core.values import Undecided, Value, all_of, any_of, negate
 from kafkalint.engine.readiness_hints import general_hint, with_specific_hints
 from kafkalint.engine.requirements import Assessment, Checklist, EvidenceValue, Status
 from kafkalint.engine.violations import Violations, is_provided, lacks_brokers
 from kafkalint.knowledge.platforms import is_undocumented_default
-from kafkalint.model import Cluster, Listener, Topic, platform_of
+from kafkalint.model import Cluster, Listener, Node, Topic, platform_of
 from kafkalint.model.facts import authorization, nodes
 from kafkalint.model.facts.authentication import must_authenticate, requires_authentication
 from kafkalint.model.facts.authorization import grants_everything_to_all
@@ -41,6 +48,9 @@ from kafkalint.model.facts.topics import broker_variants, min_isr, replication_f
 from kafkalint.syntax.placeholders import is_filled_in
 
 _MIN_NODES = 3
+"""The required number of brokers, and of voters in the quorum."""
+
+_MIN_REPLICAS = 2
 
 
 class UnreportedViolationError(AssertionError):
@@ -54,7 +64,7 @@ def checklist(
     notices: list[Notice],
     directory: str = "",
 ) -> Checklist:
-    """Return the status of every requirement; none for resources without their cluster.
+    """Return the status of every requirement.
 
     Args:
         cluster: The cluster to evaluate.
@@ -62,315 +72,418 @@ def checklist(
         declared: The user's reasons why requirements are met, by requirement id. They decide only
             those that would be unknown.
         notices: Receives a notice for each proof that crashes or meets an unreported violation.
+            The status of that requirement is unknown.
         directory: The directory of the configuration file, for the paths in hints.
+
+    Returns:
+        The assessments by requirement id; empty for resources without their cluster.
     """
     if not cluster.is_kafka:
         return {}
-    assessments = dict.fromkeys(_PROOFS, _unknown("crashed", "bug"))
+
+    assessments = dict.fromkeys(_PROOFS, _unknown("crashed", hint="bug"))
     if violations is None:
         return assessments
-    for name in _PROOFS:
-        with crashes.contained(notices, f"evaluating the requirement {name}", cluster.anchor.path):
-            assessment = _assess(name, cluster, violations)
-            if assessment.status is Status.UNKNOWN and is_filled_in(declared.get(name, "")):
-                assessment = _met("declared", reason=declared[name])
-            assessments[name] = assessment
+
+    for requirement_id in _PROOFS:
+        activity = f"evaluating the requirement {requirement_id}"
+        with crashes.contained(notices, activity, cluster.anchor.path):
+            assessment = _assess(requirement_id, cluster, violations)
+            declaration = declared.get(requirement_id, "")
+            if assessment.status is Status.UNKNOWN and is_filled_in(declaration):
+                assessment = _met("declared", reason=declaration)
+            assessments[requirement_id] = assessment
     return with_specific_hints(assessments, cluster, directory)
 
 
-def _assess(name: str, cluster: Cluster, violations: Violations) -> Assessment:
-    if name in violations.certain:
+def _assess(requirement_id: str, cluster: Cluster, violations: Violations) -> Assessment:
+    if requirement_id in violations.certain:
         return Assessment(Status.NOT_MET)
-    if name not in violations.possible:
-        return _prove(name, cluster)
+    if requirement_id not in violations.possible:
+        return _prove(requirement_id, cluster)
+
     # The proof has the more specific hint, if it finds an unknown value too.
     with suppress(UnreportedViolationError):
-        assessment = _prove(name, cluster)
+        assessment = _prove(requirement_id, cluster)
         if assessment.status is Status.UNKNOWN:
             return assessment
-    return _unresolved(cluster, violations.possible[name])
+    return _unresolved(cluster, violations.possible[requirement_id])
 
 
-def _prove(name: str, cluster: Cluster) -> Assessment:
+def _prove(requirement_id: str, cluster: Cluster) -> Assessment:
     """Return the status met or unknown. Raises UnreportedViolationError."""
-    if lacks_brokers(name, cluster):
-        return _unknown("no-brokers", general_hint(cluster))
+    if lacks_brokers(requirement_id, cluster):
+        return _unknown("no-brokers", hint=general_hint(cluster))
     if unread := cluster.unread_values:
         return _unresolved(cluster, unread.reason)
-    if is_provided(name, cluster):
+    if is_provided(requirement_id, cluster):
         return _met("provided", platform=platform_of(cluster).title)
+
+    proof = _PROOFS[requirement_id]
     try:
-        return _PROOFS[name](cluster)
+        return proof(cluster)
     except Undecided as undecided:
         return _unresolved(cluster, undecided.value.reason)
-
-
-def _rule_out(is_violated: bool) -> None:
-    if is_violated:
-        raise UnreportedViolationError
-
-
-def _expect(conditions: Iterable[Value[bool]]) -> None:
-    """Raise UnreportedViolationError if a condition is false; unknown ones are tolerated."""
-    _rule_out(not all(condition.or_else(True) for condition in conditions))
-
-
-def _require(conditions: Sequence[Value[bool]]) -> None:
-    """Raise UnreportedViolationError if a condition is false, or Undecided if one is unknown."""
-    _expect(conditions)
-    _need(conditions)
-
-
-def _quorum(cluster: Cluster) -> Assessment:
-    _expect([has_active_controller(cluster)])
-    votes = quorum(cluster)
-    counts = [] if votes is None else [votes.size]
-    if brokers(cluster):
-        counts.insert(0, nodes.proven_broker_count(cluster))
-    _rule_out(any(count.or_else(_MIN_NODES) < _MIN_NODES for count in counts))
-    if not brokers(cluster):
-        return _unknown("no-brokers", general_hint(cluster))
-    _need(counts)
-
-    broker_count = counts[0].need()
-    if cluster.managed is not None:
-        title = platform_of(cluster).title
-        if cluster.source.outputs and not cluster.managed.brokers.is_known:
-            return _met("min-brokers-of-platform", platform=title, brokers=broker_count)
-        return _met("brokers-of-platform", platform=title, brokers=broker_count)
-    if cluster.running and (left := running_losses.quorum_left(cluster, frozenset())).is_unknown:
-        raise Undecided(left.reason)
-    if votes is None:
-        return _unknown("no-quorum", general_hint(cluster))
-    voters = "zookeeper-servers" if votes.kind == "zookeeper" else "controllers"
-    return _met(f"brokers-and-{voters}", brokers=broker_count, voters=votes.size.need())
-
-
-def _zones(cluster: Cluster) -> Assessment:
-    count = racks.zone_count(cluster)
-    without_rack = racks.brokers_without_rack(cluster)
-    votes = quorum(cluster)
-    _rule_out(nodes.has_one_broker(cluster) or racks.is_on_one_machine(cluster))
-    _rule_out(without_rack.or_else(0) > 0)
-    _rule_out(count.or_else(3) == 1)
-    _rule_out(count.or_else(3) == 2 and not two_zones_suffice(cluster))
-    _rule_out(votes is not None and failure_outcomes.is_concentrated(votes))
-    _expect(map(failure_outcomes.spreads_over_zones, used_topics(cluster)))
-    tolerant = failure_outcomes.topics_surviving_broker_loss(cluster)
-    _expect(map(failure_outcomes.writes_survive_zone_loss, tolerant))
-
-    without_rack.need()
-    if scheduled := _scheduled_zones(cluster):
-        return scheduled
-    if count.need() == 2:
-        return _met("two-safe-zones")
-    names = racks.possible_zones(brokers(cluster)).or_else(())
-    if len(names) == count.data and (cluster.managed is None or cluster.running is not None):
-        return _met("zone-names", count=count.data, zones=names)
-    return _met("zone-count", count=count.data)
-
-
-def _scheduled_zones(cluster: Cluster) -> Assessment | None:
-    """Return the status if a scheduler chooses the zones; None if each broker has a fixed one."""
-    if not platform_of(cluster).has_scheduler:
-        return None
-    members = brokers(cluster)
-    for node in members:
-        label = node.zone_placement.rack_label.get()
-        if label and not racks.reads_rack_from_zone(node):
-            return _unknown("rack-is-no-zone", "declare", label=label)
-    movable = [
-        node
-        for node in members
-        if len(racks.allowed_zones(node).get() or ()) != 1 and not node.host.is_known
-    ]
-    if not movable:
-        return None
-    nodes.process_count(movable).need()
-    if not racks.are_spread(movable):
-        return _unknown("spread-not-required", "spread")
-    if not all(map(racks.reads_rack_from_zone, members)):
-        return _unknown("rack-may-differ", "declare")
-    return _met("spread-over-zones")
-
-
-def _topics(cluster: Cluster) -> list[Topic]:
-    """Return the topics that count, without internal ones that a platform replicates by itself."""
-    return [
-        topic
-        for shared in (*used_topics(cluster), *mirrored_topics(cluster))
-        for topic in (shared, *broker_variants(shared))
-        if topic.kind != "internal" or not is_undocumented_default(replication_factor(topic).reason)
-    ]
-
-
-def _replication(cluster: Cluster) -> Assessment:
-    topics = _topics(cluster)
-    _rule_out(any(replication_factor(topic).or_else(2) < 2 for topic in topics))
-    if not topics:
-        return _unknown("no-topics", general_hint(cluster))
-    _need(failure_outcomes.unseen_topics(cluster))
-    factors = {replication_factor(topic).need() for topic in topics}
-    evidence = "lowest-replication" if len(factors) == 1 else "lowest-replication-of-several"
-    return _met(evidence, replicas=min(factors))
-
-
-def _min_isr(cluster: Cluster) -> Assessment:
-    topics = _topics(cluster)
-    required = cluster.configured.required_min_isr
-    for topic in topics:
-        # An unknown number is given the most favourable value.
-        least = min_isr(topic).or_else(required)
-        replicas = replication_factor(topic).or_else(least + 1)
-        _rule_out(not required <= least < replicas)
-    if not topics:
-        return _unknown("no-topics", general_hint(cluster))
-    _need(failure_outcomes.unseen_topics(cluster))
-    lowest = min((min_isr(topic).need(), replication_factor(topic).need()) for topic in topics)
-    return _met("min-isr-with-spare", least=lowest[0], replicas=lowest[1])
-
-
-def _tls(cluster: Cluster) -> Assessment:
-    reachable = [
-        listener
-        for listener in all_listeners(cluster)
-        if not serves_only_its_node(listener) and not is_exempt_loopback(listener)
-    ]
-    remote = [unencrypted_controller_listeners(node) for node in brokers(cluster)]
-    _rule_out(any(names.or_else(()) for names in remote))
-    _require([uses_tls(listener) for listener in reachable])
-    _need(remote)
-    if not reachable:
-        return _unknown("no-listeners", general_hint(cluster))
-    return _met("encrypted")
-
-
-def _authentication(cluster: Cluster) -> Assessment:
-    reachable = [
-        listener
-        for node in brokers(cluster)
-        for listener in listeners(node)
-        if must_authenticate(listener).or_else(True)
-    ]
-
-    def is_closed(listener: Listener) -> Value[bool]:
-        return any_of([requires_authentication(listener), listener.is_controller])
-
-    _require([is_closed(listener) for listener in reachable])
-    for_clients = [
-        listener for listener in reachable if listener.is_client.or_else(True)
-    ] or reachable
-    methods = {_method(listener) for listener in for_clients}
-    if not methods:
-        return _unknown("no-listeners", general_hint(cluster))
-    return _met("authenticated", methods=tuple(sorted(methods)))
-
-
-def _method(listener: Listener) -> str:
-    if listener.protocol.data == "SSL":
-        return "mTLS"
-    return "IAM" if listener.node.cluster.managed and "IAM" in listener.name else "SASL"
-
-
-def _acls(cluster: Cluster) -> Assessment:
-    iam_only = authenticates_only_by_iam(cluster)
-    if iam_only.or_else(False):
-        return _met("iam-only")
-    members = nodes.serving_brokers(cluster)
-    enabled = [authorization.has_authorizer(node) for node in members]
-    if cluster.running is not None:  # It shows its authorizer even if brokers hide their settings.
-        enabled = [value for value in enabled if value.is_known]
-    enabled.insert(0, authorization.is_authorizing(cluster))
-    allows_everyone = any_of(map(authorization.allows_everyone, members))
-    conditions = [
-        all_of(enabled),
-        any_of([negate(allows_everyone), iam_only]),
-        negate(any_of(map(authorization.serves_anonymous_super_user, members))),
-    ]
-    _expect(conditions)
-    _rule_out(anonymous_bypasses_acls(cluster))
-    _rule_out(any(map(grants_everything_to_all, cluster.acls)))
-    _rule_out(any(map(lacks_working_authorizer, cluster.nodes)))
-    if cluster.running and any(map(authorization.hides_allow_everyone, members)):
-        # The default of a platform may be true, so the setting must stay there.
-        return _unknown("default-hidden", "not-reported" if cluster.managed else "remove-setting")
-    _need(conditions)
-    if cluster.running and cluster.gaps.unknown_acls_reason:
-        raise Undecided(cluster.gaps.unknown_acls_reason)
-    return _met("authorizer")
-
-
-def _storage(cluster: Cluster) -> Assessment:
-    directories = [
-        directory
-        for directory in data_directories.all_directories(cluster)
-        if directory.node.software == "kafka"
-    ]
-    if cluster.running is not None:
-        _expect(negate(data_directories.is_temporary(directory)) for directory in directories)
-        return _from_files("storage", cluster, "storage-hidden")
-    if not directories:
-        raise Undecided("the log directories are not in these files")
-    _require([data_directories.is_persistent(directory) for directory in directories])
-    paths = (data_directories.shown_path(directory) or directory.name for directory in directories)
-    return _met("persistent", paths=tuple(dict.fromkeys(paths)))
-
-
-def _monitoring(cluster: Cluster) -> Assessment:
-    _expect([has_metrics_pipeline(cluster)])
-    if not cluster.monitoring.alerts:
-        if cluster.running is not None:
-            return _from_files("monitoring", cluster, "alerts-hidden")
-        return _unknown("no-alerts", "alerts")
-    coverage = working_alerts(cluster)
-    _expect(coverage.values())
-    covered = derive(lambda *_: True, *coverage.values())
-    if not covered.is_known:
-        return _unknown("unresolved", "alerts", reason=covered.reason)
-    return _met("alerts", signals=_signal_names(coverage))
-
-
-def _from_files(name: str, cluster: Cluster, otherwise: str) -> Assessment:
-    """Return the status that the files of a running cluster give to what it does not show."""
-    if cluster.described is None:
-        return _unknown(otherwise, "against")
-    return _prove(name, cluster.described)
-
-
-def _need(values: Iterable[Value[Any]]) -> None:
-    for value in values:
-        value.need()
-
-
-def _signal_names(signals: Iterable[str]) -> tuple[Reason, ...]:
-    return tuple(phrase(f"signal.{signal.replace(' ', '-')}") for signal in signals)
 
 
 def _met(evidence: str, **values: EvidenceValue) -> Assessment:
     return Assessment(Status.MET, evidence, values)
 
 
-def _unresolved(cluster: Cluster, reason: Reason) -> Assessment:
-    if outputs := cluster.source.outputs:
-        commands = {"state": outputs.state_command, "live": outputs.live_command}
-        return _unknown(
-            "unresolved", "outputs", reason=phrase("unknown.not-in-outputs"), **commands
-        )
-    return _unknown("unresolved", general_hint(cluster), reason=reason)
-
-
-def _unknown(evidence: str, hint: str, **values: EvidenceValue) -> Assessment:
+def _unknown(evidence: str, *, hint: str, **values: EvidenceValue) -> Assessment:
     return Assessment(Status.UNKNOWN, evidence, values, hint)
 
 
+def _unresolved(cluster: Cluster, reason: Reason) -> Assessment:
+    """Return the status of a requirement that depends on an unknown value."""
+    outputs = cluster.source.outputs
+    if not outputs:
+        return _unknown("unresolved", hint=general_hint(cluster), reason=reason)
+    return _unknown(
+        "unresolved",
+        hint="outputs",
+        reason=phrase("unknown.not-in-outputs"),
+        state=outputs.state_command,
+        live=outputs.live_command,
+    )
+
+
+def _assert_not(is_violated: bool) -> None:
+    if is_violated:
+        raise UnreportedViolationError
+
+
+def _assert_none_false(conditions: Iterable[Value[bool]]) -> None:
+    """Raise UnreportedViolationError if a condition is false. Unknown ones are tolerated."""
+    for condition in conditions:
+        _assert_not(condition.is_false)
+
+
+def _assert_at_least(count: Value[int], minimum: int) -> None:
+    """Raise UnreportedViolationError if a count is too low. An unknown one is tolerated."""
+    _assert_not(count.is_known and count.data < minimum)
+
+
+def _need_all(values: Iterable[Value[object]]) -> None:
+    """Raise Undecided for the first value that is not known."""
+    for value in values:
+        value.need()
+
+
+def _prove_quorum(cluster: Cluster) -> Assessment:
+    """Prove that the cluster has three brokers and three voters."""
+    _assert_not(has_active_controller(cluster).is_false)
+    voters = quorum(cluster)
+    if voters is not None:
+        _assert_at_least(voters.size, _MIN_NODES)
+    if not brokers(cluster):
+        return _unknown("no-brokers", hint=general_hint(cluster))
+    proven_brokers = nodes.proven_broker_count(cluster)
+    _assert_at_least(proven_brokers, _MIN_NODES)
+
+    broker_count = proven_brokers.need()
+    if voters is not None:
+        voters.size.need()
+
+    if cluster.managed is not None:
+        platform = platform_of(cluster).title
+        if cluster.source.outputs and not cluster.managed.brokers.is_known:
+            return _met("min-brokers-of-platform", platform=platform, brokers=broker_count)
+        return _met("brokers-of-platform", platform=platform, brokers=broker_count)
+
+    if cluster.running is not None:
+        current_quorum = running_losses.quorum_left(cluster, frozenset())
+        if current_quorum.is_unknown:
+            raise Undecided(current_quorum.reason)
+
+    if voters is None:
+        return _unknown("no-quorum", hint=general_hint(cluster))
+    voter_count = voters.size.need()
+    if voters.kind == "zookeeper":
+        return _met("brokers-and-zookeeper-servers", brokers=broker_count, voters=voter_count)
+    return _met("brokers-and-controllers", brokers=broker_count, voters=voter_count)
+
+
+def _prove_zones(cluster: Cluster) -> Assessment:
+    """Prove that every broker has a rack, and that the cluster survives the loss of a zone."""
+    _assert_no_zone_violation(cluster)
+
+    racks.brokers_without_rack(cluster).need()
+    if assessment := _prove_scheduled_zones(cluster):
+        return assessment
+
+    zone_count = racks.zone_count(cluster).need()
+    if zone_count == 2:
+        return _met("two-safe-zones")
+
+    names = racks.possible_zones(brokers(cluster)).or_else(())
+    has_zone_names = cluster.managed is None or cluster.running is not None
+    if has_zone_names and len(names) == zone_count:
+        return _met("zone-names", count=zone_count, zones=names)
+    return _met("zone-count", count=zone_count)
+
+
+def _assert_no_zone_violation(cluster: Cluster) -> None:
+    zone_count = racks.zone_count(cluster).or_else(None)
+    brokers_without_rack = racks.brokers_without_rack(cluster).or_else(0)
+    voters = quorum(cluster)
+
+    _assert_not(nodes.has_one_broker(cluster))
+    _assert_not(racks.is_on_one_machine(cluster))
+    _assert_not(brokers_without_rack > 0)
+    _assert_not(zone_count == 1)
+    _assert_not(zone_count == 2 and not two_zones_suffice(cluster))
+    if voters is not None:
+        _assert_not(failure_outcomes.is_concentrated(voters))
+    for topic in used_topics(cluster):
+        _assert_not(failure_outcomes.spreads_over_zones(topic).is_false)
+    for topic in failure_outcomes.topics_surviving_broker_loss(cluster):
+        _assert_not(failure_outcomes.writes_survive_zone_loss(topic).is_false)
+
+
+def _prove_scheduled_zones(cluster: Cluster) -> Assessment | None:
+    """Return the status if a scheduler chooses the zones; None if each broker has a fixed one."""
+    if not platform_of(cluster).has_scheduler:
+        return None
+
+    for broker in brokers(cluster):
+        label = broker.zone_placement.rack_label.get()
+        if label and not racks.reads_rack_from_zone(broker):
+            return _unknown("rack-is-no-zone", hint="declare", label=label)
+
+    movable = [broker for broker in brokers(cluster) if not _has_fixed_zone(broker)]
+    if not movable:
+        return None
+    nodes.process_count(movable).need()
+    if not racks.are_spread(movable):
+        return _unknown("spread-not-required", hint="spread")
+
+    for broker in brokers(cluster):
+        if not racks.reads_rack_from_zone(broker):
+            return _unknown("rack-may-differ", hint="declare")
+    return _met("spread-over-zones")
+
+
+def _has_fixed_zone(broker: Node) -> bool:
+    allowed_zones = racks.allowed_zones(broker).get() or ()
+    return len(allowed_zones) == 1 or broker.host.is_known
+
+
+def _prove_replication(cluster: Cluster) -> Assessment:
+    """Prove that every topic has at least two replicas."""
+    topics = _relevant_topics(cluster)
+    if not topics:
+        return _unknown("no-topics", hint=general_hint(cluster))
+    for topic in topics:
+        _assert_at_least(replication_factor(topic), _MIN_REPLICAS)
+
+    _need_all(failure_outcomes.unseen_topics(cluster))
+    factors = {replication_factor(topic).need() for topic in topics}
+    if len(factors) == 1:
+        return _met("lowest-replication", replicas=min(factors))
+    return _met("lowest-replication-of-several", replicas=min(factors))
+
+
+class _Durability(NamedTuple):
+    """The replica counts of a topic. The weakest sorts first."""
+
+    min_isr: int
+    replicas: int
+
+
+def _prove_min_isr(cluster: Cluster) -> Assessment:
+    """Prove that every topic has the required `min.insync.replicas`, and a spare replica."""
+    topics = _relevant_topics(cluster)
+    if not topics:
+        return _unknown("no-topics", hint=general_hint(cluster))
+    required = cluster.configured.required_min_isr
+    for topic in topics:
+        # An unknown setting is given the most favourable value.
+        in_sync_replicas = min_isr(topic).or_else(required)
+        _assert_not(in_sync_replicas < required)
+        _assert_at_least(replication_factor(topic), in_sync_replicas + 1)
+
+    _need_all(failure_outcomes.unseen_topics(cluster))
+    weakest = min(_durability(topic) for topic in topics)
+    return _met("min-isr-with-spare", least=weakest.min_isr, replicas=weakest.replicas)
+
+
+def _durability(topic: Topic) -> _Durability:
+    return _Durability(min_isr(topic).need(), replication_factor(topic).need())
+
+
+def _relevant_topics(cluster: Cluster) -> list[Topic]:
+    """Return the topics whose replication the user controls, with the defaults of each broker."""
+    relevant = []
+    for topic in (*used_topics(cluster), *mirrored_topics(cluster)):
+        for variant in (topic, *broker_variants(topic)):
+            if not _is_replicated_by_platform(variant):
+                relevant.append(variant)
+    return relevant
+
+
+def _is_replicated_by_platform(topic: Topic) -> bool:
+    if topic.kind != "internal":
+        return False
+    return is_undocumented_default(replication_factor(topic).reason)
+
+
+def _prove_tls(cluster: Cluster) -> Assessment:
+    """Prove that all reachable listeners, and the connections to controllers, use TLS."""
+    listeners_use_tls = []
+    for listener in all_listeners(cluster):
+        if serves_only_its_node(listener) or is_exempt_loopback(listener):
+            continue
+        listeners_use_tls.append(uses_tls(listener))
+    unencrypted = [unencrypted_controller_listeners(broker) for broker in brokers(cluster)]
+
+    for names in unencrypted:
+        _assert_not(bool(names.or_else(())))
+    _assert_none_false(listeners_use_tls)
+
+    _need_all(listeners_use_tls)
+    _need_all(unencrypted)
+    if not listeners_use_tls:
+        return _unknown("no-listeners", hint=general_hint(cluster))
+    return _met("encrypted")
+
+
+def _prove_authentication(cluster: Cluster) -> Assessment:
+    """Prove that the brokers' listeners authenticate, except those for controllers."""
+    reachable = []
+    for broker in brokers(cluster):
+        for listener in listeners(broker):
+            if not must_authenticate(listener).is_false:
+                reachable.append(listener)
+    if not reachable:
+        return _unknown("no-listeners", hint=general_hint(cluster))
+
+    conditions = []
+    for listener in reachable:
+        conditions.append(any_of([requires_authentication(listener), listener.is_controller]))
+    _assert_none_false(conditions)
+    _need_all(conditions)
+
+    for_clients = [listener for listener in reachable if not listener.is_client.is_false]
+    shown = for_clients or reachable
+    methods = {_authentication_method(listener) for listener in shown}
+    return _met("authenticated", methods=tuple(sorted(methods)))
+
+
+def _authentication_method(listener: Listener) -> str:
+    if listener.protocol.data == "SSL":
+        return "mTLS"
+    if listener.node.cluster.managed and "IAM" in listener.name:
+        return "IAM"
+    return "SASL"
+
+
+def _prove_acls(cluster: Cluster) -> Assessment:
+    """Prove that IAM or an authorizer denies access by default."""
+    is_iam_only = authenticates_only_by_iam(cluster)
+    if is_iam_only.is_true:
+        return _met("iam-only")
+
+    serving = nodes.serving_brokers(cluster)
+    has_authorizer = _all_have_authorizer(cluster, serving)
+    allows_everyone = any_of(map(authorization.allows_everyone, serving))
+    denies_by_default = any_of([negate(allows_everyone), is_iam_only])
+    has_anonymous_super_user = any_of(map(authorization.serves_anonymous_super_user, serving))
+    conditions = [has_authorizer, denies_by_default, negate(has_anonymous_super_user)]
+
+    _assert_none_false(conditions)
+    _assert_not(anonymous_bypasses_acls(cluster))
+    for acl in cluster.acls:
+        _assert_not(grants_everything_to_all(acl))
+    for node in cluster.nodes:
+        _assert_not(lacks_working_authorizer(node))
+
+    if cluster.running and any(map(authorization.hides_allow_everyone, serving)):
+        if cluster.managed:
+            # The default of a platform may be true, so the setting must stay there.
+            return _unknown("default-hidden", hint="not-reported")
+        return _unknown("default-hidden", hint="remove-setting")
+    _need_all(conditions)
+    if cluster.running and cluster.gaps.unknown_acls_reason:
+        raise Undecided(cluster.gaps.unknown_acls_reason)
+    return _met("authorizer")
+
+
+def _all_have_authorizer(cluster: Cluster, serving: Sequence[Node]) -> Value[bool]:
+    conditions = [authorization.is_authorizing(cluster)]
+    for broker in serving:
+        has_authorizer = authorization.has_authorizer(broker)
+        if cluster.running is not None and not has_authorizer.is_known:
+            continue  # A running cluster shows its authorizer even if brokers hide their settings.
+        conditions.append(has_authorizer)
+    return all_of(conditions)
+
+
+def _prove_storage(cluster: Cluster) -> Assessment:
+    """Prove that all of Kafka's log directories are persistent."""
+    directories = []
+    for directory in data_directories.all_directories(cluster):
+        if directory.node.software == "kafka":
+            directories.append(directory)
+
+    if cluster.running is not None:
+        for directory in directories:
+            _assert_not(data_directories.is_temporary(directory).is_true)
+        return _prove_from_files("storage", cluster, without_files="storage-hidden")
+
+    if not directories:
+        raise Undecided("the log directories are not in these files")
+    conditions = [data_directories.is_persistent(directory) for directory in directories]
+    _assert_none_false(conditions)
+    _need_all(conditions)
+
+    paths = []
+    for directory in directories:
+        path = data_directories.shown_path(directory) or directory.name
+        if path not in paths:
+            paths.append(path)
+    return _met("persistent", paths=tuple(paths))
+
+
+def _prove_monitoring(cluster: Cluster) -> Assessment:
+    """Prove that every required signal has a working alert."""
+    _assert_not(has_metrics_pipeline(cluster).is_false)
+    if not cluster.monitoring.alerts:
+        if cluster.running is not None:
+            return _prove_from_files("monitoring", cluster, without_files="alerts-hidden")
+        return _unknown("no-alerts", hint="alerts")
+
+    has_alert_by_signal = working_alerts(cluster)
+    _assert_none_false(has_alert_by_signal.values())
+
+    signal_names = []
+    for signal, has_alert in has_alert_by_signal.items():
+        if has_alert.is_absent:
+            return _unknown("unresolved", hint="alerts", reason=phrase("unknown.not-set"))
+        if has_alert.is_unknown:
+            return _unknown("unresolved", hint="alerts", reason=has_alert.reason)
+        signal_names.append(phrase(f"signal.{signal.replace(' ', '-')}"))
+    return _met("alerts", signals=tuple(signal_names))
+
+
+def _prove_from_files(requirement_id: str, cluster: Cluster, without_files: str) -> Assessment:
+    """Prove a requirement that a running cluster does not show, from the files that describe it.
+
+    `without_files` is the key of the evidence if the user gave no files.
+    """
+    if cluster.described is None:
+        return _unknown(without_files, hint="against")
+    return _prove(requirement_id, cluster.described)
+
+
 _PROOFS: Mapping[str, Callable[[Cluster], Assessment]] = {
-    "quorum": _quorum,
-    "zones": _zones,
-    "replication": _replication,
-    "min-isr": _min_isr,
-    "tls": _tls,
-    "authentication": _authentication,
-    "acls": _acls,
-    "storage": _storage,
-    "monitoring": _monitoring,
+    "quorum": _prove_quorum,
+    "zones": _prove_zones,
+    "replication": _prove_replication,
+    "min-isr": _prove_min_isr,
+    "tls": _prove_tls,
+    "authentication": _prove_authentication,
+    "acls": _prove_acls,
+    "storage": _prove_storage,
+    "monitoring": _prove_monitoring,
 }

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 import posixpath
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
 
 from kafkalint.core import render_commands
@@ -26,15 +26,9 @@ _HIDDEN_FROM_LIVE = {"storage": "declare-storage", "monitoring": "alerts"}
 
 
 def general_hint(cluster: Cluster) -> str:
-    """Return the hint for an unknown value whose cause suggests no better one."""
+    """Return the key of the hint for an unknown value whose cause suggests no better one."""
     if cluster.running is not None:
-        if cluster.published_metrics:
-            return "only-metrics"
-        if "permission" in cluster.running.failures:
-            return "permissions"
-        is_down = any(not node.is_up.or_else(True) for node in brokers(cluster))
-        is_silent = cluster.running.failures & {"timeout", "unavailable"}
-        return "retry" if is_down or is_silent else "not-reported"
+        return _running_cluster_hint(cluster, cluster.running.failures)
     if not brokers(cluster) and cluster.managed is None:
         return "brokers"
     if platform_of(cluster).runs_on_hosts and not _is_container_task(cluster):
@@ -44,20 +38,47 @@ def general_hint(cluster: Cluster) -> str:
     return "declare"
 
 
+def _running_cluster_hint(cluster: Cluster, failures: Container[str]) -> str:
+    if cluster.published_metrics:
+        return "only-metrics"
+    if "permission" in failures:
+        return "permissions"
+    if "timeout" in failures or "unavailable" in failures:
+        return "retry"
+    if any(broker.is_up.is_false for broker in brokers(cluster)):
+        return "retry"
+    return "not-reported"
+
+
 def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) -> Checklist:
     """Return the checklist with the input, correction or command that decides each unknown.
 
-    Each hint lists the variables of all requirements, so that one entry is enough. The paths of
-    that entry are relative to `directory`.
+    Each hint lists the variables of all requirements, so that one entry in the configuration file
+    is enough.
+
+    Args:
+        checklist: The assessments with their general hints.
+        cluster: The cluster that was assessed.
+        directory: The directory of the configuration file. Paths in entries are relative to it.
     """
-    inputs = (missing for item in checklist.values() for missing in _missing_inputs(item))
-    names = (missing.name for missing in inputs if _is_variable(missing, cluster))
-    variables = tuple(dict.fromkeys(names))[:_MAX_VARIABLES]
+    variables = _missing_variables(checklist, cluster)
     result = {}
-    for name, assessment in checklist.items():
+    for requirement_id, assessment in checklist.items():
         hinted = _with_input_hint(assessment, cluster, variables, directory)
-        result[name] = hinted or _with_tool_hint(name, assessment, cluster)
+        if hinted is None:
+            hinted = _with_tool_hint(requirement_id, assessment, cluster)
+        result[requirement_id] = hinted
     return result
+
+
+def _missing_variables(checklist: Checklist, cluster: Cluster) -> list[str]:
+    names = []
+    for assessment in checklist.values():
+        for missing in _missing_inputs(assessment):
+            if _is_variable(missing, cluster):
+                names.append(missing.name)
+    distinct_names = list(dict.fromkeys(names))
+    return distinct_names[:_MAX_VARIABLES]
 
 
 def _missing_inputs(assessment: Assessment) -> tuple[MissingInput, ...]:
@@ -73,7 +94,9 @@ def _is_container_task(cluster: Cluster) -> bool:
 def _is_variable(missing: MissingInput, cluster: Cluster) -> bool:
     if _is_container_task(cluster):
         return False
-    return missing.kind.name in (InputKind.PARAMETER.name, platform_of(cluster).placeholders)
+    if missing.kind is InputKind.PARAMETER:
+        return True
+    return missing.kind.name == platform_of(cluster).placeholders
 
 
 def _with_hint(assessment: Assessment, hint: str, **values: str) -> Assessment:
@@ -86,35 +109,65 @@ def _with_input_hint(
     """Return the assessment with the input to supply or correct, or None if there is none."""
     inputs = _missing_inputs(assessment)
     if any(_is_variable(missing, cluster) for missing in inputs):
-        hint, entry = _variables_hint(cluster, variables, directory)
-        return _with_hint(assessment, hint, entry=entry, cluster=cluster.configured.declaration)
+        return _with_variables_hint(assessment, cluster, variables, directory)
+
     for missing in inputs:
         if missing.kind is InputKind.VALID_VALUE:
             return _with_hint(assessment, "correct", input=missing.name)
         if missing.kind is InputKind.FILE:
             return _with_hint(assessment, "file", input=missing.name)
         if missing.kind is InputKind.HELM_VALUES:
-            keys = _paths_entry("values", missing.values, directory)
-            entry = _entry(cluster, missing.chart, directory, keys)
+            values_files = _yaml_paths("values", missing.values, directory)
+            entry = _cluster_entry(cluster, missing.chart, directory, [values_files])
             return _with_hint(assessment, "values", input=missing.name, entry=entry)
     return None
 
 
-def _with_tool_hint(name: str, assessment: Assessment, cluster: Cluster) -> Assessment:
+def _with_variables_hint(
+    assessment: Assessment, cluster: Cluster, variables: Sequence[str], directory: str
+) -> Assessment:
+    """Return the assessment with the option or the configuration that sets the variables."""
+    declaration = cluster.configured.declaration
+    if is_piped(cluster.anchor.path):  # It has no path to declare.
+        lines = ", ".join(f"`{name}=VALUE`" for name in variables)
+        return _with_hint(assessment, "var-file", entry=lines, cluster=declaration)
+
+    assignments = [f"{_yaml_scalar(name)}: VALUE" for name in variables]
+    variables_item = _yaml_mapping("variables", assignments)
+    if declaration:
+        return _with_hint(assessment, "more-variables", entry=variables_item, cluster=declaration)
+
+    items = []
+    if unit := cluster.unit:
+        items.append(_yaml_paths("var-files", unit.var_files, directory))
+        items.append(_yaml_paths("values", unit.values, directory))
+    items.append(variables_item)
+    entry = _cluster_entry(cluster, cluster.entry_point, directory, items)
+    return _with_hint(assessment, "variables", entry=entry, cluster=declaration)
+
+
+def _with_tool_hint(requirement_id: str, assessment: Assessment, cluster: Cluster) -> Assessment:
     """Return the assessment with the tool whose output shows what the files do not."""
     if assessment.hint == "plan":
         return _with_hint(assessment, "plan", command=_plan_pipeline(cluster))
-    if assessment.hint == "files" and name == "quorum" and not _files_can_show_quorum(cluster):
+
+    asks_for_quorum_files = assessment.hint == "files" and requirement_id == "quorum"
+    if asks_for_quorum_files and not _files_can_show_quorum(cluster):
         return _with_hint(assessment, "declare")
+
     if assessment.hint != "declare":
         return assessment
     if command := _render_pipeline(assessment, cluster):
         return _with_hint(assessment, "render", command=command)
-    kinds = {missing.kind for missing in _missing_inputs(assessment)}
-    can_be_rendered = not is_piped(cluster.anchor.path) and not _is_container_task(cluster)
-    if InputKind.RENDERED_FILE in kinds and can_be_rendered:
+    if _needs_rendered_templates(assessment, cluster):
         return _with_hint(assessment, "templates")
-    return _with_hint(assessment, _HIDDEN_FROM_LIVE.get(name, "declare"))
+    return _with_hint(assessment, _HIDDEN_FROM_LIVE.get(requirement_id, "declare"))
+
+
+def _needs_rendered_templates(assessment: Assessment, cluster: Cluster) -> bool:
+    if is_piped(cluster.anchor.path) or _is_container_task(cluster):
+        return False
+    return any(missing.kind is InputKind.RENDERED_FILE for missing in _missing_inputs(assessment))
 
 
 def _files_can_show_quorum(cluster: Cluster) -> bool:
@@ -141,44 +194,60 @@ def _render_pipeline(assessment: Assessment, cluster: Cluster) -> str:
 
 
 def _plan_pipeline(cluster: Cluster) -> str:
-    unit = cluster.unit
-    program = "tofu" if cluster.anchor.path.endswith(".tofu") else "terraform"
-    directory = cluster.entry_point if unit else posixpath.dirname(cluster.anchor.path)
-    if unit and posixpath.normpath(posixpath.join(directory, "terragrunt.hcl")) in unit.files:
-        program = "terragrunt"
-    var_files = unit.var_files if unit else ()
-    relative = [posixpath.relpath(path, directory or ".") for path in var_files]
-    return render_commands.pipeline(render_commands.plan_command(program, relative), directory)
-
-
-def _variables_hint(cluster: Cluster, names: Iterable[str], directory: str) -> tuple[str, str]:
-    if is_piped(cluster.anchor.path):  # it has no path to declare
-        return "var-file", ", ".join(f"`{name}=VALUE`" for name in names)
-    assignments = ", ".join(f"{_scalar(name)}: VALUE" for name in names)
-    keys = [f"variables: {{{assignments}}}"]
-    if cluster.configured.declaration:
-        return "more-variables", keys[0]
+    """Return the command line that checks the Terraform plan of a cluster."""
+    directory = posixpath.dirname(cluster.anchor.path)
+    var_files = []
     if unit := cluster.unit:
-        keys[:0] = (
-            _paths_entry("var-files", unit.var_files, directory),
-            _paths_entry("values", unit.values, directory),
-        )
-    return "variables", _entry(cluster, cluster.entry_point, directory, *keys)
+        directory = cluster.entry_point
+        for path in unit.var_files:
+            var_files.append(posixpath.relpath(path, directory or "."))
+    command = render_commands.plan_command(_plan_program(cluster), var_files)
+    return render_commands.pipeline(command, directory)
 
 
-def _entry(cluster: Cluster, path: str, directory: str, *inputs: str) -> str:
-    keys = ", ".join(filter(None, (f"path: {_path(path, directory)}", *inputs)))
-    return f"clusters: {{{_scalar(cluster.configured.declaration or 'NAME')}: {{{keys}}}}}"
+def _plan_program(cluster: Cluster) -> str:
+    if unit := cluster.unit:
+        terragrunt_file = posixpath.join(cluster.entry_point, "terragrunt.hcl")
+        if posixpath.normpath(terragrunt_file) in unit.files:
+            return "terragrunt"
+    if cluster.anchor.path.endswith(".tofu"):
+        return "tofu"
+    return "terraform"
 
 
-def _paths_entry(key: str, paths: Sequence[str], directory: str) -> str:
-    items = (_path(path, directory) if path else "FILE" for path in paths)
-    return f"{key}: [{', '.join(items)}]" if paths else ""
+def _cluster_entry(cluster: Cluster, path: str, directory: str, inputs: Iterable[str]) -> str:
+    """Return the declaration of a cluster in one line: `clusters: {NAME: {path: PATH, ...}}`."""
+    name = _yaml_scalar(cluster.configured.declaration or "NAME")
+    path_item = f"path: {_yaml_path(path, directory)}"
+    declaration = _yaml_mapping(name, [path_item, *inputs])
+    return _yaml_mapping("clusters", [declaration])
 
 
-def _path(path: str, directory: str) -> str:
-    return _scalar(os.path.relpath(path or ".", directory or ".").replace(os.sep, "/"))
+def _yaml_mapping(key: str, items: Iterable[str]) -> str:
+    """Return `key: {item, ...}`, without the empty items."""
+    content = ", ".join(filter(None, items))
+    return key + ": {" + content + "}"
 
 
-def _scalar(text: str) -> str:
-    return text if _PLAIN_SCALAR.fullmatch(text) else json.dumps(text, ensure_ascii=False)
+def _yaml_paths(key: str, paths: Sequence[str], directory: str) -> str:
+    """Return `key: [path, ...]`, or "" without paths. An empty path becomes a placeholder."""
+    if not paths:
+        return ""
+    items = []
+    for path in paths:
+        if path:
+            items.append(_yaml_path(path, directory))
+        else:
+            items.append("FILE")
+    return f"{key}: [{', '.join(items)}]"
+
+
+def _yaml_path(path: str, directory: str) -> str:
+    relative_path = os.path.relpath(path or ".", directory or ".")
+    return _yaml_scalar(relative_path.replace(os.sep, "/"))
+
+
+def _yaml_scalar(text: str) -> str:
+    if _PLAIN_SCALAR.fullmatch(text):
+        return text
+    return json.dumps(text, ensure_ascii=False)
