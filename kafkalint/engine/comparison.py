@@ -18,7 +18,7 @@ from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
 from kafkalint.engine import pairing
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.evaluation import describe_subject
+from kafkalint.engine.evaluation.subjects import describe_subject
 from kafkalint.engine.findings import Environment, Finding, Gap, Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.knowledge.versions import release_numbers

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from kafkalint.engine import evaluation
+from kafkalint.engine.evaluation.subjects import describe_subject
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rule import Rule
 from kafkalint.model import Cluster
@@ -55,5 +56,5 @@ class RemainingProblems:
 
 def _problems(finding: Finding) -> list[_Problem]:
     kind = finding.rule.kind
-    names = (evaluation.describe_subject(kind, entity) for entity in finding.entities(kind))
+    names = (describe_subject(kind, entity) for entity in finding.entities(kind))
     return [(finding.problem_key, name) for name in names]

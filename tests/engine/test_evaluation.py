@@ -10,6 +10,7 @@ from kafkalint.core.errors import FileError
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent, unknown
 from kafkalint.engine import evaluation, vocabulary
+from kafkalint.engine.evaluation.subjects import describe_subject
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.rule import Rule
@@ -390,7 +391,7 @@ class TestSuppression:
     ],
 )
 def test_subjects_are_named_by_their_kind(kind: str, subject: Entity, expected: str) -> None:
-    assert evaluation.describe_subject(kind, subject) == expected
+    assert describe_subject(kind, subject) == expected
 
 
 def test_findings_are_sorted_by_severity_and_location() -> None:

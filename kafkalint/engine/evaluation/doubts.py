@@ -1,0 +1,95 @@
+"""The reasons why the inputs do not prove the result of a rule.
+
+A report states only what the inputs prove. See "Values" in `docs/architecture.md`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cached_property
+
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.problems import Problem
+from kafkalint.core.values import Origin, Value
+from kafkalint.engine.rule import Rule
+from kafkalint.model import Cluster, Entity, Node, Topic, Transition
+from kafkalint.model.data_coverage import uncovered_program
+from kafkalint.model.inputs import UnreadInput
+
+_SETTINGS_GROUPS = ("settings", "listeners", "encryption", "quorum", "monitoring", "zookeeper")
+"""The groups of rules that can only pass if a running node reports all its settings."""
+
+
+class Doubts:
+    """The doubts about the results for one cluster. `NO_REASON` means that there is none."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self._cluster = cluster
+
+    def about_pass(self, rule: Rule, entity: Entity) -> Reason:
+        """Return why finding no problem in an entity proves nothing."""
+        cluster = self._cluster
+        if cluster.running is None:
+            if cluster.gaps.unread and cluster.unread_values:
+                return _with_hint(cluster.unread_values)
+            return NO_REASON
+        if isinstance(entity, Topic) and entity.kind == "internal" and entity.placement.is_absent:
+            return entity.cluster.gaps.unknown_topics_reason  # It may exist, with other settings.
+        if isinstance(entity, Node) and rule.group in _SETTINGS_GROUPS:
+            return entity.partial
+        return NO_REASON
+
+    def about_failure(self, entity: Entity, location: Origin) -> Reason:
+        """Return why the value at the primary location of a failure may not be deployed."""
+        if isinstance(entity, Transition):
+            return NO_REASON
+        unread = self._cluster.unread_values
+        if unread and location.path in unread.default_files:
+            return _with_hint(unread)
+        return NO_REASON
+
+    def about_breakage(
+        self, entity: Entity, problem: Problem, locations: Sequence[Origin]
+    ) -> Reason:
+        """Return why the files do not prove that an entity is broken, and how to decide it."""
+        if self._cluster.running is not None:
+            return NO_REASON
+        if program := uncovered_program(entity):
+            return as_reason(f"kafkalint has no data for {program}; use `kafkalint live`")
+        for value in problem.values.values():
+            if isinstance(value, Value) and value.is_unknown:
+                hint = as_reason("supply the value or use `kafkalint live`")
+                return _with_hint(UnreadInput(value.reason, hint))
+        for location in locations:
+            if unread := self._overriding_inputs.get(location):
+                return _with_hint(unread)
+        if self._cluster.gaps.unread:
+            return _with_hint(self._cluster.gaps.unread[0])
+        return NO_REASON
+
+    @cached_property
+    def _overriding_inputs(self) -> dict[Origin, UnreadInput]:
+        """The unread inputs, by the location of each setting that they can override."""
+        inputs = {}
+        for node in self._cluster.nodes:
+            for unread in node.unread:
+                for location in _overridable_locations(node, unread):
+                    inputs[location] = unread
+        return inputs
+
+
+def _with_hint(unread: UnreadInput) -> Reason:
+    return as_reason(str(unread))
+
+
+def _overridable_locations(node: Node, unread: UnreadInput) -> list[Origin]:
+    locations = []
+    if unread.keys is None:  # It can set anything, and defaults are located at the node.
+        locations.append(node.anchor)
+        if node.settings_anchor:
+            locations.append(node.settings_anchor)
+    for key, value in node.settings.items():
+        is_overridable = unread.keys is None or key in unread.keys
+        if is_overridable and value.origins:
+            locations.append(value.origins[0])
+    return locations

@@ -1,0 +1,259 @@
+"""Groups outcomes by location, so that a line that affects many subjects is reported once."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from typing import NamedTuple
+
+from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.sentences import joined_reasons
+from kafkalint.core.values import Origin
+from kafkalint.engine import ordering
+from kafkalint.engine.evaluation.outcomes import Failure, UndecidedCheck
+from kafkalint.engine.evaluation.precedence import Precedence
+from kafkalint.engine.evaluation.subjects import join_names, owning_node
+from kafkalint.engine.findings import Finding, Undecided, merge
+from kafkalint.engine.suppression import Suppressions
+from kafkalint.model import Cluster
+
+IsShown = Callable[[Cluster, Sequence[Origin]], bool]
+"""Decides whether the report includes a result at these locations of a cluster."""
+
+
+def show_all(cluster: Cluster, locations: Sequence[Origin]) -> bool:
+    """Include every result in the report."""
+    return True
+
+
+class ClusterFindings(NamedTuple):
+    """The findings of one cluster, without messages.
+
+    Attributes:
+        reported: The findings that the user selected, including suppressed ones.
+        deselected: The violations that the user did not select, ignored or switched off.
+        implied: The selected findings that yield to another one.
+    """
+
+    reported: list[Finding]
+    deselected: list[Finding]
+    implied: list[Finding]
+
+
+def group_failures(
+    cluster: Cluster, failures: Sequence[Failure], suppressions: Suppressions, is_shown: IsShown
+) -> ClusterFindings:
+    """Return one finding for each problem and location.
+
+    Args:
+        cluster: The cluster that was evaluated.
+        failures: All its failures, in the order of evaluation.
+        suppressions: The comments and entries that accept findings. It records which are used.
+        is_shown: The scope of the report. A violation outside it is still included if no other
+            finding explains why its requirement is not met.
+    """
+    if suppressions.entries:
+        failures = [_with_configured_suppression(failure, suppressions) for failure in failures]
+
+    precedence = Precedence(failures)
+    primary = []
+    implied = []
+    for failure in failures:
+        if not precedence.is_implied(failure):
+            primary.append(failure)
+        elif failure.is_reported:
+            implied.append(failure)
+
+    builder = _FindingBuilder(cluster, suppressions)
+    findings = ClusterFindings(reported=[], deselected=[], implied=[])
+    for group in _shown_groups(cluster, primary, is_shown):
+        if group[0].is_reported:
+            findings.reported.append(builder.build(group))
+        else:
+            findings.deselected.append(builder.build(group))
+    for group in _shown_groups(cluster, implied, is_shown):
+        findings.implied.append(builder.build(group))
+    return findings
+
+
+def group_undecided(
+    cluster: Cluster, checks: Iterable[UndecidedCheck], is_shown: IsShown
+) -> list[Undecided]:
+    """Return the undecided checks that the report shows, grouped by rule, reason and location."""
+    groups: dict[Hashable, list[UndecidedCheck]] = {}
+    for check in checks:
+        key = (check.rule.id, check.reason, _file_position(check.locations[0]))
+        groups.setdefault(key, []).append(check)
+
+    results = []
+    for group in groups.values():
+        first = group[0]
+        locations = _all_locations(group)
+        if is_shown(cluster, locations):
+            subject = _subject_names(group)
+            results.append(Undecided(first.rule, cluster, subject, first.reason, locations))
+    return results
+
+
+def merge_across_clusters(findings: Iterable[Finding]) -> list[Finding]:
+    """Merge the findings that several clusters have at one location, the most severe first."""
+    in_reading_order = sorted(findings, key=ordering.sort_key)
+    by_severity = sorted(in_reading_order, key=lambda finding: finding.severity, reverse=True)
+
+    groups: dict[Hashable, list[Finding]] = {}
+    for finding in by_severity:
+        location = finding.locations[0]
+        key: Hashable = (finding.rule.id, finding.problem_key, location, finding.suppressed)
+        has_same_cluster = any(member.cluster is finding.cluster for member in groups.get(key, ()))
+        if has_same_cluster or not location.path:
+            key = finding.identity
+        groups.setdefault(key, []).append(finding)
+    return [merge(group) for group in groups.values()]
+
+
+def _with_configured_suppression(failure: Failure, suppressions: Suppressions) -> Failure:
+    path = failure.locations[0].path
+    reason = suppressions.reason_for(failure.selectors, failure.subject.name, path)
+    return failure._replace(configured_suppression=reason)
+
+
+def _shown_groups(
+    cluster: Cluster, failures: Iterable[Failure], is_shown: IsShown
+) -> list[list[Failure]]:
+    groups: dict[Hashable, list[Failure]] = {}
+    for failure in failures:
+        groups.setdefault(_group_key(failure), []).append(failure)
+
+    shown = []
+    out_of_scope = []
+    explained_requirements: set[str] = set()
+    for group in groups.values():
+        if is_shown(cluster, _all_locations(group)):
+            shown.append(group)
+            explained_requirements.update(group[0].requirements)
+        else:
+            out_of_scope.append(group)
+
+    for group in out_of_scope:
+        if not explained_requirements.issuperset(group[0].requirements):
+            shown.append(group)
+    return shown
+
+
+def _group_key(failure: Failure) -> Hashable:
+    """Return a key that is equal for the failures that make up one finding."""
+    position = _file_position(failure.locations[0])
+    message_values: tuple[str, ...] = ()
+    if position is None:  # A running cluster has no lines to group by.
+        message_values = _message_values(failure)
+    return (
+        failure.rule.id,
+        failure.code,
+        failure.item,
+        failure.severity,
+        failure.requirements,
+        failure.configured_suppression,
+        position,
+        message_values,
+    )
+
+
+def _file_position(location: Origin) -> Hashable | None:
+    """Return a key for a position in a file, or None for a location in a running cluster."""
+    if not location.path:
+        return None
+    return (location.path, location.span or location.logical)
+
+
+def _message_values(failure: Failure) -> tuple[str, ...]:
+    """Return the values in a failure's message, except the names of its subject and its node."""
+    entity = failure.subject.entity
+    node = owning_node(entity)
+    node_name = node.name if node else ""
+    values = failure.problem_type.message.values(failure.scope)
+    return tuple(value for value in values if value not in (entity.name, node_name))
+
+
+def _subject_names(group: Sequence[Failure | UndecidedCheck]) -> str:
+    names = [outcome.subject.name for outcome in group]
+    return join_names(group[0].rule.kind, names)
+
+
+def _all_locations(group: Sequence[Failure | UndecidedCheck]) -> tuple[Origin, ...]:
+    if len(group) == 1:
+        return group[0].locations
+    locations: list[Origin] = []
+    for outcome in group:
+        locations.extend(outcome.locations)
+    return tuple(dict.fromkeys(locations))
+
+
+class _FindingBuilder:
+    """Builds the findings of one cluster, and gives each a unique identity."""
+
+    def __init__(self, cluster: Cluster, suppressions: Suppressions) -> None:
+        self._cluster = cluster
+        self._suppressions = suppressions
+        self._identity_counts: Counter[str] = Counter()
+        self._anchors = {node.anchor for node in cluster.nodes}
+        self._anchors.add(cluster.anchor)
+
+    def build(self, group: Sequence[Failure]) -> Finding:
+        """Return the finding for failures with the same problem and location."""
+        first = group[0]
+        suppression = first.configured_suppression
+        is_suppressed_inline = False
+        if suppression is None:
+            suppression = self._inline_suppression(first, first.locations[0])
+            is_suppressed_inline = suppression is not None
+
+        subject_ids = {failure.subject.stable_id for failure in group}
+        finding = Finding(
+            rule=first.rule,
+            severity=first.severity,
+            cluster=self._cluster,
+            subject=_subject_names(group),
+            message="",
+            fix="",
+            locations=_all_locations(group),
+            identity=self._next_identity(first),
+            suppressed=suppression,
+            is_suppressed_inline=is_suppressed_inline,
+            subjects=tuple(failure.scope for failure in group),
+            code=first.code,
+            item=first.item,
+            defaults=self._sources_of_defaults(group),
+            marks=tuple(sorted(subject_ids)),
+            requirements=first.requirements,
+            impact=first.impact,
+            is_default=self._is_caused_by_defaults(group),
+        )
+        if is_suppressed_inline:
+            # Record that the same comment in the files of other nodes is in use.
+            for location in finding.peer_locations:
+                self._inline_suppression(first, location)
+        return finding
+
+    def _inline_suppression(self, failure: Failure, location: Origin) -> str | None:
+        return self._suppressions.reason(failure.selectors, location.path, location.line)
+
+    def _next_identity(self, failure: Failure) -> str:
+        location = failure.locations[0]
+        name = failure.subject.name
+        key = "\n".join((failure.rule.id, self._cluster.id, name, location.path, location.logical))
+        self._identity_counts[key] += 1
+        return f"{key}\n{self._identity_counts[key]}"
+
+    def _sources_of_defaults(self, group: Sequence[Failure]) -> Reason:
+        reasons: list[Reason] = []
+        if group[0].subject.cluster is not self._cluster:
+            reasons.append(phrase("finding.in-files"))
+        for failure in group:
+            reasons.extend(failure.evidence.reasons)
+        return joined_reasons(reasons)
+
+    def _is_caused_by_defaults(self, group: Sequence[Failure]) -> bool:
+        """Return whether the evidence points only at the cluster or its nodes, and at no value."""
+        if self._cluster.running is not None:
+            return False
+        return all(self._anchors.issuperset(failure.evidence.written) for failure in group)

@@ -1,0 +1,72 @@
+"""The results of one rule for one subject, before they are grouped by location."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from kafkalint.core.phrases import Reason
+from kafkalint.core.values import Origin
+from kafkalint.engine.evaluation.subjects import Subject
+from kafkalint.engine.expression.expression import Evidence
+from kafkalint.engine.expression.tree import Environment as ExpressionScope
+from kafkalint.engine.problem_type import Impact, ProblemType, Severity
+from kafkalint.engine.rule import Rule
+from kafkalint.engine.selection import Selectors
+
+
+class Failure(NamedTuple):
+    """A proven problem of one subject.
+
+    Attributes:
+        code: The code of the check's `Problem`; "" for a rule with `require`.
+        item: The item of the check's `Problem`.
+        scope: The subject's variables, and the values of the problem.
+        evidence: The values that decided it.
+        locations: The origins of those values, the primary one first. Never empty.
+        requirements: The ids of the requirements that it violates.
+        is_selected: Whether the user's selection of rules includes it.
+        is_off: Whether the user set its severity to `off`.
+        configured_suppression: The reason with which the configuration file accepts it, or None.
+    """
+
+    rule: Rule
+    subject: Subject
+    code: str
+    item: str
+    scope: ExpressionScope
+    evidence: Evidence
+    locations: tuple[Origin, ...]
+    severity: Severity
+    impact: Impact
+    requirements: tuple[str, ...]
+    is_selected: bool
+    is_off: bool
+    configured_suppression: str | None = None
+
+    @property
+    def problem_type(self) -> ProblemType:
+        """The definition of its problem in the rule file."""
+        return self.rule.problem(self.code)
+
+    @property
+    def selectors(self) -> Selectors:
+        """The names by which users refer to it."""
+        return self.rule.selectors(self.code, self.requirements)
+
+    @property
+    def is_reported(self) -> bool:
+        """Whether the user wants it. Otherwise it only decides a requirement."""
+        return self.is_selected and not self.is_off
+
+
+class UndecidedCheck(NamedTuple):
+    """A rule that the inputs do not decide for one subject.
+
+    Attributes:
+        locations: The origins of the unknown values, or else of the subject. Never empty.
+    """
+
+    rule: Rule
+    subject: Subject
+    locations: tuple[Origin, ...]
+    reason: Reason
