@@ -15,6 +15,7 @@ from kafkalint import audit
 from kafkalint.core.regex import regex
 from kafkalint.engine import effects
 from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rule import Example, Rule
 from kafkalint.model import Cluster
@@ -115,7 +116,7 @@ def audit_example(example: Example, rules: Sequence[Rule], edits: bool = False) 
     with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory):
         base = _audit_files(example._replace(files=base_files), rules)
     head = _audit_files(example._replace(files=head_files), rules)
-    transitions = Comparison(base, head, "the base", {}).transitions()
+    transitions = cluster_changes(Comparison(base, head, "the base", {}))
     return effects.with_effects(head, transitions, rules, base.hide_finding)
 
 

@@ -26,6 +26,9 @@ from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine import acceptance, baseline, effects
 from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison.coverage import is_old_read_error, lost_coverage
+from kafkalint.engine.comparison.matching import FindingMatcher
+from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import AUTO, Finding, Report
 from kafkalint.engine.rule import Rule
 from kafkalint.model import Cluster
@@ -111,7 +114,7 @@ class PullRequest:
         """Return the report with only the inline suppressions that also apply in `revision`."""
         commit = git.commit(revision)
         comparison = self._compare(report, revision, commit)
-        is_suppressed_in_base = comparison.matcher(comparison.base.suppressed)
+        is_suppressed_in_base = FindingMatcher(comparison, comparison.base.suppressed).matches
         message = f"suppression ignored: {revision} does not accept this finding"
         findings = []
         notices = set()
@@ -143,7 +146,8 @@ class PullRequest:
                 report, revision, "effects are unknown and all findings count as new"
             )
         implied = (finding for finding in comparison.base.implied if finding.suppressed is None)
-        is_old = comparison.matcher((*comparison.base.active, *implied), inherits=True)
+        base_findings = (*comparison.base.active, *implied)
+        is_old = FindingMatcher(comparison, base_findings, inherits=True).matches
         findings: list[Finding] = []
         for finding in report.findings:
             findings += finding.split(is_old)
@@ -158,11 +162,11 @@ class PullRequest:
             report = _with_missing_base(report, revision, "the effects of the change are unknown")
         notices = []
         for notice in report.notices:
-            if comparison.is_old_read_error(notice):
+            if is_old_read_error(comparison, notice):
                 message = f"{notice.message} (nor is it read in {comparison.revision})"
                 notice = notice._replace(kind="compared", text=message)
             notices.append(notice)
-        gaps = tuple(comparison.lost_coverage())
+        gaps = tuple(lost_coverage(comparison))
         for gap in gaps:
             notices.append(gap.notice)
 
@@ -188,7 +192,7 @@ class PullRequest:
         planned = tuple(change for change in head.changes if comparison.is_edited(change.cluster))
         report = replace(head, hide=hide, hide_prose=hide_prose, changes=planned, notices=[])
         rules = load_rules(self._options)
-        report = effects.with_effects(report, comparison.transitions(), rules, base.hide_finding)
+        report = effects.with_effects(report, cluster_changes(comparison), rules, base.hide_finding)
         crashes = [crash.sanitized(report.hide) for crash in report.notices]
         affected = comparison.affected(report.changes)
         return replace(report, affected=affected, notices=head.notices + crashes)

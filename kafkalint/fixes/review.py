@@ -12,6 +12,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.problems import Effect
 from kafkalint.engine import catalogue, effects, evaluation, requirements
 from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Environment, Finding, Report, Solution
 from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.rule import Rule
@@ -111,7 +112,8 @@ class Reviewer:
             [base], rules, environment, detected={base: chosen}, render_messages=False
         )
         old, new = (Report(environment, "", (cluster,)) for cluster in (base, head))
-        existed = Comparison(old, new, "", {}).matcher((*before.findings, *before.implied))
+        comparison = Comparison(old, new, "", {})
+        existed = FindingMatcher(comparison, (*before.findings, *before.implied)).matches
         return [
             evaluation.with_message(finding, notices)
             for finding in suspects

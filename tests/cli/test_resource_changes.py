@@ -10,6 +10,7 @@ import pytest
 from kafkalint.audit import Options, audit_paths, load_rules
 from kafkalint.engine import effects
 from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import Report
 
 OPTIONS = Options(select=("changes",))
@@ -51,7 +52,7 @@ def effects_in(report: Report) -> list[str]:
 
 def compare(path: str, before: str, after: str) -> list[str]:
     base, head = audit(path, before), audit(path, after)
-    transitions = Comparison(base, head, "base", {path: path}).transitions()
+    transitions = cluster_changes(Comparison(base, head, "base", {path: path}))
     return effects_in(effects.with_effects(head, transitions, load_rules(OPTIONS)))
 
 

@@ -8,6 +8,8 @@ import pytest
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison.coverage import lost_coverage
+from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Report
 from kafkalint.engine.problem_type import Severity
 
@@ -45,12 +47,12 @@ def audit(
 
 def has_new_findings(base: Report, head: Report, changes: dict[str, str] | None = None) -> bool:
     assert head.findings
-    is_old = Comparison(base, head, "main", changes or {}).matcher(base.findings)
+    is_old = FindingMatcher(Comparison(base, head, "main", changes or {}), base.findings).matches
     return not all(map(is_old, head.findings))
 
 
 def losses(base: Report, head: Report) -> str:
-    return "".join(notice.message for notice in Comparison(base, head, "main", {}).lost_coverage())
+    return "".join(notice.message for notice in lost_coverage(Comparison(base, head, "main", {})))
 
 
 def test_findings_follow_renamed_files() -> None:
@@ -70,8 +72,8 @@ def test_finding_is_new_if_its_severity_rose() -> None:
     (severe,) = report.findings
     mild = severe._replace(severity=Severity.LOW)
     comparison = Comparison(report, report, "main", {})
-    assert not comparison.matcher([mild])(severe)
-    assert comparison.matcher([severe])(mild)
+    assert not FindingMatcher(comparison, [mild]).matches(severe)
+    assert FindingMatcher(comparison, [severe]).matches(mild)
 
 
 def test_removed_cluster_is_reported_only_for_production() -> None:

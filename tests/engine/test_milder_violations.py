@@ -8,6 +8,7 @@ import pytest
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Report
 
 BROKER = """\
@@ -41,9 +42,9 @@ def audit(comment: str = "", topic: str = "orders", **changed: object) -> Report
 
 
 def new_violations(base: Report, head: Report) -> set[str]:
-    is_old = Comparison(base, head, "main", {}).matcher(
-        (*base.active, *base.implied), inherits=True
-    )
+    is_old = FindingMatcher(
+        Comparison(base, head, "main", {}), (*base.active, *base.implied), inherits=True
+    ).matches
     violations = (finding for finding in head.active if finding.requirements)
     return {finding.rule.id for finding in violations if not is_old(finding)}
 

@@ -1,0 +1,184 @@
+"""Comparison of the reports for two revisions of a repository: the base and the head.
+
+`Comparison` pairs their clusters and knows which of them changed. The modules build on it:
+
+- `matching` decides which findings of the head are new.
+- `coverage` finds the production clusters of which the head checks less than the base.
+- `transitions` derives the changes of running clusters, whose effects the rules evaluate.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+
+from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.pairing import Pairing, pair
+from kafkalint.engine.requirements import Checklist
+from kafkalint.model import Cluster
+from kafkalint.model.transition import is_same_model
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The reports of a base revision and of the head.
+
+    Attributes:
+        revision: The name of the base in messages.
+        changes: The path in the base of every changed file, by its path in the head; "" for an
+            added file.
+        is_left_behind: Whether an edit of a base cluster's entry drops a file that still exists.
+    """
+
+    base: Report
+    head: Report
+    revision: str
+    changes: Mapping[str, str]
+    is_left_behind: Callable[[Cluster, str], bool] = lambda base, path: False
+
+    @cached_property
+    def pairing(self) -> Pairing:
+        """The correspondence between the clusters of both revisions."""
+        return pair(self.base, self.head, self.changes)
+
+    @cached_property
+    def heads(self) -> Mapping[Cluster, list[Cluster]]:
+        """The head versions of every cluster of the base that is kept; several if it is split."""
+        heads: dict[Cluster, list[Cluster]] = {}
+        for head, bases in self.pairing.bases.items():
+            for base in bases:
+                heads.setdefault(base, []).append(head)
+        return heads
+
+    def base_of(self, head: Cluster) -> Cluster | None:
+        """Return the closest base version of a cluster of the head, or None if it is new."""
+        if bases := self.pairing.bases.get(head):
+            return bases[0]
+        return None
+
+    def head_of(self, base: Cluster) -> Cluster | None:
+        """Return the first head version of a cluster of the base, or None if it is gone."""
+        if heads := self.heads.get(base):
+            return heads[0]
+        return None
+
+    def base_path(self, head_path: str) -> str:
+        """Return the path that a file of the head had before it was renamed."""
+        return self.changes.get(head_path) or head_path
+
+    def has_same_environment(self, base: Cluster, head: Cluster) -> bool:
+        """Return whether a cluster of the base and one of the head have the same environment."""
+        return self.base.environment_of(base).name == self.head.environment_of(head).name
+
+    def is_edited(self, head: Cluster) -> bool:
+        """Return whether a cluster is new, or one of its files in either revision changed."""
+        base = self.base_of(head)
+        if base is None:
+            return True
+        paths = input_paths(head) | input_paths(base)
+        return not self._edited_paths.isdisjoint(paths)
+
+    def may_differ(self, head: Cluster) -> bool:
+        """Return whether any changed file can influence a cluster, without comparing models."""
+        if head.configured.declaration and self.base is not self.head:
+            return True  # A declaration has inputs of its own.
+        if self.is_edited(head):
+            return True
+        directories = tuple(posixpath.dirname(path) for path in head.files)
+        for path in self._unattributed_paths:
+            if path in self._differing_inputs or path.startswith(directories):
+                return True
+        return False
+
+    def affected(self, effects: Iterable[Finding]) -> dict[Cluster, Checklist | None]:
+        """Return the removed, changed and added clusters.
+
+        Args:
+            effects: The effects of deploying the head. A cluster that has one is affected.
+
+        Returns:
+            The checklist in the base for a changed cluster, None for an added one, and an empty
+            checklist for a removed one.
+        """
+        with_effects = {effect.cluster.id: effect.cluster for effect in effects}
+        affected: dict[Cluster, Checklist | None] = {}
+        for base in self.base.clusters:
+            if base in self.heads or base in self.pairing.not_removed:
+                continue
+            removed = with_effects.get(base.id, base)
+            affected[removed] = {}
+
+        for head in self._changed_clusters(with_effects):
+            if former := self.base_of(head):
+                affected[head] = self.base.checklist_of(former)
+            else:
+                affected[head] = None
+        return affected
+
+    def _changed_clusters(self, with_effects: Mapping[str, Cluster]) -> list[Cluster]:
+        changed = set()
+        for head in self.head.clusters:
+            if head.id in with_effects or self._differs(head):
+                changed.add(head)
+
+        if self.head.known_from:
+            # An unchanged cluster can have a new finding, for example if its suppression is gone.
+            for finding in self.head.active:
+                if changed.isdisjoint(finding.clusters):
+                    changed.update(finding.clusters)
+        return [head for head in self.head.clusters if head in changed]
+
+    def _differs(self, head: Cluster) -> bool:
+        if head in self.pairing.leftovers:
+            return False
+        base = self.base_of(head)
+        if base is None:
+            return True
+        if leaves_gitops(base, head) or not self.has_same_environment(base, head):
+            return True
+        return self.may_differ(head) and not is_same_model(base, head)
+
+    @cached_property
+    def _differing_inputs(self) -> set[str]:
+        """The loaded files that differ, including edits that Git's index does not have."""
+        differing_hashes = self.base.inputs.items() ^ self.head.inputs.items()
+        return {path for path, _ in differing_hashes}
+
+    @cached_property
+    def _edited_paths(self) -> set[str]:
+        return self._differing_inputs.union(self.changes)
+
+    @cached_property
+    def _unattributed_paths(self) -> set[str]:
+        """The changed files that no cluster lists, such as variables and template helpers."""
+        paths = set(self._edited_paths)
+        for cluster in self.base.clusters + self.head.clusters:
+            paths.difference_update(cluster.files)
+        return paths
+
+
+def input_paths(cluster: Cluster) -> set[str]:
+    """Return the files that describe a cluster, its topics, its ACLs and its monitoring."""
+    parts = (
+        *cluster.declared_topics,
+        *cluster.acls,
+        *cluster.monitoring.alerts,
+        *cluster.monitoring.scrape_targets,
+    )
+    paths = set(cluster.used_files)
+    for part in parts:
+        paths.add(part.anchor.path)
+    paths.discard("")
+    return paths
+
+
+def is_switched_off(base: Cluster, head: Cluster) -> bool:
+    """Return whether a deployed cluster is only an option in the head, which removes it."""
+    return bool(head.enabled_by) and not base.enabled_by
+
+
+def leaves_gitops(base: Cluster, head: Cluster) -> bool:
+    """Return whether Flux or Argo CD applies a cluster in the base, but may not in the head."""
+    return head.source.gitops < base.source.gitops

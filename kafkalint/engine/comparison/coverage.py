@@ -1,0 +1,201 @@
+"""Finds the production clusters of which the head checks less than the base.
+
+Such a gap makes the check of a pull request incomplete: the absence of findings proves nothing.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator
+from pathlib import PurePath
+from typing import NamedTuple
+
+from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.problems import Effect
+from kafkalint.core.visible import visible
+from kafkalint.engine.cluster_names import display_names
+from kafkalint.engine.comparison import Comparison, input_paths, is_switched_off, leaves_gitops
+from kafkalint.engine.findings import Gap, Report
+from kafkalint.engine.requirements import Status
+from kafkalint.model import Cluster
+from kafkalint.model.facts.nodes import is_sample
+
+
+class _Loss(NamedTuple):
+    """Why less of a cluster is checked, and how to restore that.
+
+    Attributes:
+        cause: The end of the sentence "NAME is a production cluster in BASE, but ...".
+    """
+
+    cause: str
+    fix: str
+
+
+def lost_coverage(comparison: Comparison) -> Iterator[Gap]:
+    """Yield a redacted gap for every production cluster that is gone, demoted or less decided."""
+    names = display_names(comparison.base.clusters) | display_names(comparison.head.clusters)
+    for base in comparison.base.clusters:
+        if base in comparison.pairing.not_removed:
+            continue
+        if not comparison.base.environment_of(base).is_production:
+            continue
+        head = comparison.head_of(base)
+        if head is None and is_sample(base):
+            continue  # It became a reference copy beside a real cluster, or was deleted.
+        loss = _find_loss(comparison, base, head)
+        if loss is None:
+            continue
+
+        cluster = head or base
+        name = names[cluster]
+        cause = f"{name} is a production cluster in {comparison.revision}, but {loss.cause}"
+        redacted_cause = comparison.head.hide(comparison.base.hide(cause))
+        paths = input_paths(base)
+        if path := unchecked_input(comparison, base):
+            paths.add(path)
+        yield Gap(
+            path=cluster.anchor.path,
+            line=head.anchor.line if head else 0,
+            cause=visible(redacted_cause),
+            fix=loss.fix,
+            cluster=cluster,
+            paths=frozenset(paths),
+        )
+
+
+def _find_loss(comparison: Comparison, base: Cluster, head: Cluster | None) -> _Loss | None:
+    if path := unchecked_input(comparison, base):
+        return _Loss(
+            cause=f"the effects of the change are unknown, because {path} is not checked",
+            fix="correct that file, or include it in the checked paths",
+        )
+    if head is None or is_switched_off(base, head):
+        return _Loss(
+            cause="is no longer found",
+            fix="restore it, or declare its new path in .kafkalint.yaml",
+        )
+    for path in sorted(input_paths(base) - input_paths(head)):
+        if comparison.is_left_behind(base, path):
+            return _Loss(
+                cause=f"its entry no longer includes {path}, which may still be deployed",
+                fix="delete that file, or restore the entry in .kafkalint.yaml",
+            )
+    if leaves_gitops(base, head):
+        return _Loss(
+            cause="Flux or Argo CD may delete it, because these files no longer apply it",
+            fix="restore its Kustomization or Application, and the line that lists it",
+        )
+    environment = comparison.head.environment_of(head)
+    if not environment.is_production:
+        return _Loss(
+            cause=f"is now checked for {environment.name}",
+            fix="set its environment in .kafkalint.yaml",
+        )
+    for change in comparison.head.changes:
+        if change.cluster.id == head.id and change.effect is Effect.UNCHECKED:
+            return None  # The effect reports that kafkalint has no data for the new version.
+    if requirement_ids := _newly_unknown_requirements(comparison, base, head):
+        return _Loss(
+            cause=f"these requirements can no longer be decided: {', '.join(requirement_ids)}",
+            fix="put the values in the files or pass them with --var-file",
+        )
+    return None
+
+
+def _newly_unknown_requirements(comparison: Comparison, base: Cluster, head: Cluster) -> list[str]:
+    base_checklist = comparison.base.checklist_of(base)
+    requirement_ids = []
+    for requirement_id, in_head in comparison.head.checklist_of(head).items():
+        in_base = base_checklist.get(requirement_id)
+        was_met = in_base is not None and in_base.status is Status.MET
+        if was_met and in_head.status is Status.UNKNOWN:
+            requirement_ids.append(requirement_id)
+    return requirement_ids
+
+
+def unchecked_input(comparison: Comparison, base: Cluster) -> str:
+    """Return a file that the head does not check, although it may still describe a cluster.
+
+    Args:
+        comparison: The two revisions.
+        base: The cluster in the base.
+
+    Returns:
+        The path in the head of a file that was moved out of the checked paths, that the cluster's
+        declaration no longer finds, or that is now unreadable or skipped; "" if there is none.
+    """
+    inputs = input_paths(base)
+    for head_path, base_path in comparison.changes.items():
+        if head_path == base_path or base_path not in inputs:
+            continue
+        has_same_type = PurePath(head_path).suffix == PurePath(base_path).suffix
+        if has_same_type and head_path not in comparison.head.inputs:
+            return head_path
+
+    if _has_wrong_declaration(comparison, base):
+        for head_path, base_path in comparison.changes.items():
+            if base_path == base.anchor.path:
+                return head_path
+        return base.anchor.path
+
+    return _unreadable_or_skipped_input(comparison, base, inputs)
+
+
+def _has_wrong_declaration(comparison: Comparison, base: Cluster) -> bool:
+    """Return whether a declared cluster is lost to a missing path, but no file was deleted."""
+    if base in comparison.heads:
+        return False
+    for notice in comparison.head.notices:
+        missing_path = notice.find("input.missing-path")
+        if missing_path and missing_path.value("cluster") == base.configured.declaration:
+            kept_paths = {*comparison.head.inputs, *comparison.changes.values()}
+            return kept_paths.issuperset(comparison.base.inputs)
+    return False
+
+
+def _unreadable_or_skipped_input(comparison: Comparison, base: Cluster, inputs: set[str]) -> str:
+    directories = {posixpath.dirname(path) for path in inputs}
+    for notice in comparison.head.notices:
+        if not notice.path:
+            continue
+        base_path = comparison.base_path(notice.path)
+        creates_no_cluster = bool(notice.find(NO_CLUSTER.key))
+        is_evaluated = creates_no_cluster or _is_used(comparison.head, notice.path)
+        is_beside_input = posixpath.dirname(base_path) in directories
+        is_unreadable = notice.kind in ("unreadable", "bug") and is_beside_input
+        is_skipped = notice.kind == "skipped" and base_path in base.files and not is_evaluated
+        if not is_unreadable and not is_skipped:
+            continue
+
+        is_lost_input = base_path in inputs and not is_evaluated
+        if is_lost_input or not _counterparts_in_base(comparison, notice):
+            return notice.path
+    return ""
+
+
+def is_old_read_error(comparison: Comparison, notice: Notice) -> bool:
+    """Return whether a notice of the head is about a file that the base could not read either."""
+    if notice.kind != "unreadable" or not notice.path:
+        return False
+    counterparts = _counterparts_in_base(comparison, notice)
+    base_path = comparison.base_path(notice.path)
+    was_partly_read = _is_used(comparison.base, base_path)
+    if base_path in comparison.base.used_paths and not was_partly_read:
+        return bool(counterparts)
+    # Such a file can have several errors: the configuration has one for each missing cluster.
+    return any(counterpart.message == notice.message for counterpart in counterparts)
+
+
+def _counterparts_in_base(comparison: Comparison, notice: Notice) -> list[Notice]:
+    """Return the notices of the base with the same kind and file as one of the head."""
+    base_path = comparison.base_path(notice.path)
+    counterparts = []
+    for candidate in comparison.base.notices:
+        if candidate.kind == notice.kind and candidate.path == base_path:
+            counterparts.append(candidate)
+    return counterparts
+
+
+def _is_used(report: Report, path: str) -> bool:
+    return any(path in cluster.files for cluster in report.clusters)

@@ -1,0 +1,320 @@
+"""Decides whether a finding of the head already existed in the base."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from kafkalint.core.values import Origin
+from kafkalint.engine import pairing
+from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.evaluation.subjects import describe_subject
+from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.requirements import Status
+from kafkalint.knowledge.versions import release_numbers
+from kafkalint.model import Cluster, Node, Topic
+from kafkalint.model.facts.listeners.container_ports import exposure
+from kafkalint.model.facts.managed import has_supported_version
+from kafkalint.model.facts.nodes import brokers
+
+_ANY_SUBJECT = None
+_NOT_FOUND = 0
+"""The severity of a problem that the base does not have. It is below every `Severity`."""
+
+
+class _ProblemKey(NamedTuple):
+    """The identity of one subject's problem in a cluster of the base."""
+
+    cluster: Cluster
+    rule_id: str
+    problem: str
+    is_public: bool
+    subject: str | None
+
+
+class _Cause(NamedTuple):
+    """A value that contributes to a finding."""
+
+    origin: Origin
+    data: object
+
+
+class FindingMatcher:
+    """Looks up the findings of the head among findings of the base.
+
+    A finding matches by cluster, rule, problem and subject, unless its severity rose or its
+    listener became public. That of an added node matches if all its peers had the problem.
+
+    Args:
+        comparison: The two revisions.
+        base_findings: The findings of the base to look in.
+        inherits: Whether a problem also matches if an added topic or a later release only inherits
+            it, or if it is a violation that replaces a more severe one. The violation of a
+            requirement that the base met then does not match.
+    """
+
+    def __init__(
+        self, comparison: Comparison, base_findings: Iterable[Finding], inherits: bool = False
+    ) -> None:
+        self._comparison = comparison
+        self._inherits = inherits
+        self._base_severities: dict[_ProblemKey, int] = {}
+        for finding in _per_cluster(base_findings):
+            for key in _covered_keys(finding):
+                highest = self._base_severities.get(key, _NOT_FOUND)
+                self._base_severities[key] = max(highest, finding.severity)
+
+    def matches(self, finding: Finding) -> bool:
+        """Return whether the base has a finding of the head, in every cluster that shares it."""
+        return all(self._matches_in_cluster(member) for member in finding.per_cluster())
+
+    def _matches_in_cluster(self, finding: Finding) -> bool:
+        head = finding.cluster
+        if head in self._comparison.pairing.leftovers:
+            return True
+        base = self._comparison.base_of(head)
+        if base is None:
+            return False
+
+        if self._inherits:
+            if finding.rule.is_about_release and _is_no_worse_release(base, head):
+                return True
+            if self._violates_met_requirement(finding):
+                return False
+
+        new_subjects = self._unmatched(finding, _subjects(finding))
+        if self._inherits and new_subjects:
+            new_subjects -= self._improved_subjects(finding, new_subjects)
+            if self._can_be_inherited_by_topics(finding, base):
+                new_subjects -= _inheriting_topics(finding, base, head)
+
+        for subject in new_subjects:
+            peers = _peer_subjects(subject, base, head)
+            if not peers or self._unmatched(finding, peers):
+                return False
+        return True
+
+    def _bases(self, finding: Finding) -> Sequence[Cluster]:
+        return self._comparison.pairing.bases[finding.cluster]
+
+    def _unmatched(self, finding: Finding, subjects: Iterable[str]) -> set[str]:
+        """Return the subjects that did not have a finding's problem with at least its severity."""
+        is_public = _is_public(finding)
+        unmatched = set()
+        for subject in subjects:
+            if self._base_severity(finding, is_public, subject) < finding.severity:
+                unmatched.add(subject)
+        return unmatched
+
+    def _base_severity(self, finding: Finding, is_public: bool, subject: str | None) -> int:
+        highest = _NOT_FOUND
+        for base in self._bases(finding):
+            key = _ProblemKey(base, finding.rule.id, finding.problem_key, is_public, subject)
+            highest = max(highest, self._base_severities.get(key, _NOT_FOUND))
+        return highest
+
+    def _violates_met_requirement(self, finding: Finding) -> bool:
+        """Return whether a finding violates what the base met, so that it must have got worse."""
+        for requirement_id in finding.requirements:
+            if all(self._was_met(base, requirement_id) for base in self._bases(finding)):
+                return True
+        return False
+
+    def _was_met(self, base: Cluster, requirement_id: str) -> bool:
+        assessment = self._comparison.base.checklist_of(base).get(requirement_id)
+        return assessment is not None and assessment.status is Status.MET
+
+    def _can_be_inherited_by_topics(self, finding: Finding, base: Cluster) -> bool:
+        """Return whether another topic had the problem, or unchanged broker settings cause it."""
+        if finding.rule.kind != "topic":
+            return False
+        if self._base_severity(finding, is_public=False, subject=_ANY_SUBJECT) != _NOT_FOUND:
+            return True
+        if finding.impact == "broken":
+            return False
+        return _node_settings(base) == _node_settings(finding.cluster)
+
+    def _improved_subjects(self, finding: Finding, subjects: Iterable[str]) -> set[str]:
+        """Return the subjects for which a violation replaces a more severe one."""
+        if not finding.requirements:
+            return set()
+        improved = set()
+        for subject in subjects:
+            for resolved in self._resolved_violations(finding, subject):
+                if _is_worse(resolved, finding):
+                    improved.add(subject)
+        return improved
+
+    def _resolved_violations(self, finding: Finding, subject: str) -> Iterator[Finding]:
+        """Yield a subject's violations in the base that are gone or milder in the head."""
+        remaining = self._head_violations.of(finding.cluster, subject)
+        for base in self._bases(finding):
+            for violation in self._base_violations.of(base, subject):
+                if not _remains(violation, remaining):
+                    yield violation
+
+    @cached_property
+    def _base_violations(self) -> _ViolationIndex:
+        return _ViolationIndex(self._comparison.base)
+
+    @cached_property
+    def _head_violations(self) -> _ViolationIndex:
+        return _ViolationIndex(self._comparison.head)
+
+
+class _ViolationIndex:
+    """All violations of a report: replacing a suppressed or ignored one is an improvement too."""
+
+    def __init__(self, report: Report) -> None:
+        self._by_cluster: dict[Cluster, dict[str, list[Finding]]] = {}
+        for finding in _per_cluster(report.findings + report.deselected):
+            if not finding.requirements:
+                continue
+            by_subject = self._by_cluster.setdefault(finding.cluster, {})
+            for subject in _subjects(finding):
+                by_subject.setdefault(subject, []).append(finding)
+
+    def of(self, cluster: Cluster, subject: str) -> Sequence[Finding]:
+        by_subject = self._by_cluster.get(cluster, {})
+        return by_subject.get(subject, ())
+
+
+def _per_cluster(findings: Iterable[Finding]) -> Iterator[Finding]:
+    for finding in findings:
+        yield from finding.per_cluster()
+
+
+def _covered_keys(finding: Finding) -> Iterator[_ProblemKey]:
+    """Yield the problems that are not new if the base has this finding."""
+    is_public = _is_public(finding)
+    subjects = (*_subjects(finding), _ANY_SUBJECT)
+    for problem in _covered_problems(finding):
+        for subject in subjects:
+            key = _ProblemKey(finding.cluster, finding.rule.id, problem, is_public, subject)
+            yield key
+            if is_public:
+                yield key._replace(is_public=False)
+
+
+def _covered_problems(finding: Finding) -> Sequence[str]:
+    """Return a finding's problem, and for a release the milder ones that resolving it reveals."""
+    if not finding.rule.is_about_release or not finding.code:
+        return [finding.problem_key]
+    mildest_first = finding.rule.codes
+    position = mildest_first.index(finding.code)
+    return mildest_first[: position + 1]
+
+
+def _remains(base: Finding, head_findings: Iterable[Finding]) -> bool:
+    """Return whether the head has the problem of a finding with at least the same severity."""
+    for head in head_findings:
+        is_same_problem = base.rule.id == head.rule.id and base.problem_key == head.problem_key
+        if is_same_problem and head.severity >= base.severity:
+            return True
+    return False
+
+
+def _is_worse(base: Finding, head: Finding) -> bool:
+    """Return whether a violation was more severe, and violated and exposed at least as much."""
+    if _is_public(head) and not _is_public(base):
+        return False
+    if not set(base.requirements).issuperset(head.requirements):
+        return False
+    return base.severity > head.severity
+
+
+def _is_public(finding: Finding) -> bool:
+    """Return whether a finding is about a listener that may be reachable from outside."""
+    listeners = finding.entities("listener")
+    return any(exposure(listener).or_else("public") == "public" for listener in listeners)
+
+
+def _subjects(finding: Finding) -> set[str]:
+    """Return a finding's subjects without the name of their cluster, which may change."""
+    cluster = finding.cluster
+    cluster_name = cluster.id if cluster.configured.declaration else pairing.local_name(cluster)
+    return {subject.removesuffix(f" in {cluster_name}") for subject in finding.marks}
+
+
+def _peer_subjects(subject: str, base: Cluster, head: Cluster) -> list[str]:
+    """For the subject of an added node, return the same subject of its peers in the base."""
+    node = _node_of_subject(subject, head)
+    if node is None:
+        return []
+    if any(peer.name == node.name for peer in base.nodes):
+        return []
+
+    prefix = subject.removesuffix(node.name)
+    is_broker = node in brokers(head)
+    subjects = []
+    for peer in base.nodes:
+        peer_is_broker = peer in brokers(base)
+        if peer_is_broker == is_broker:
+            subjects.append(prefix + peer.name)
+    return subjects
+
+
+def _node_of_subject(subject: str, cluster: Cluster) -> Node | None:
+    for node in cluster.nodes:
+        if subject == node.name or subject.endswith(f" {node.name}"):
+            return node
+    return None
+
+
+def _node_settings(cluster: Cluster) -> dict[str, set[str]]:
+    """Return the values that each setting has on any node."""
+    settings: dict[str, set[str]] = {}
+    for node in cluster.nodes:
+        for key, value in node.settings.items():
+            settings.setdefault(key, set()).add(value.data)
+    return settings
+
+
+def _inheriting_topics(finding: Finding, base: Cluster, head: Cluster) -> set[str]:
+    """Return the added topics of a finding to which they contribute no value of their own.
+
+    A value that older topics of the finding share, as through `for_each`, is not their own.
+    """
+    base_topics = _topics_by_subject(base)
+    head_topics = _topics_by_subject(head)
+    subjects = _subjects(finding).intersection(head_topics)
+    locations = set(finding.locations)
+
+    older_causes: set[_Cause] = set()
+    for subject in subjects.intersection(base_topics):
+        older_causes |= _causes(head_topics[subject], locations)
+
+    inheriting = set()
+    for subject in subjects.difference(base_topics):
+        if _causes(head_topics[subject], locations) <= older_causes:
+            inheriting.add(subject)
+    return inheriting
+
+
+def _topics_by_subject(cluster: Cluster) -> dict[str, Topic]:
+    return {describe_subject("topic", topic): topic for topic in cluster.declared_topics}
+
+
+def _causes(topic: Topic, locations: set[Origin]) -> set[_Cause]:
+    """Return the declaration and the values of a topic that are at one of the locations."""
+    causes = set()
+    if topic.anchor in locations:
+        causes.add(_Cause(topic.anchor, data=None))
+    for value in (topic.partitions, topic.replicas, *topic.settings.values()):
+        for origin in locations.intersection(value.origins):
+            causes.add(_Cause(origin, value.data))
+    return causes
+
+
+def _is_no_worse_release(base: Cluster, head: Cluster) -> bool:
+    """Return whether a step leaves an unsupported or unknown release, and is no downgrade."""
+    if not brokers(base) or not brokers(head):
+        return False
+    if any(has_supported_version(broker).is_true for broker in brokers(base)):
+        return False
+    return _oldest_release(head) > _oldest_release(base)
+
+
+def _oldest_release(cluster: Cluster) -> tuple[int, ...]:
+    return min(release_numbers(broker.version.or_else("")) for broker in brokers(cluster))

@@ -1,0 +1,225 @@
+"""Derives how deploying the head changes the clusters that the base has deployed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple, TypeVar
+
+from kafkalint.core.record import replace
+from kafkalint.engine import pairing
+from kafkalint.engine.comparison import Comparison, is_switched_off
+from kafkalint.engine.comparison.coverage import unchecked_input
+from kafkalint.engine.findings import Environment
+from kafkalint.model import Acl, Cluster, DeclaredResource, Topic, Transition
+from kafkalint.model.cluster import Part
+from kafkalint.model.facts.storage.volumes import holds_data, shares_storage
+from kafkalint.model.kubernetes.resources import KubernetesResource
+
+_PartT = TypeVar("_PartT", bound=Part | DeclaredResource)
+
+
+class ClusterChange(NamedTuple):
+    """A transition, and the environment of the cluster before it, which decides severities."""
+
+    transition: Transition
+    environment: Environment
+
+
+class _Succession(NamedTuple):
+    """A cluster of the base, and the cluster of the head that replaces it, if any."""
+
+    base: Cluster
+    successor: Cluster | None
+
+
+def cluster_changes(comparison: Comparison) -> Iterator[ClusterChange]:
+    """Yield the transition of every cluster that may differ or is removed.
+
+    A cluster with an input that the head does not check has none: `coverage` reports it.
+    """
+    deployed = _deployed_clusters(comparison)
+    for base, successor in _successions(comparison):
+        head = successor
+        if successor and is_switched_off(base, successor):
+            head = None
+        if not _has_transition(comparison, base, head):
+            continue
+
+        before = _share_of_base(comparison, base, successor)
+        after = None
+        if head:
+            after = _without_dropped_manifests(base, head)
+        transition = Transition.between(before, after, _excluding(deployed, successor))
+        others = _excluding(deployed, head)
+        transition = replace(
+            transition,
+            must_keep_storage=_must_keep_storage(comparison, base, head, others),
+            adopted_topics=tuple(_adopted_topics(comparison, base, others)),
+        )
+        yield ClusterChange(transition, comparison.base.environment_of(base))
+
+
+def _deployed_clusters(comparison: Comparison) -> list[Cluster]:
+    """Return the clusters of the head that can take over topics or storage."""
+    deployed = []
+    for cluster in comparison.head.clusters:
+        if not cluster.source.outputs and cluster not in comparison.pairing.leftovers:
+            deployed.append(cluster)
+    return deployed
+
+
+def _excluding(clusters: Sequence[Cluster], excluded: Cluster | None) -> list[Cluster]:
+    return [cluster for cluster in clusters if cluster is not excluded]
+
+
+def _successions(comparison: Comparison) -> Iterator[_Succession]:
+    """Yield the clusters of the base with their successors, unless they only share a name."""
+    for base, heads in comparison.heads.items():
+        if _keeps_only_attachments(base, heads[0]):
+            yield _Succession(base, None)
+        elif _is_same_deployment(comparison, base, heads[0]):
+            for head in heads:
+                yield _Succession(base, head)
+
+    for base in comparison.base.clusters:
+        if base not in comparison.heads:
+            yield _Succession(base, None)
+
+
+def _keeps_only_attachments(base: Cluster, head: Cluster) -> bool:
+    """Return whether only the topics, users or alarms of a cluster remain in the files."""
+    if not holds_data(base) or holds_data(head):
+        return False
+    return head.managed is not None or not head.nodes
+
+
+def _is_same_deployment(comparison: Comparison, base: Cluster, head: Cluster) -> bool:
+    if base.platform == head.platform and comparison.has_same_environment(base, head):
+        return True
+    return _is_in_place(comparison, base, head)
+
+
+def _is_in_place(comparison: Comparison, base: Cluster, head: Cluster) -> bool:
+    """Return whether two clusters share a file, a directory or an advertised host."""
+    base_locations = pairing.locations(base, renames={})
+    head_locations = pairing.locations(head, renames=comparison.changes)
+    return not base_locations.isdisjoint(head_locations)
+
+
+def _has_transition(comparison: Comparison, base: Cluster, head: Cluster | None) -> bool:
+    if base in comparison.pairing.not_removed:
+        return False
+    if base.source.outputs:
+        return False  # Outputs record a deployment, and nothing applies them.
+    if unchecked_input(comparison, base):
+        return False
+    if head and not comparison.may_differ(head):
+        return False
+    latest = head or base
+    is_plan = any(stack.prior for stack in latest.source.stacks)
+    return not is_plan  # A plan has its own base.
+
+
+def _share_of_base(comparison: Comparison, base: Cluster, head: Cluster | None) -> Cluster:
+    """Return the part of the base to compare with one of the clusters that it is split into."""
+    heads = comparison.heads.get(base, [])
+    if head is None or len(heads) < 2:
+        return base
+    share = _with_parts(base, is_kept=lambda part: _new_owner(part, heads) is head)
+    if head is heads[0]:
+        return share
+    return replace(share, provisioned=None, managed=head.managed)
+
+
+def _new_owner(part: Part | DeclaredResource, heads: Sequence[Cluster]) -> Cluster:
+    """Return the cluster with the stack of a part. The first gets the nodes and all the rest."""
+    stack_id = ""
+    if isinstance(part, Topic | Acl):
+        stack_id = pairing.stack_of(part)
+    for head in heads:
+        if stack_id in pairing.stack_ids(head):
+            return head
+    return heads[0]
+
+
+def _without_dropped_manifests(base: Cluster, head: Cluster) -> Cluster:
+    """Return the head without the manifests that its kustomization no longer includes."""
+    if head.unit is None:
+        return head
+    dropped = _manifest_paths(base, is_built=True) & _manifest_paths(head, is_built=False)
+    if not dropped:
+        return head
+    return _with_parts(head, is_kept=lambda part: part.anchor.path not in dropped)
+
+
+def _manifest_paths(cluster: Cluster, is_built: bool) -> set[str]:
+    """Return the files of the manifests that a unit builds, or of those that none builds."""
+    paths = set()
+    for resource in cluster.resources:
+        if not isinstance(resource, KubernetesResource):
+            continue
+        has_unit = bool(resource.manifest.unit)
+        if has_unit == is_built:
+            paths.add(resource.anchor.path)
+    return paths
+
+
+def _with_parts(cluster: Cluster, is_kept: Callable[[Part | DeclaredResource], bool]) -> Cluster:
+    def copy_kept(parts: tuple[_PartT, ...]) -> tuple[_PartT, ...]:
+        # A cluster takes ownership of its parts, and the report still needs the originals.
+        return tuple(replace(part) for part in parts if is_kept(part))
+
+    monitoring = replace(
+        cluster.monitoring,
+        alerts=copy_kept(cluster.monitoring.alerts),
+        scrape_targets=copy_kept(cluster.monitoring.scrape_targets),
+    )
+    return replace(
+        cluster,
+        nodes=copy_kept(cluster.nodes),
+        related_services=copy_kept(cluster.related_services),
+        declared_topics=copy_kept(cluster.declared_topics),
+        acls=copy_kept(cluster.acls),
+        resources=copy_kept(cluster.resources),
+        monitoring=monitoring,
+    )
+
+
+def _must_keep_storage(
+    comparison: Comparison, base: Cluster, head: Cluster | None, others: Sequence[Cluster]
+) -> bool:
+    """Return whether the data of the base is lost unless the head keeps its storage."""
+    for other in others:
+        if _takes_over_storage(comparison, base, other):
+            return False
+    if head is None:
+        return True
+    return _is_in_place(comparison, base, head) or shares_storage(base, head)
+
+
+def _takes_over_storage(comparison: Comparison, base: Cluster, other: Cluster) -> bool:
+    """Return whether another cluster of the head begins to use the storage of the base."""
+    was_production = comparison.base.environment_of(base).is_production
+    if was_production and not comparison.head.environment_of(other).is_production:
+        return False
+    if not shares_storage(base, other):
+        return False
+    other_in_base = comparison.base_of(other)
+    return other_in_base is None or not shares_storage(base, other_in_base)
+
+
+def _adopted_topics(
+    comparison: Comparison, base: Cluster, others: Sequence[Cluster]
+) -> Iterator[Topic]:
+    """Yield the topics that are new in other clusters of the environment, and may have moved."""
+    if not base.declared_topics:
+        return
+    for other in others:
+        if not comparison.has_same_environment(base, other):
+            continue
+        existing_names = set()
+        if other_in_base := comparison.base_of(other):
+            existing_names = {topic.name for topic in other_in_base.declared_topics}
+        for topic in other.declared_topics:
+            if topic.name not in existing_names:
+                yield topic
