@@ -148,7 +148,7 @@ class TestVerdicts:
 class TestSeverity:
     def test_follows_the_environment(self) -> None:
         found = {
-            name: [finding.severity for finding in judge(rule(), of=ORDERS, environment=name)[0]]
+            name: [f.severity for f in judge(rule(), of=ORDERS, environment=name).findings]
             for name in ("production", "test", "development", "large-scale")
         }
         assert found == {
