@@ -9,7 +9,7 @@ from __future__ import annotations
 import importlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Never, TypeVar
 
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Undecided, Value
@@ -19,7 +19,7 @@ __all__ = ["Check", "CheckResult", "Problem", "Problems", "check", "find"]
 
 E = TypeVar("E", bound=Entity)
 
-Problems = Iterator[Problem | Value[Any]]
+Problems = Iterator[Problem | Value[object]]
 """The output of a check: problems, and an unknown value for each part that it cannot decide."""
 
 
@@ -28,7 +28,7 @@ class CheckResult:
     """The distinct problems of a subject, and the first unknown value that the check needed."""
 
     problems: tuple[Problem, ...] = ()
-    unknown: Value[Any] | None = None
+    unknown: Value[Never] | None = None
 
     @property
     def codes(self) -> list[str]:
@@ -53,7 +53,7 @@ class Check(Generic[E]):
                 elif result.is_known:
                     raise TypeError("a check must yield problems and unknown values only")
                 else:
-                    unknown = unknown or result
+                    unknown = unknown or result.propagate()
         except Undecided as undecided:
             unknown = unknown or undecided.value
         return CheckResult(tuple(problems.values()), unknown)

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import chain
+from typing import Final
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
@@ -61,7 +62,7 @@ _VALIDATOR = "OAuthBearerValidatorCallbackHandler"
 _OPTIONS = "some of Java's options are not known"
 _URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls"
 
-_KEY = "ssl.client.auth"
+_KEY: Final = "ssl.client.auth"
 
 _KNOWN_MECHANISMS = frozenset({"GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})
 

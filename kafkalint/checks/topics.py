@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable
-from typing import Any, NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.settings.hazards import topic_hazards
@@ -54,7 +54,7 @@ _REMOTE, _REMOTE_SYSTEM = "remote.storage.enable", "remote.log.storage.system.en
 # Topic settings of vendors and forks, which Apache Kafka's definitions cannot validate.
 _OF_OTHERS = ("confluent.", "redpanda.", "automq.", "inkless.", "diskless.", "write.caching")
 
-_CHECK = "log.retention.check.interval.ms"
+_CHECK: Final = "log.retention.check.interval.ms"
 _SMALLEST_SEGMENT = 1 << 20  # LogConfig refuses smaller ones since 4.1
 _SHORTEST = 600_000  # shorter ones are for tests, or in another unit
 _KEYS = ("cleanup.policy", "retention.ms", "retention.bytes")
@@ -63,7 +63,7 @@ _OF_CONNECT = ("config.storage.topic", "offset.storage.topic", "status.storage.t
 
 
 _REQUEST = "producer.max.request.size"
-_ACCEPTED = "message.max.bytes"
+_ACCEPTED: Final = "message.max.bytes"
 _UNKNOWN = 1 << 62
 _DEFAULT = 1 << 20
 """max.request.size of producers (ProducerConfig), those of Connect and MirrorMaker among them."""
@@ -130,12 +130,12 @@ def _in_version(key: str, value: Value[str], version: str) -> Problem | None:
     return None
 
 
-def _own(topic: Topic, key: str) -> Value[Any]:
+def _own_number(topic: Topic, key: str) -> Value[int]:
     return topic_setting(topic, key) if key in topic.settings else absent()
 
 
 def _compaction_lags(topic: Topic) -> Problems:
-    least, most = _own(topic, _MIN_LAG), _own(topic, _MAX_LAG)
+    least, most = _own_number(topic, _MIN_LAG), _own_number(topic, _MAX_LAG)
     if least.is_known and most.is_known and least.data > most.data > 0:
         yield Problem(
             "compaction-lags-reversed", all_origins((least, most)), least=least, most=most
@@ -143,7 +143,8 @@ def _compaction_lags(topic: Topic) -> Problems:
 
 
 def _remote_storage(topic: Topic) -> Problems:
-    own, managed = _own(topic, _REMOTE), topic.cluster.managed
+    own = topic_setting(topic, _REMOTE) if _REMOTE in topic.settings else absent()
+    managed = topic.cluster.managed
     if own.or_else(False) is not True:
         return
     switches = []
@@ -315,7 +316,7 @@ def intended_retention_time(topic: Topic) -> str:
     return format_duration(intended_retention_ms(topic))
 
 
-def _explicit_origins(value: Value[Any]) -> tuple[Origin, ...]:
+def _explicit_origins(value: Value[object]) -> tuple[Origin, ...]:
     """Return the locations at which a value is set, or none for a default."""
     return () if value.is_default else value.origins
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from kafkalint.core.values import Value
 
@@ -12,7 +12,7 @@ K = TypeVar("K")
 V = TypeVar("V")
 
 
-def differs(before: Value[Any], after: Value[Any]) -> bool:
+def differs(before: Value[object], after: Value[object]) -> bool:
     """Return whether both values are known and different."""
     return before.is_known and after.is_known and before.data != after.data
 

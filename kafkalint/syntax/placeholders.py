@@ -11,13 +11,16 @@ from __future__ import annotations
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple, TypeVar
 
 from kafkalint.core.missing_inputs import InputKind, MissingInput, unrendered
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 from kafkalint.syntax.text import Text, check_size
+
+T = TypeVar("T")
+
 
 MORE_ENTRIES = "__MORE_ENTRIES__"
 """A key or list item that stands for entries of a template that could not be rendered."""
@@ -156,10 +159,10 @@ def may_be_same_name(one: str, other: str) -> bool:
     return name.startswith(before) and all(word in name for word in after.split("-"))
 
 
-def typed(value: Value[str], parse: Callable[[str], Any | None], what: str) -> Value[Any]:
+def typed(value: Value[str], parse: Callable[[str], T | None], what: str) -> Value[T]:
     """Convert a value with `parse`; unknown if it has a placeholder or is not a valid `what`."""
     if not value.is_known:
-        return value
+        return value.propagate()
     unresolved = placeholder(value.data)
     if unresolved is not None:
         return unknown(no_value(unresolved), *value.origins)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import chain, islice, product
-from typing import Any
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.transitions import strimzi_kafka, working_pairs
@@ -167,7 +166,7 @@ def _ports_bound_to_loopback(transition: Transition) -> Iterator[Problem]:
             )
 
 
-def _removed(before: Value[Any], after: Value[Any]) -> tuple[str, ...]:
+def _removed(before: Value[tuple[str, ...]], after: Value[tuple[str, ...]]) -> tuple[str, ...]:
     return tuple(name for name in before.or_else(()) if name not in (after.or_else(()) or [name]))
 
 

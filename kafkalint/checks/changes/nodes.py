@@ -312,7 +312,7 @@ def _launch_options(node: Node) -> set[str]:
     return {word for value in values for word in value.or_else("").split()}
 
 
-def _in_base_unit(node: Node, key: str) -> Value[Any]:
+def _in_base_unit(node: Node, key: str) -> Value[object]:
     for alternative, factor in kafka_settings.alternatives(key).items():
         value = effective(node, alternative)
         if not value.is_absent:

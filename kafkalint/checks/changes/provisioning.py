@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge.resource_updates import UpdateBehaviour, update_behaviours
@@ -81,7 +81,7 @@ def _running_release(transition: Transition) -> Value[tuple[str, ...]]:
 def _argument(cluster: Cluster, row: UpdateBehaviour) -> Value[tuple[str, ...]]:
     if row.field and cluster.managed:
         fields = vars(cluster.managed) | cluster.managed.authentication
-        value: Value[Any] = fields.get(row.field, absent())
+        value: Value[object] = fields.get(row.field, absent())
         return value.map(lambda data: (str(data).lower() if isinstance(data, bool) else str(data),))
     if cluster.provisioned is None or row.argument not in cluster.provisioned.arguments:
         return absent()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.provisioning import is_released
@@ -38,7 +38,7 @@ _ARGUMENTS = {
     "settings": ("config", "configs"),
 }
 
-_MIN_ISR = "min.insync.replicas"
+_MIN_ISR: Final = "min.insync.replicas"
 _ASSUMED = phrase("default.assumed")
 _Brokers = tuple[Node | None, Node | None]
 

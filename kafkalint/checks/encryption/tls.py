@@ -8,6 +8,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterable
 from datetime import UTC, datetime
+from typing import Final
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.encryption import probes
@@ -33,7 +34,7 @@ _FORMATS = {
 
 # Our choice: enough time to issue a certificate and roll it out to all brokers.
 _RENEWAL_DAYS = 30
-_HOST_CHECK = "ssl.endpoint.identification.algorithm"
+_HOST_CHECK: Final = "ssl.endpoint.identification.algorithm"
 
 _DAY = 86_400
 

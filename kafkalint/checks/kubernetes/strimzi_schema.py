@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
-from typing import Any
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
@@ -66,7 +65,7 @@ def violations(resource: DeclaredResource, *codes: str) -> Problems:
 
 
 @once
-def _violations(resource: OperatedResource) -> dict[tuple[str, str], Problem | Value[Any]]:
+def _violations(resource: OperatedResource) -> dict[tuple[str, str], Problem | Value[object]]:
     schema = strimzi_operator.spec_schema(resource.manifest.kind, resource.manifest.version)
     if schema is None:
         return {}
@@ -78,7 +77,7 @@ def _violations(resource: OperatedResource) -> dict[tuple[str, str], Problem | V
     validator = _Validator(resource, schema)
     for problem in validator.validate(resource.get("spec"), schema, (), resource.get()):
         merged.setdefault((problem.code, problem.item), []).append(problem)
-    results: dict[tuple[str, str], Problem | Value[Any]] = {}
+    results: dict[tuple[str, str], Problem | Value[object]] = {}
     for (code, item), problems in merged.items():
         origins = [origin for problem in problems for origin in problem.origins]
         if may_be_newer and problems[0].values.get("may_be_new"):

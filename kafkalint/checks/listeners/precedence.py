@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
 from kafkalint.checks import Problem, Problems
 from kafkalint.core.values import Value
 
 
-def first_per_item(results: Iterable[Problem | Value[Any]]) -> Problems:
+def first_per_item(results: Iterable[Problem | Value[object]]) -> Problems:
     """Yield the first problem of each item, and all unknown values."""
     seen: set[str] = set()
     for result in results:

@@ -17,6 +17,7 @@ from __future__ import annotations
 import ipaddress
 from collections import Counter
 from itertools import chain
+from typing import Final
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.precedence import first_per_item
@@ -57,7 +58,7 @@ from kafkalint.syntax.scalar import whole_number
 
 _ENDPOINT = regex(r"[^:/]*://\[?[0-9a-zA-Z\-%._:]*\]?:-?[0-9]+\Z")
 
-_NAMES = "controller.listener.names"
+_NAMES: Final = "controller.listener.names"
 
 _NAME = "inter.broker.listener.name"
 _PROTOCOL = "security.inter.broker.protocol"

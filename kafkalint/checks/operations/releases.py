@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.containers.startup import CONFLUENT_WITH_ZOOKEEPER, follows_latest
 from kafkalint.core.regex import regex
@@ -13,7 +15,7 @@ from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.container_ports import is_overridable
 from kafkalint.model.facts.settings import effective, is_set
 
-_KEY = "inter.broker.protocol.version"
+_KEY: Final = "inter.broker.protocol.version"
 
 _HUB = r"\A(?:(?:[\w-]+\.)?docker\.io/)?"
 _CONFLUENT = regex(_HUB + r"confluentinc/[\w-]+:")

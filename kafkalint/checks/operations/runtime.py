@@ -95,7 +95,7 @@ def _heap_problems(node: Node, heap: Value[int]) -> Problems:
         yield _problem("heap-too-small", node, heap)
 
 
-def _problem(code: str, node: Node, *causes: Value[Any], **values: Any) -> Problem:
+def _problem(code: str, node: Node, *causes: Value[object], **values: Any) -> Problem:
     """Return a problem with the heap and limit to set, which all problems of a broker share."""
     heap, target = heap_bytes(node).or_else(_PRODUCTION_HEAP), _suitable_heap(node)
     keeps_limit = target != heap and _fits(target + _HEAP_OF_TOOL, memory_limit(node))

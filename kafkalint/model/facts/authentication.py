@@ -9,7 +9,7 @@ a server's JAAS configuration comes from), SaslChannelBuilder.createServerCallba
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
@@ -25,9 +25,9 @@ from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.settings import effective_for
 from kafkalint.syntax.placeholders import placeholder
 
-INTER_BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol"
-CONTROLLER_MECHANISM = "sasl.mechanism.controller.protocol"
-HANDLER = "sasl.server.callback.handler.class"
+INTER_BROKER_MECHANISM: Final = "sasl.mechanism.inter.broker.protocol"
+CONTROLLER_MECHANISM: Final = "sasl.mechanism.controller.protocol"
+HANDLER: Final = "sasl.server.callback.handler.class"
 _OPTION_VALUE = regex(r"""=\s*("[^"]*"|'[^']*'|\$\{[^}]*\}|\{\{.*?\}\})""")
 
 

@@ -8,7 +8,6 @@ differ during a rolling upgrade (versions, protocol versions) are left out.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value
@@ -48,7 +47,9 @@ def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
     if len(members) < 2 or not all(may_run_together(members[0], node) for node in members):
         return
     for key in (*SHARED, INTER_BROKER):
-        values = [inter_broker_listener(node) for node in members] if key == INTER_BROKER else []
+        values: list[Value[object]] = []
+        if key == INTER_BROKER:
+            values = [inter_broker_listener(node) for node in members]
         if any(is_set(node, synonym) for node in members for synonym in alternatives(key)):
             values = values or [_value(node, key) for node in members]
         if key == "zookeeper.connect":
@@ -64,7 +65,7 @@ def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
             yield ConfigMismatch(key, origin_of(key, pairs[0][1][0]), cluster=cluster, sides=pairs)
 
 
-def _value(node: Node, key: str) -> Value[Any]:
+def _value(node: Node, key: str) -> Value[object]:
     """Return the effective value among the synonyms of `key`, in the unit of `key`."""
     for synonym, unit in alternatives(key).items():
         value = effective(node, synonym)
@@ -73,7 +74,7 @@ def _value(node: Node, key: str) -> Value[Any]:
     return value
 
 
-def _ensembles(values: list[Value[Any]]) -> list[Value[Any]]:
+def _ensembles(values: list[Value[object]]) -> list[Value[object]]:
     """Reduce zookeeper.connect values to their chroots if they refer to one ensemble.
 
     Lists of several servers that have none in common are two ensembles.
@@ -82,11 +83,12 @@ def _ensembles(values: list[Value[Any]]) -> list[Value[Any]]:
     several = [hosts for hosts in servers if len(hosts) > 1]
     is_one = all(hosts & other for hosts in several for other in several)
     return [
-        value.map(lambda text: f"/{text.partition('/')[2]}" if is_one else text) for value in values
+        value.map(lambda text: f"/{str(text).partition('/')[2]}" if is_one else text)
+        for value in values
     ]
 
 
-def _canonical_text(key: str, value: Value[Any]) -> str:
+def _canonical_text(key: str, value: Value[object]) -> str:
     """Return the value as text, the same for equivalent values."""
     data = value.data
     if isinstance(data, tuple):

@@ -65,8 +65,8 @@ class Difference(Entity):
     """
 
     how: str = CHANGED
-    written: Value[Any] = absent()
-    running: Value[Any] = absent()
+    written: Value[object] = absent()
+    running: Value[object] = absent()
     kind: DifferenceKind = "broker-setting"
     source: str = ""
     tool: str = ""
@@ -94,8 +94,8 @@ class _Details(TypedDict, total=False):
 def difference(
     name: str,
     how: str,
-    written: Value[Any],
-    running: Value[Any],
+    written: Value[object],
+    running: Value[object],
     **more: Unpack[_Details],
 ) -> Difference:
     """Create a difference, located in the file if possible."""
@@ -130,7 +130,7 @@ def deployment_tool(written: Entity) -> str:
     return "stack" if cluster is not None and cluster.managed is not None else ""
 
 
-def _origins(how: str, written: Value[Any], running: Value[Any]) -> tuple[Origin, ...]:
+def _origins(how: str, written: Value[object], running: Value[object]) -> tuple[Origin, ...]:
     """Return the locations of a difference, the editable one in the file first."""
     return running.origins if how == ONLY_RUNNING else all_origins([written, running])
 

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, overload
 
 from kafkalint.core.missing_inputs import not_set_here
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.knowledge import images
 from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.definitions.typed_keys import BooleanKey, IntegerKey, ListKey, TextKey
 from kafkalint.knowledge.images import naming
 from kafkalint.model import Listener, Node
 from kafkalint.syntax.placeholders import no_value, placeholder
@@ -18,6 +19,16 @@ SYNONYMS = {"node.id": "broker.id", "broker.id": "node.id"}
 _NOT_BY_USERS = (Provenance.IMAGE, Provenance.PLATFORM)
 
 
+@overload
+def effective(node: Node, key: IntegerKey, scope: str = ...) -> Value[int]: ...
+@overload
+def effective(node: Node, key: BooleanKey, scope: str = ...) -> Value[bool]: ...
+@overload
+def effective(node: Node, key: ListKey, scope: str = ...) -> Value[tuple[str, ...]]: ...
+@overload
+def effective(node: Node, key: TextKey, scope: str = ...) -> Value[str]: ...
+@overload
+def effective(node: Node, key: str, scope: str = ...) -> Value[Any]: ...
 def effective(node: Node, key: str, scope: str = "broker") -> Value[Any]:
     """Return the typed value of `key` on `node`: int, float, bool, str or tuple of str.
 
@@ -68,6 +79,18 @@ def text_of(node: Node, key: str) -> Value[str]:
     return value.map(str.strip)
 
 
+@overload
+def effective_for(listener: Listener, key: IntegerKey, mechanism: str = ...) -> Value[int]: ...
+@overload
+def effective_for(listener: Listener, key: BooleanKey, mechanism: str = ...) -> Value[bool]: ...
+@overload
+def effective_for(
+    listener: Listener, key: ListKey, mechanism: str = ...
+) -> Value[tuple[str, ...]]: ...
+@overload
+def effective_for(listener: Listener, key: TextKey, mechanism: str = ...) -> Value[str]: ...
+@overload
+def effective_for(listener: Listener, key: str, mechanism: str = ...) -> Value[Any]: ...
 def effective_for(listener: Listener, key: str, mechanism: str = "") -> Value[Any]:
     """Return the value of `key` for one listener, or for one of its SASL mechanisms.
 

@@ -7,7 +7,7 @@ ShareCoordinatorConfig).
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple, TypeVar, overload
 
 from kafkalint.core.missing_inputs import because
 from kafkalint.core.phrases import phrase
@@ -15,6 +15,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.definitions.typed_keys import BooleanKey, IntegerKey, ListKey, TextKey
 from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts import fact, once, once_per_key, subject
 from kafkalint.model.facts.nodes import (
@@ -53,7 +54,7 @@ _REPLICA_COUNT_SUFFIXES = ("replication.factor", "min.isr", "insync.replicas")
 _MIN_ISR_KEY = "min.insync.replicas"
 _CREATION_KEYS = ("default.replication.factor", "num.partitions")
 _DISKLESS_KEYS = ("diskless.enable", "inkless.enable")  # of Aiven's Kafka, after KIP-1150
-_UNCLEAN_ELECTION_KEY = "unclean.leader.election.enable"
+_UNCLEAN_ELECTION_KEY: Final = "unclean.leader.election.enable"
 _TRANSACTION_KEYS = ("transactional.id", "transaction.timeout.ms", "exactly.once.source.support")
 _SHARE_GROUP_SWITCHES = {
     "group.share.enable": "true",
@@ -282,6 +283,16 @@ def partition_count(topic: Topic) -> Value[int]:
     return _default_number(topic, "num.partitions")
 
 
+@overload
+def topic_setting(topic: Topic, key: IntegerKey) -> Value[int]: ...
+@overload
+def topic_setting(topic: Topic, key: BooleanKey) -> Value[bool]: ...
+@overload
+def topic_setting(topic: Topic, key: ListKey) -> Value[tuple[str, ...]]: ...
+@overload
+def topic_setting(topic: Topic, key: TextKey) -> Value[str]: ...
+@overload
+def topic_setting(topic: Topic, key: str) -> Value[Any]: ...
 def topic_setting(topic: Topic, key: str) -> Value[Any]:
     """Return a topic setting's value, from the topic, the brokers' synonyms or the default."""
     written = topic.settings.get(key)
@@ -362,12 +373,22 @@ def controller_value(cluster: Cluster, key: str, on_brokers: Value[T], since: st
     return unknown(f"{reason} with Kafka {since} or later", *origins)
 
 
-def is_set_for_all_brokers(value: Value[Any]) -> bool:
+def is_set_for_all_brokers(value: Value[object]) -> bool:
     """Return whether it is a dynamic default of all brokers, which controllers know as well."""
     return bool(value.origins) and value.origins[0].logical.startswith("all brokers · ")
 
 
 @once_per_key
+@overload
+def common_broker_value(cluster: Cluster, key: IntegerKey) -> Value[int]: ...
+@overload
+def common_broker_value(cluster: Cluster, key: BooleanKey) -> Value[bool]: ...
+@overload
+def common_broker_value(cluster: Cluster, key: ListKey) -> Value[tuple[str, ...]]: ...
+@overload
+def common_broker_value(cluster: Cluster, key: TextKey) -> Value[str]: ...
+@overload
+def common_broker_value(cluster: Cluster, key: str) -> Value[Any]: ...
 def common_broker_value(cluster: Cluster, key: str) -> Value[Any]:
     """Return the brokers' value of `key`: the lowest if they differ, unknown if one is unknown.
 

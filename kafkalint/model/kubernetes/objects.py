@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import Any, NamedTuple
+from collections.abc import Callable, Iterator
+from typing import NamedTuple, TypeVar
 
 from kafkalint.core.missing_inputs import unrendered
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
@@ -14,6 +14,8 @@ from kafkalint.syntax.placeholders import MORE_ENTRIES, placeholder
 from kafkalint.syntax.scalar import boolean, integer
 from kafkalint.syntax.scalar import text as scalar_text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+
+T = TypeVar("T")
 
 _CONDITION = unrendered("the value depends on a condition in the template")
 _QUANTITY = regex(r"([0-9]{1,18}(?:\.[0-9]{1,9})?)([kMGTP]|[KMGTP]i|)\Z")
@@ -188,7 +190,7 @@ class Field(NamedTuple):
         """Return a quantity of Kubernetes ("1400Mi", "2G") in bytes."""
         return self._value(_bytes, "a quantity of memory")
 
-    def _value(self, convert: Any, kind: str) -> Value[Any]:
+    def _value(self, convert: Callable[[Scalar], T | None], kind: str) -> Value[T]:
         if self.reason:
             return unknown(self.reason, self.place)
         if self.is_absent:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, TypeVar
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
@@ -32,6 +32,9 @@ from kafkalint.model.kubernetes.objects import Field, KubernetesObject
 from kafkalint.syntax import properties
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.tree_node import Scalar
+
+T = TypeVar("T")
+
 
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 ZONE_LABEL = "topology.kubernetes.io/zone"
@@ -142,7 +145,7 @@ def comma_separated(texts: Iterable[Value[str]]) -> Value[str]:
     return collect(texts).map(",".join)
 
 
-def join_pairs(colon: str, values: Iterable[tuple[str, Value[Any]]]) -> Value[str]:
+def join_pairs(colon: str, values: Iterable[tuple[str, Value[object]]]) -> Value[str]:
     """Join name-value pairs into a Kafka list such as "CLIENT:SSL,EXTERNAL:SSL"."""
     return comma_separated(value.map(str).map(f"{name}{colon}".__add__) for name, value in values)
 
@@ -185,7 +188,7 @@ def authorization(field: Field, classes: Callable[[str], str], user: str) -> dic
     return settings
 
 
-def supplied(data: Any, place: Origin, reason: Reason | str) -> Value[Any]:
+def supplied(data: T, place: Origin, reason: Reason | str) -> Value[T]:
     """Return a value marked as set by an operator or chart."""
     return Value(data, (place,), Provenance.PLATFORM, as_reason(reason))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import TypeVar
 
 from kafkalint.core import record
 from kafkalint.core.errors import InputError, SyntaxProblem
@@ -20,6 +20,9 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import placeholders, tree_node, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import environment_of, environment_word
+
+T = TypeVar("T")
+
 
 _EXPONENTIAL = regex(r"\d+(?:\.\d+)?[eE]\+?\d{1,2}")
 _MINUTE_MS = 60_000
@@ -227,5 +230,5 @@ def _milliseconds(field: Field, unit_ms: int) -> Value[str]:
     return field.integer().map(lambda count: str(max(count * unit_ms, -1)))
 
 
-def _or_default(value: Value[Any], data: object) -> Value[Any]:
+def _or_default(value: Value[T], data: T) -> Value[T]:
     return known(data, *value.origins, provenance=Provenance.PLATFORM) if value.is_absent else value

@@ -5,7 +5,6 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
-from typing import Any
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.package_data import json_table
@@ -327,10 +326,10 @@ def _texts(node: Node) -> Iterator[Value[str]]:
     yield from node.jvm_options
 
 
-def _unresolved_port(node: Node) -> Value[Any] | None:
+def _unresolved_port(node: Node) -> Value[object] | None:
     """Return a value that may name a port and is not known."""
     keys = ("port", "clientPort")
-    values: list[Value[Any]] = [node.settings[key] for key in keys if key in node.settings]
+    values: list[Value[object]] = [node.settings[key] for key in keys if key in node.settings]
     values += [bound.port for bound in listeners(node)]  # a host may be open
     for variable in node.container.variables if node.container else ():
         if may_name_port(variable.name):

@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.missing_inputs import invalid_value, not_set_here
@@ -92,7 +92,7 @@ def listeners(node: Node) -> tuple[Listener, ...]:
 
 
 def _unknown_listener(node: Node, bound: Value[str]) -> Listener:
-    not_known: Value[Any] = unknown(bound.reason, *bound.origins)
+    not_known = unknown(bound.reason, *bound.origins)
     return Listener(
         "?",
         node.anchor,
@@ -267,7 +267,7 @@ def voter_ports(node: Node) -> Value[set[str]]:
     if voters is None or not voters.is_known:
         return absent(node.anchor)
     entries = [entry.strip().partition("@") for entry in split_list(voters.data)]
-    ports = {rest.rpartition(":")[2] for id, _, rest in entries if id == str(own.or_else(""))}
+    ports = {rest.rpartition(":")[2] for id, _, rest in entries if id == own.map(str).or_else("")}
     return known(ports, *voters.origins)
 
 
@@ -425,7 +425,7 @@ def _parse_protocol_map(text: str) -> dict[str, str]:
     return pairs
 
 
-def protocol_of(node: Node, name: str, bound: Value[str], names: Sequence[str]) -> Value[str]:
+def protocol_of(node: Node, name: str, bound: Value[object], names: Sequence[str]) -> Value[str]:
     """Return the protocol of the listener `name`, one of the `names` in the text `bound`.
 
     Its origin is the map if that decides the protocol, else `bound`.
@@ -453,7 +453,9 @@ def _unmapped_reason(name: str) -> Reason:
     return invalid_value(f"listener {name} has no entry in {PROTOCOL_MAP}", PROTOCOL_MAP)
 
 
-def _mapped(node: Node, name: str, bound: Value[str], mapping: Value[dict[str, str]]) -> Value[str]:
+def _mapped(
+    node: Node, name: str, bound: Value[object], mapping: Value[dict[str, str]]
+) -> Value[str]:
     first, second = (bound, mapping) if mapping.is_default else (mapping, bound)
     origins = tuple(dict.fromkeys((*first.origins, *second.origins)))
     text = mapping.data.get(name)
@@ -470,7 +472,7 @@ def _mapped(node: Node, name: str, bound: Value[str], mapping: Value[dict[str, s
     return Value(text, origins, mapping.provenance, mapping.reason)
 
 
-def _named_after_protocol(node: Node, name: str, bound: Value[str]) -> Value[str]:
+def _named_after_protocol(node: Node, name: str, bound: Value[object]) -> Value[str]:
     """Return the listener's name as its protocol.
 
     Explicit unless `bound` is Kafka's own default.
@@ -529,7 +531,7 @@ def mapped_names(node: Node) -> Iterator[tuple[str, Value[bool]]]:
     """Yield each listener name that needs a security protocol, and whether it has one."""
     bound = listeners_setting(node)
     names = [point.name for point in endpoints(bound.data)] if bound.is_known else []
-    required: dict[str, Value[Any]] = {}
+    required: dict[str, Value[object]] = {}
     for _, value in listener_lists(node):
         for point in endpoints(value.data):
             required.setdefault(point.name, value)
@@ -542,12 +544,12 @@ def mapped_names(node: Node) -> Iterator[tuple[str, Value[bool]]]:
         for name in controllers.data:
             if is_strict or name not in PROTOCOLS:
                 required.setdefault(name, controllers)
-    for name, value in required.items():
-        mapped = has_protocol(node, name, value, names)
-        yield name, mapped if mapped.is_unknown else mapped.at(value.origins)
+    for name, setting in required.items():
+        mapped = has_protocol(node, name, setting, names)
+        yield name, mapped if mapped.is_unknown else mapped.at(setting.origins)
 
 
-def has_protocol(node: Node, name: str, bound: Value[Any], names: list[str]) -> Value[bool]:
+def has_protocol(node: Node, name: str, bound: Value[object], names: list[str]) -> Value[bool]:
     """Return whether listener.security.protocol.map or Kafka's default has an entry for `name`."""
     protocol = protocol_of(node, name, bound, names)
     if protocol.is_known:

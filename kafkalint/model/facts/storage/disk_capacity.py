@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from operator import mul
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, absent, collect, derive, known, unknown
@@ -153,7 +153,7 @@ def _equal_share(topic: Topic) -> Value[int]:
     )
 
 
-def _bytes_of_a_replica(topic: Topic) -> Value[Any]:
+def _bytes_of_a_replica(topic: Topic) -> Value[int]:
     """Return retention.bytes plus one segment, only the segment if compacted, or absent.
 
     Compaction leaves the open segment alone, and one group that commits often fills it.

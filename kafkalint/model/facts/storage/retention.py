@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Final
 
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
@@ -25,7 +25,7 @@ from kafkalint.model.facts.topics import common_broker_value, is_set_on_any_brok
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")
 _DAY = 86_400_000
 _CENTURY = 100 * 365 * _DAY
-_POLICY = "cleanup.policy"
+_POLICY: Final = "cleanup.policy"
 _LIMITS = ("retention.ms", "retention.bytes")
 _UNLIMITED: Value[str] = absent()
 _UNITS = {"ms": 1, "minutes": 60_000, "hours": 3_600_000}
@@ -102,7 +102,7 @@ def deletes_in_time(topic: Topic) -> Value[bool]:
 
 
 @once_per_key
-def duration(cluster: Cluster, stem: str) -> Value[Any]:
+def duration(cluster: Cluster, stem: str) -> Value[int]:
     """Return the first set of `stem`.ms, .minutes and .hours, or the default, in milliseconds.
 
     The order is Kafka's own (ServerTopicConfigSynonyms): a finer unit wins.
@@ -118,7 +118,7 @@ def duration(cluster: Cluster, stem: str) -> Value[Any]:
     return common_broker_value(cluster, f"{stem}.hours")
 
 
-def _scaled(value: Value[Any], unit: str) -> Value[Any]:
+def _scaled(value: Value[int], unit: str) -> Value[int]:
     return value.map(lambda number: number * _UNITS[unit] if number >= 0 else number)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from kafkalint.core.hosts import is_address
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
@@ -29,6 +29,9 @@ from kafkalint.syntax import tree_node
 from kafkalint.syntax.placeholders import literal, placeholder, typed
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+
+T = TypeVar("T")
+
 
 _SCALAR_FIELDS = (
     "hostname command entrypoint restart restart_policy stop_grace memory_limit open_files "
@@ -101,7 +104,7 @@ class Reader:
         """Return the text at a key path; unknown if it has an unresolved variable."""
         return literal(self.raw(*keys))
 
-    def typed(self, parse: Callable[[str], Any | None], what: str, *keys: str) -> Value[Any]:
+    def typed(self, parse: Callable[[str], T | None], what: str, *keys: str) -> Value[T]:
         """Parse the text at a key path; unknown if it is invalid. `what` names the type."""
         return typed(self.raw(*keys), parse, what)
 

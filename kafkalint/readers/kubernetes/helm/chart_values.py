@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason
@@ -31,6 +31,9 @@ from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, nested
+
+T = TypeVar("T")
+
 
 _KNOWN = {
     charts.BITNAMI: regex(r"(?is)\A(?>.*?bitnami)\S*/kafka/?\Z|soldevelo/kafka-chart\Z"),
@@ -118,7 +121,7 @@ class ChartValues(NamedTuple):
         value = self._or_default(path, self.field(path).boolean())
         return value.map(bool) if not value.is_absent else Value(False, value.origins)
 
-    def _or_default(self, path: str, written: Value[Any]) -> Value[Any]:
+    def _or_default(self, path: str, written: Value[T]) -> Value[T]:
         if not written.is_absent:
             return written
         if self.unseen:

@@ -15,7 +15,7 @@ from kafkalint.core.crashes import notice, skip_crash
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.record import replace
-from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.core.values import Origin, absent, known, unknown
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps, Managed, Monitoring, Node
@@ -119,7 +119,7 @@ def _managed(name: PlatformName | None, nodes: Iterable[Node], here: Origin) -> 
         return None
     platform = platforms.platform(name)
     hint = as_reason(platform.hidden_provisioning_reason)
-    open_: Value[Any] = unknown(hint, here)
+    open_ = unknown(hint, here)
     decides = bool(platform.hidden_settings_reason)  # how many brokers there are, and where
     ordered: dict[str, Any] = dict.fromkeys(_PROVISIONING_FIELDS, open_)
     return Managed(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from functools import partial
-from typing import Any
+from typing import Never, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
@@ -19,6 +19,9 @@ from kafkalint.readers.live.snapshot import Acl as SeenAcl
 from kafkalint.readers.live.snapshot import Group, Offset, PartitionHealth, Reassignment, Snapshot
 from kafkalint.readers.live.snapshot import Partition as SeenPartition
 from kafkalint.readers.live.snapshot import Topic as SeenTopic
+
+T = TypeVar("T")
+
 
 INTERNAL = frozenset({"__consumer_offsets", "__transaction_state", "__share_group_state"})
 TOPIC_CALLS = ("DescribeTopicPartitions", "Metadata")
@@ -104,7 +107,7 @@ def _unread_settings_reason(snapshot: Snapshot, owner: str) -> Reason:
     )
 
 
-def _unseen(snapshot: Snapshot, owner: str) -> Value[Any]:
+def _unseen(snapshot: Snapshot, owner: str) -> Value[Never]:
     refusals = (running_state.refusal(snapshot, call, owner) for call in TOPIC_CALLS)
     reason = next(filter(None, refusals), "its partitions were not read")
     return unknown(reason, logical_origin(owner))
@@ -152,7 +155,7 @@ def _reads(group: Group) -> bool:
 def _group(group: Group) -> ConsumerGroup:
     anchor = logical_origin(f"group {group.id}")
 
-    def or_unknown(data: Any, what: str) -> Value[Any]:
+    def or_unknown(data: T | None, what: str) -> Value[T]:
         return unknown(f"{what} not read", anchor) if data is None else known(data, anchor)
 
     offsets = group.offsets or ()
