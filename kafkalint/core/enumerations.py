@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
+from kafkalint.core.generated_names import GeneratedName, korean_name, parse_name
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
@@ -20,31 +21,62 @@ _OWNER_SEPARATOR = " of "
 _BROKERS_IN_ZONE = f"{ALL_BROKERS} in "
 
 
-def enumeration(names: Sequence[str], language: str = "en", *, shorten: bool = False) -> str:
-    """Join distinct names, stating once what they have in common.
+def enumeration(names: Sequence[str], *, shorten: bool = False) -> str:
+    """Join distinct names in English, stating once what they have in common.
 
     Args:
         names: Texts such as "kafka-1", "broker 1" or "log.dirs of broker 1".
-        language: The language of the conjunction.
         shorten: Whether a range or a count may replace some of the names.
     """
     if len(names) < 2:
         return "".join(names)
     if split := _split_owners(names):
-        parts, owners = (enumeration(texts, language, shorten=shorten) for texts in split)
+        parts, owners = (enumeration(texts, shorten=shorten) for texts in split)
         return f"{parts}{_OWNER_SEPARATOR}{owners}"
 
     if all(name.startswith(_BROKERS_IN_ZONE) for name in names):
         zones = [name.removeprefix(_BROKERS_IN_ZONE) for name in names]
-        return _BROKERS_IN_ZONE + enumeration(zones, language, shorten=shorten)
+        return _BROKERS_IN_ZONE + enumeration(zones, shorten=shorten)
 
     kind = names[0].partition(" ")[0]
     if kind not in _KINDS or not all(name.startswith(f"{kind} ") for name in names):
-        return _joined(names, shorten, has_kind=False).render(language)
+        return _joined(names, shorten, has_kind=False).render()
     bare_names = [name.removeprefix(f"{kind} ") for name in names]
-    noun = plural_of(kind) if language == "en" else kind
-    listed = _joined(bare_names, shorten, has_kind=True).render(language)
-    return f"{noun} {listed}"
+    listed = _joined(bare_names, shorten, has_kind=True).render()
+    return f"{plural_of(kind)} {listed}"
+
+
+def korean_enumeration(names: Sequence[str], verbatim: Container[str], *, shorten: bool) -> str:
+    """Join distinct names in Korean, translating those that kafkalint generated: "브로커 1~3".
+
+    Args:
+        names: Texts such as "kafka-1", "broker 1" or "log.dirs of broker 1".
+        verbatim: The texts that are kept even if they look like a generated name.
+        shorten: Whether a range or a count may replace some of the names.
+    """
+    parsed = [parse_name(name) for name in names if name not in verbatim]
+    generated = [name for name in parsed if name is not None]
+    if len(generated) == len(names) and (field := _only_difference(generated)):
+        first = generated[0]
+        values = [name.fields[field] for name in generated]
+        listed = _joined(values, shorten, has_kind=True).render("ko")
+        return first.form.format_map({**first.fields, field: listed})
+
+    texts = [name if name in verbatim else korean_name(name) for name in names]
+    if len(texts) < 2:
+        return "".join(texts)
+    return _joined(texts, shorten, has_kind=False).render("ko")
+
+
+def _only_difference(names: Sequence[GeneratedName]) -> str:
+    """Return the one field in which names of the same form differ, or "" if there is none."""
+    if len({name.form for name in names}) != 1:
+        return ""
+    differing = []
+    for field, value in names[0].fields.items():
+        if any(name.fields[field] != value for name in names):
+            differing.append(field)
+    return differing[0] if len(differing) == 1 else ""
 
 
 def _split_owners(names: Sequence[str]) -> tuple[list[str], list[str]] | None:

@@ -37,7 +37,7 @@ ko:
   problems:
     interrupts-recovery:
       title: 활성 프로브가 로그 복구를 중단시킵니다
-      message: 장애 후 로그 복구가 {seconds}초를 넘으면 활성 프로브가 {broker.name} 브로커를 종료합니다.
+      message: 장애 후 로그 복구가 {seconds}초를 넘으면 활성 프로브가 {broker.name}의 브로커 프로세스를 종료합니다.
       fix:
         summary: >-
           브로커 포트에 대한 startupProbe(periodSeconds: 10, failureThreshold: 120)로 복구 시간을 20분 허용합니다

@@ -282,7 +282,7 @@ ko:
     address-shared:
       title: 여러 브로커가 같은 주소를 광고합니다
       message: >-
-        {broker.name}의 {item} 리스너가 {other.name} 브로커와 같은
+        {broker.name}의 {item} 리스너가 {other.name} 노드와 같은
         주소({listener.advertised_host}:{listener.advertised_port})를 광고합니다.
       why: &ko-address-shared-why 클라이언트는 각 파티션의 리더에 연결해야 합니다. 다른 브로커에 도착한 요청은 실패합니다.
       fix: 브로커마다 다른 호스트나 포트를 광고합니다

@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 
-from kafkalint.core.enumerations import MOST_SHOWN, SHOWN_OF_MANY, enumeration, is_plural
+from kafkalint.core.enumerations import (
+    MOST_SHOWN,
+    SHOWN_OF_MANY,
+    enumeration,
+    is_plural,
+    korean_enumeration,
+)
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS, quoted_name
@@ -22,12 +28,15 @@ from kafkalint.engine.expression.tree import (
     Select,
     Tree,
 )
+from kafkalint.model import Cluster
+from kafkalint.model.user_texts import user_texts
 
 _PLACEHOLDER = regex(
     r"\$\{[^}]{0,200}+\}|\{\{.{0,99}?\}\}"
     r"|\{(?=[A-Za-z_!(\"'])"
     r"((?:[^{}\n\"']|\"[^\"\n]*\"|'[^'\n]*')*|[^{}\n]*)\}"  # braces in quotes
 )
+_HANGUL = regex("[가-힣]")
 _NAMES = ("name", "owner", "service")
 """Fields with the name of something that a user has named."""
 
@@ -41,7 +50,8 @@ class Template:
     """A text whose `{expression}` parts are filled in; `${x}` and `{{ x }}` stay as they are.
 
     In a `message`, names that read as ordinary words are in quotes, and lists are joined with
-    "and". Raises ExpressionError, whose offsets count from the start of the text.
+    "and". In Korean prose, the names that kafkalint generates are translated.
+    Raises ExpressionError, whose offsets count from the start of the text.
     """
 
     __slots__ = (
@@ -98,7 +108,7 @@ class Template:
         """
         if not self._placeholders:
             return self.text
-        return self._filled(self._rows(environments))
+        return self._filled(self._rows(environments), environments)
 
     def sentence(self, environments: Sequence[Environment]) -> str:
         """Render a message, without attributing the values of one subject to another.
@@ -109,19 +119,20 @@ class Template:
         rows = self._rows(environments)
         varying = [index for index, column in enumerate(_columns(rows)) if len(column) > 1]
         if len(varying) < 2:
-            return self._filled(rows)
+            return self._filled(rows, environments)
 
         key = next((index for index in varying if self._placeholders[index].is_name), varying[0])
         values_by_name: dict[_Items, set[_Row]] = {}
         for row in rows:
             values_by_name.setdefault(row[key], set()).add(row[:key] + row[key + 1 :])
         first_values = values_by_name[rows[0][key]]
-        text = self._filled([row for row in rows if values_by_name[row[key]] == first_values])
+        alike = [row for row in rows if values_by_name[row[key]] == first_values]
+        text = self._filled(alike, environments)
         others = [name for name, values in values_by_name.items() if values != first_values]
         if not others:
             return text
         other_names = self._texts(self._placeholders[key], others)
-        names = enumeration(other_names, self._language, shorten=True)
+        names = self._listed(other_names, environments, shorten=True)
         whole = phrase("list.likewise", sentence=text.removesuffix("."), names=names)
         return whole.render(self._language)
 
@@ -133,7 +144,7 @@ class Template:
         columns = [placeholder.column(environments) for placeholder in self._placeholders]
         return list(dict.fromkeys(zip(*columns, strict=True)))
 
-    def _filled(self, rows: Sequence[_Row]) -> str:
+    def _filled(self, rows: Sequence[_Row], environments: Sequence[Environment]) -> str:
         texts = [piece if isinstance(piece, str) else "" for piece in self.pieces]
         for number, column in enumerate(_columns(rows)):
             placeholder = self._placeholders[number]
@@ -143,12 +154,27 @@ class Template:
                 texts[index] = _one_per_line(items, self._margins[placeholder])
                 continue
             # The list of a single subject is complete: the user has to correct each element.
-            texts[index] = enumeration(items, self._language, shorten=len(column) > 1)
+            texts[index] = self._listed(items, environments, shorten=len(column) > 1)
+            if self._language == "ko" and texts[index] not in items:
+                _drop_repeated_noun(texts, index)
             if items == ["1"]:
                 agreement.agree_with_one(texts, index)
             elif items == [ALL_BROKERS] or is_plural(items):
                 agreement.agree_with_list(texts, index)
         return "".join(texts)
+
+    def _listed(
+        self, names: Sequence[str], environments: Sequence[Environment], shorten: bool
+    ) -> str:
+        if self._language == "en":
+            return enumeration(names, shorten=shorten)
+        verbatim: Container[str] = ()
+        cluster = environments[0].get("cluster")
+        if not _HANGUL.search(self.text):  # a command, a setting or a rule without Korean
+            verbatim = frozenset(names)
+        elif isinstance(cluster, Cluster):
+            verbatim = user_texts(cluster)
+        return korean_enumeration(names, verbatim, shorten=shorten)
 
     def _texts(self, placeholder: _Placeholder, column: Sequence[_Items]) -> list[str]:
         texts = dict.fromkeys(text for items in column for text in items if text)
@@ -160,6 +186,14 @@ class Template:
 def _columns(rows: Sequence[_Row]) -> list[list[_Items]]:
     """Return the distinct values of each placeholder."""
     return [list(dict.fromkeys(column)) for column in zip(*rows, strict=True)]
+
+
+def _drop_repeated_noun(texts: list[str], index: int) -> None:
+    """Remove the noun beside a translated name that ends with it: "미러링되는 토픽 토픽"."""
+    noun = texts[index].rpartition(" ")[2]
+    if _HANGUL.match(noun):
+        texts[index - 1] = texts[index - 1].removesuffix(f"{noun} ")
+        texts[index + 1] = texts[index + 1].removeprefix(f" {noun}")
 
 
 def _one_per_line(texts: list[str], margin: str) -> str:

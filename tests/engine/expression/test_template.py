@@ -187,7 +187,7 @@ def test_message_states_a_value_only_for_the_subjects_that_have_it(
 def test_korean_message_has_no_english_conjunctions() -> None:
     subjects = directories((1, "/a"), (2, "/a"), (3, "/a"), (4, "/b"), (5, "/c"))
     message = sentence("{node.name}의 {path} 경로입니다.", *subjects, language="ko")
-    assert message == "broker 1~3의 /a 경로입니다. broker 4, 5도 마찬가지입니다."
+    assert message == "브로커 1~3의 /a 경로입니다. 브로커 4, 5도 마찬가지입니다."
 
 
 @pytest.mark.parametrize(
