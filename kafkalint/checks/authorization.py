@@ -457,7 +457,7 @@ def is_named_by_acl(topic: Topic) -> Value[bool]:
     cluster = topic.cluster
     acls = _topic_acls(cluster)
     if topic.unnamed and acls.by_pattern and _ALL_TOPICS not in acls.by_pattern:
-        return unknown(f"the topic name is not known: {topic.unnamed}", topic.anchor)
+        return unknown(phrase("topic.unnamed", reason=topic.unnamed), topic.anchor)
     for pattern in _matching_patterns(topic):
         if pattern in acls.by_pattern:
             return known(True, acls.by_pattern[pattern].anchor)

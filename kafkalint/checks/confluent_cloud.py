@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.comparison import differs
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import all_origins, unknown
 from kafkalint.model import Cluster
 from kafkalint.model.facts.managed import managed_settings
@@ -19,7 +20,7 @@ def cluster_type(cluster: Cluster) -> Problems:
         managed_settings(cluster).zones,
     )
     if not tier.is_known:
-        yield unknown(tier.reason or "its type is not known", *tier.origins)
+        yield unknown(tier.reason or phrase("unknown.type"), *tier.origins)
     elif tier.data == "basic":
         yield Problem("basic", tier.origins)
     elif tier.data == "dedicated" and not units.is_absent and units.need() < 2 <= zones.need():

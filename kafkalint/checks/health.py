@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core import shell_words
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value, absent, all_origins, any_of, derive, known, unknown
 from kafkalint.core.visible import visible
@@ -83,7 +84,7 @@ def broker_state(node: Node) -> Problems:
     if status == "hung":
         yield Problem("hung", node.is_up.origins)
     elif status == "unreachable":
-        yield unknown("the broker is registered, but unreachable from here", node.anchor)
+        yield unknown(phrase("live.unreachable"), node.anchor)
     if node.is_up.need():
         return
     down = _down_together(node)

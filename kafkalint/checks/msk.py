@@ -374,7 +374,7 @@ def scram_secret(credential: Credential) -> Problems:
     if association.is_known:
         yield Problem("association-overwritten", association.origins, association=association)
     if not label.is_known:
-        yield unknown(label.reason or "the name is not known", *label.origins)
+        yield unknown(label.reason or phrase("unknown.name"), *label.origins)
     elif not label.data.startswith(_SECRET_PREFIX):
         yield Problem("name-prefix-missing", label.origins)
     required = ("username", "password")

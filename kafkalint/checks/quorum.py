@@ -107,7 +107,7 @@ def quorum_config(node: Node) -> Problems:
             yield from _missing_voters(node)
 
     if any(placeholder(entry) for entry in entries):
-        raise Undecided("the voters have no value in these files", *voters.origins)
+        raise Undecided(phrase("quorum.voters-unresolved"), *voters.origins)
     yield from _malformed_voters(voters)  # Kafka parses the voters even in ZooKeeper mode.
     if may_be_kraft and entries:
         yield from _static_quorum_problems(node, voters)

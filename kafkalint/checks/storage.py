@@ -12,7 +12,7 @@ import posixpath
 from collections import Counter, defaultdict
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.phrases import Reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, any_of, collect, known, unknown
 from kafkalint.knowledge import versions
@@ -357,7 +357,7 @@ def uncompacted_replicas(node: Node) -> Value[tuple[str, ...]]:
 
     unread = _unread_settings_reason(node.cluster)
     if not sizes and (unread or node.explicit_directories is None):
-        return unknown(unread or "the log directories were not read", node.anchor)
+        return unknown(unread or phrase("live.log-dirs"), node.anchor)
     return known(_format_sizes(sizes.most_common()), node.anchor)
 
 

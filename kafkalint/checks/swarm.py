@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Undecided, Value
 from kafkalint.model import Mount, Node
@@ -48,9 +49,9 @@ def unpinned_volume(node: Node) -> Problems:
     ]
     for mount in local:
         if mount.external or (mount.kind == "bind" and not mount.source.is_known):
-            raise Undecided("the location of the volume is not known", mount.origin)
+            raise Undecided(phrase("volume.location"), mount.origin)
         if mount.kind == "bind" and _ON_THE_NETWORK.search(mount.source.data):
-            raise Undecided(f"{mount.source.data} may be network storage", mount.origin)
+            raise Undecided(phrase("volume.maybe-network", source=mount.source.data), mount.origin)
     if local:
         pinned.need()
         volumes = tuple(

@@ -85,7 +85,7 @@ _TOPIC_HAZARDS = (
 def invalid_definition(topic: Topic) -> Problems:
     """Yield every reason for which Kafka rejects a declared topic."""
     if topic.unnamed:
-        yield unknown(f"the topic name is not known: {topic.unnamed}", topic.anchor)
+        yield unknown(phrase("topic.unnamed", reason=topic.unnamed), topic.anchor)
     elif topic.name in (".", "..") or not LEGAL_NAME.fullmatch(topic.name):
         yield Problem("name-invalid")
     if partition_count(topic).or_else(1) < 1:
@@ -115,7 +115,7 @@ def _setting(key: str, value: Value[str], possible: tuple[str, ...]) -> Problems
         value = unknown(phrase("unknown.no-value", name=key), *value.origins)
     problems = [_in_version(key, value, version) for version in possible]
     if any(problems) and not all(problems):
-        yield unknown("the result depends on the Kafka version, which is not known", *value.origins)
+        yield unknown(phrase("version.decides"), *value.origins)
     elif problems[-1]:
         yield problems[-1]
     elif not value.is_known and validation.is_restricted(key, possible[-1], "topic"):

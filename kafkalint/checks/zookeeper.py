@@ -314,7 +314,7 @@ def connects_with_tls(node: Node) -> Value[bool]:
     """Return whether the broker connects to ZooKeeper with TLS."""
     value = effective(node, "zookeeper.ssl.client.enable")
     if value.is_absent:
-        return known(False, *value.origins, reason="Kafka supports TLS to ZooKeeper since 2.5")
+        return known(False, *value.origins, reason=phrase("security.zookeeper-tls"))
     return value.map(bool)
 
 

@@ -43,7 +43,7 @@ def lacking(text: Reason | str, kind: InputKind, name: str) -> Reason:
 
 def missing_file(name: str) -> Reason:
     """Return the reason that a file or a resource is not among the checked files."""
-    return lacking(f"{name} is not in these files", InputKind.FILE, name)
+    return lacking(phrase("unknown.file-missing", subject=name), InputKind.FILE, name)
 
 
 def invalid_value(text: Reason | str, key: str) -> Reason:

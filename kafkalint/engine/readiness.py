@@ -432,7 +432,7 @@ def _prove_storage(cluster: Cluster) -> Assessment:
         return _prove_from_files("storage", cluster, without_files="storage-hidden")
 
     if not directories:
-        raise Undecided("the log directories are not in these files")
+        raise Undecided(phrase("unknown.log-dirs-missing"))
     conditions = [data_directories.is_persistent(directory) for directory in directories]
     _assert_none_false(conditions)
     _need_all(conditions)

@@ -129,7 +129,7 @@ def jaas_text(read: Callable[[str], Text | None], path: str, named: Value[str]) 
         return unknown(phrase("unknown.no-value", name=unresolved), *named.origins)
     text = read(path)
     if text is None:
-        return unknown(f"the JAAS file {path} is not in these files", *named.origins)
+        return unknown(phrase("security.jaas-file-missing", path=path), *named.origins)
     login = _FIRST_SECRET.search(text.content)
     inside = Lines(text).origin(*login.span(1)) if login else text.origin(1, 1, 1, 1)
     return Value(text.content, (*named.origins, inside), sensitive=True)

@@ -13,7 +13,7 @@ from typing import Any, Literal, NamedTuple
 
 from kafkalint.core import package_data
 from kafkalint.core.missing_inputs import because
-from kafkalint.core.phrases import Reason, as_reason, phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.knowledge import versions
@@ -206,7 +206,7 @@ def fixed_settings(known: Platform, *origins: Origin) -> dict[str, Value[str]]:
             text,
             origins,
             Provenance.PLATFORM,
-            as_reason(f"{known.title} does not allow changing it"),
+            phrase("platform.fixed", platform=known.title),
         )
         for key, text in known.fixed.items()
     }

@@ -98,7 +98,7 @@ def at_least(version: Value[str], lowest: str) -> Value[bool]:
         return unknown(version.reason or phrase("unknown.version"), *version.origins)
     numbers = parts(version.data)
     if numbers is None:
-        return unknown(f"{version.data} is not a version of Kafka", *version.origins)
+        return unknown(phrase("version.unparsed", text=version.data), *version.origins)
     return version.map(lambda _: numbers >= (parts(lowest) or FIRST))
 
 

@@ -10,7 +10,7 @@ from collections.abc import Container as Keys
 from copy import copy
 from typing import NamedTuple, Self
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
@@ -51,7 +51,7 @@ _INSTANCE_KEY = regex(r'\[(?:"[^"]*"|[^\[\]]*)\]')
 _FLOW = regex(r"(?P<source>.+)->(?P<target>.+)\.enabled")
 
 TOPIC_ATTRIBUTES = ("partitions", "replicas", "settings")
-HOST_BROKER_REASON = as_reason("Kafka runs on the machine itself, beside these containers")
+HOST_BROKER_REASON = phrase("unknown.host-broker")
 
 
 class Part(Entity):
@@ -685,7 +685,7 @@ class Gaps(FieldGroup):
     unknown_nodes_reason: Reason = NO_REASON
     has_all_brokers: bool = False  # the nodes that may be missing are known not to be brokers
     unknown_topics_reason: Reason = NO_REASON  # of a running cluster; files never list all topics
-    unknown_acls_reason: Reason = as_reason("these files show no ACLs")
+    unknown_acls_reason: Reason = phrase("unknown.acls-missing")
     unread: tuple[UnreadInput, ...] = ()  # what can override any of its values
 
 
@@ -693,7 +693,7 @@ class Monitoring(FieldGroup):
     """The alerts and Prometheus targets that watch a cluster."""
 
     alerts: tuple[Alert, ...] = ()
-    unknown_alerts_reason: Reason = as_reason("these files define no alerts")  # "" if these are all
+    unknown_alerts_reason: Reason = phrase("unknown.alerts-missing")  # "" if these are all
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     prometheus_servers: tuple[MonitoringResource, ...] = ()
 

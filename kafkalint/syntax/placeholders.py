@@ -132,7 +132,7 @@ def variables_in(text: str) -> list[MissingInput]:
     ]
 
 
-def no_value(text: str, subject: str = "") -> Reason:
+def no_value(text: str, subject: Reason | str = "") -> Reason:
     """Return the reason why a text with placeholders is unknown; `subject` replaces the text."""
     return unrendered(phrase("unknown.no-value", name=subject or text), variables_in(text))
 

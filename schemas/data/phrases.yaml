@@ -684,6 +684,81 @@ unknown.end-offset:
 unknown.spare-replicas:
   en: some partitions may have no in-sync replica to spare now
   ko: 현재 일부 파티션에 여분의 동기화 복제본이 없을 수 있음
+unknown.because-unknown:
+  en: "{name} is unknown"
+  ko: "{name} 값을 알 수 없음"
+unknown.file-missing:
+  en: "{subject} is not in these files"
+  ko: 이 파일들에 {subject} 없음
+unknown.acls-missing:
+  en: these files show no ACLs
+  ko: 이 파일들에 ACL이 없음
+unknown.alerts-missing:
+  en: these files define no alerts
+  ko: 이 파일들에 알림이 없음
+unknown.alarms-missing:
+  en: these files define no alarms
+  ko: 이 파일들에 경보가 없음
+unknown.log-dirs-missing:
+  en: the log directories are not in these files
+  ko: 이 파일들에 로그 디렉터리가 없음
+unknown.some-defaults:
+  en: it fails only with the defaults of some brokers
+  ko: 일부 브로커의 기본값에서만 실패함
+unknown.host-broker:
+  en: Kafka runs on the machine itself, beside these containers
+  ko: Kafka가 컨테이너가 아닌 호스트에서 직접 실행됨
+unknown.no-broker-of-cluster:
+  en: no broker of this cluster is described here
+  ko: 이 클러스터의 브로커가 여기에 정의되어 있지 않음
+unknown.no-broker:
+  en: no broker is described here
+  ko: 여기에 정의된 브로커가 없음
+unknown.no-brokers:
+  en: no brokers are described here
+  ko: 여기에 정의된 브로커가 없음
+unknown.brokers-elsewhere:
+  en: the brokers are described elsewhere
+  ko: 브로커가 다른 곳에 정의되어 있음
+unknown.brokers-missing:
+  en: its brokers are not in these files
+  ko: 이 파일들에 브로커가 없음
+unknown.cluster-described-elsewhere:
+  en: the cluster is described elsewhere
+  ko: 클러스터가 다른 곳에 정의되어 있음
+unknown.cluster-elsewhere:
+  en: the cluster is elsewhere
+  ko: 클러스터가 다른 곳에 있음
+unknown.more-acls:
+  en: other files may show more ACLs
+  ko: 다른 파일에 ACL이 더 있을 수 있음
+unknown.name:
+  en: the name is not known
+  ko: 이름을 알 수 없음
+unknown.type:
+  en: its type is not known
+  ko: 유형을 알 수 없음
+unknown.value:
+  en: "{name} is not known"
+  ko: "{name} 값을 알 수 없음"
+unknown.variable-not-set:
+  en: "{name} is not set"
+  ko: "{name} 값이 설정되지 않음"
+unknown.defined-elsewhere:
+  en: it is defined elsewhere
+  ko: 다른 곳에 정의되어 있음
+unknown.placeholder:
+  en: "{text} is a placeholder whose value is not in these files"
+  ko: 자리 표시자 {text}의 값이 이 파일들에 없음
+unknown.no-data:
+  en: kafkalint has no data for {source}
+  ko: kafkalint에 {source} 데이터가 없음
+unknown.no-data-use-live:
+  en: kafkalint has no data for {source}; use `kafkalint live`
+  ko: kafkalint에 {source} 데이터가 없음; `kafkalint live` 실행
+unknown.fixture:
+  en: a test may complete this fixture
+  ko: 테스트가 이 픽스처를 보완할 수 있음
 request.not-sent:
   en: "{call} was not requested"
   ko: "{call} 요청을 보내지 않음"
@@ -693,6 +768,9 @@ request.refused:
 request.needs-permission:
   en: "was refused: it needs {needs}"
   ko: "요청 거부됨 (필요한 권한: {needs})"
+request.unsupported:
+  en: is not supported by this server
+  ko: 요청을 이 서버가 지원하지 않음
 
 # What a cluster survives
 failure.broker:
@@ -1227,3 +1305,1092 @@ listener.network:
 listener.loopback:
   en: reachable on this machine
   ko: 이 서버에서만 접속 가능
+
+# Parts of a value that are not resolved
+part.of-value:
+  en: a part of it
+  ko: 일부
+part.of-jaas-file:
+  en: a part of the JAAS file
+  ko: JAAS 파일의 일부
+part.of-java-options:
+  en: a part of Java's options
+  ko: Java 옵션의 일부
+part.java-option:
+  en: a Java option
+  ko: Java 옵션
+part.in-listeners:
+  en: "{text} in listeners"
+  ko: listeners의 {text}
+part.in-advertised:
+  en: "{text} in advertised.listeners"
+  ko: advertised.listeners의 {text}
+part.listener-name:
+  en: the listener name {text}
+  ko: 리스너 이름 {text}
+part.in-protocol-map:
+  en: "{text} in listener.security.protocol.map"
+  ko: listener.security.protocol.map의 {text}
+
+# Kafka versions
+version.missing:
+  en: the Kafka version is not in these files
+  ko: 이 파일들에 Kafka 버전이 없음
+version.mixed:
+  en: the nodes run different versions
+  ko: 노드마다 버전이 다름
+version.decides:
+  en: the result depends on the Kafka version, which is not known
+  ko: 결과가 Kafka 버전에 따라 다르지만 버전을 알 수 없음
+version.invalid:
+  en: "{text} is not a Kafka version"
+  ko: "{text} 값은 Kafka 버전이 아님"
+version.unparsed:
+  en: "{text} is not a version of Kafka"
+  ko: "{text} 값은 Kafka 버전이 아님"
+version.default-changed:
+  en: the default changed between Kafka {before} and {after}
+  ko: Kafka {before} 버전과 {after} 버전의 기본값이 다름
+version.also-unknown:
+  en: "{reason}, and the version is not known"
+  ko: "{reason} (버전을 알 수 없음)"
+version.decides-file:
+  en: "{key} in {file} depends on the Kafka version"
+  ko: "{file}의 {key} 값이 Kafka 버전에 따라 다름"
+version.from-option:
+  en: set by --kafka-version
+  ko: --kafka-version으로 지정함
+version.not-in-tag:
+  en: the tag {tag} does not identify a Kafka version
+  ko: "{tag} 태그로는 Kafka 버전을 알 수 없음"
+version.not-in-image:
+  en: "{image} does not identify a Kafka version"
+  ko: "{image}에서 Kafka 버전을 알 수 없음"
+version.from-operator:
+  en: "spec.kafka.version is not set: the operator chooses the version"
+  ko: spec.kafka.version이 없어 오퍼레이터가 버전을 정함
+
+# Authentication, authorization and encryption
+security.jaas-unknown:
+  en: "the JAAS configuration is not known: {reason}"
+  ko: "JAAS 설정을 알 수 없음: {reason}"
+security.jaas-file-unknown:
+  en: "the JAAS file is not known: {reason}"
+  ko: "JAAS 파일을 알 수 없음: {reason}"
+security.jaas-in-options:
+  en: Java's options are not known and may name a JAAS file
+  ko: 알 수 없는 Java 옵션이 JAAS 파일을 지정할 수 있음
+security.jaas-in-image:
+  en: the image may contain a JAAS file
+  ko: 이미지에 JAAS 파일이 있을 수 있음
+security.jaas-file-missing:
+  en: the JAAS file {path} is not in these files
+  ko: JAAS 파일({path})이 이 파일들에 없음
+security.principal-builder:
+  en: the principal depends on principal.builder.class
+  ko: principal이 principal.builder.class에 따라 다름
+security.inter-broker-listener:
+  en: the inter-broker listener is not known
+  ko: 브로커 간 리스너를 알 수 없음
+security.principal-in-certificate:
+  en: the principal is the subject of the broker's certificate, which is not available
+  ko: 브로커 인증서가 없어 principal을 알 수 없음
+security.principal-at-runtime:
+  en: with {mechanism}, the principal is known only after login
+  ko: "{mechanism}에서는 인증한 뒤에만 principal을 알 수 있음"
+security.broker-user:
+  en: the broker's user name is not known
+  ko: 브로커의 사용자 이름을 알 수 없음
+security.invalid-protocol:
+  en: "{text} is not a security protocol"
+  ko: "{text} 값은 보안 프로토콜이 아님"
+security.invalid-client-auth:
+  en: Kafka does not start with ssl.client.auth={value}
+  ko: ssl.client.auth={value} 설정으로는 Kafka가 시작되지 않음
+security.no-host-verification:
+  en: Kafka before 2.0 does not verify host names by default
+  ko: Kafka 2.0 미만은 기본적으로 호스트 이름을 검증하지 않음
+security.zookeeper-tls:
+  en: Kafka supports TLS to ZooKeeper since 2.5
+  ko: Kafka 2.5부터 ZooKeeper TLS 연결을 지원함
+security.controller-plaintext:
+  en: KRaft maps controller listeners to PLAINTEXT by default
+  ko: KRaft 컨트롤러 리스너의 기본값은 PLAINTEXT임
+security.unmapped-listener:
+  en: listener {name} has no entry in {key}
+  ko: "{key}에 {name} 리스너 항목이 없음"
+security.no-authorization:
+  en: no authorization
+  ko: 인가 설정 없음
+security.no-authentication:
+  en: authentication is not set
+  ko: 인증 설정 없음
+
+# Ports
+port.invalid:
+  en: "{text} is not a port"
+  ko: "{text} 값은 포트가 아님"
+port.other-container:
+  en: another container publishes its ports
+  ko: 다른 컨테이너가 포트를 공개함
+port.missing:
+  en: it has no port
+  ko: 포트가 없음
+port.unknown:
+  en: the port is not known
+  ko: 포트를 알 수 없음
+port.published-unknown:
+  en: a published port is not known
+  ko: 공개된 포트를 알 수 없음
+port.all-unknown:
+  en: the container's ports are not known
+  ko: 컨테이너의 포트를 알 수 없음
+port.load-balancer:
+  en: the cloud decides who reaches a load balancer
+  ko: 로드 밸런서의 접근 범위는 클라우드가 정함
+
+# Hosts and zones
+placement.too-few-brokers:
+  en: there are fewer brokers than replicas
+  ko: 브로커가 복제본보다 적음
+placement.voters-on-loopback:
+  en: the voters are on loopback, possibly through tunnels
+  ko: voter 주소가 루프백이며 터널일 수 있음
+placement.voter-hosts:
+  en: these files do not say which machine runs each voter
+  ko: 각 voter가 실행되는 서버가 이 파일들에 없음
+placement.broker-hosts:
+  en: these files do not say which machine runs each broker
+  ko: 각 브로커가 실행되는 서버가 이 파일들에 없음
+placement.node-host:
+  en: these files do not say which machine it runs on
+  ko: 실행되는 서버가 이 파일들에 없음
+placement.voter-addresses:
+  en: no voter address names a machine
+  ko: 서버를 가리키는 voter 주소가 없음
+placement.by-platform:
+  en: the platform chooses the zones
+  ko: 플랫폼이 가용 영역을 정함
+placement.rack-of-down-broker:
+  en: the rack of a broker that is down is not known
+  ko: 다운된 브로커의 rack을 알 수 없음
+placement.controllers:
+  en: the location of the controllers is unknown
+  ko: 컨트롤러의 위치를 알 수 없음
+placement.zone-from-host:
+  en: each broker reads its zone from its machine
+  ko: 각 브로커가 실행되는 서버에서 가용 영역을 읽음
+placement.zone-from-label:
+  en: each broker reads its zone from the label of its machine
+  ko: 각 브로커가 실행되는 서버의 레이블에서 가용 영역을 읽음
+placement.single-host:
+  en: Docker Compose uses a single host
+  ko: Docker Compose는 단일 호스트에서 실행됨
+placement.no-constraint:
+  en: no placement constraint selects a machine
+  ko: 서버를 지정하는 배치 제약이 없음
+placement.global-service:
+  en: one replica on every machine of the swarm
+  ko: Swarm의 모든 서버에서 하나씩 실행됨
+placement.daemon-set:
+  en: one on every machine of the cluster
+  ko: 클러스터의 모든 서버에서 하나씩 실행됨
+placement.by-kubernetes:
+  en: Kubernetes chooses the machine of each pod
+  ko: 각 파드의 서버는 Kubernetes가 정함
+placement.pod-may-move:
+  en: each pod may run on another machine
+  ko: 파드마다 다른 서버에서 실행될 수 있음
+placement.zone-list:
+  en: the list of zones is not known
+  ko: 가용 영역 목록을 알 수 없음
+placement.zone-count:
+  en: the number of zones for {availability} is not known
+  ko: "{availability}의 가용 영역 수를 알 수 없음"
+placement.subnets:
+  en: the subnets are not known
+  ko: 서브넷을 알 수 없음
+
+# Nodes and the quorum
+quorum.unread:
+  en: the controller quorum could not be read
+  ko: 컨트롤러 쿼럼을 읽지 못함
+quorum.doubtful-voter:
+  en: the quorum depends on a voter that may be down or behind
+  ko: 쿼럼에 필요한 voter가 다운되었거나 뒤처졌을 수 있음
+quorum.roles:
+  en: process.roles is not known
+  ko: process.roles 값을 알 수 없음
+quorum.voters-unresolved:
+  en: the voters have no value in these files
+  ko: 이 파일들에 voter 값이 없음
+quorum.brokers-by-platform:
+  en: the platform decides how many brokers there are
+  ko: 플랫폼이 브로커 수를 정함
+quorum.broker-count:
+  en: the number of brokers is not known
+  ko: 브로커 수를 알 수 없음
+quorum.bootstrap-only:
+  en: controller.quorum.bootstrap.servers names addresses, not the voters
+  ko: controller.quorum.bootstrap.servers는 voter가 아닌 주소의 목록임
+quorum.several-servers:
+  en: "{text} may stand for several servers"
+  ko: "{text} 값이 여러 서버를 가리킬 수 있음"
+quorum.standalone:
+  en: "no server.N line: each runs standalone"
+  ko: server.N 설정이 없어 각각 단독으로 실행됨
+quorum.one-zookeeper-address:
+  en: one ZooKeeper address may stand for a whole ensemble
+  ko: ZooKeeper 주소 하나가 앙상블 전체를 가리킬 수 있음
+quorum.local-zookeeper:
+  en: the only ZooKeeper address is on localhost
+  ko: 하나뿐인 ZooKeeper 주소가 localhost임
+quorum.zookeeper-anywhere:
+  en: ZooKeeper at {host} may be on any host, and other brokers may use it
+  ko: "{host}의 ZooKeeper는 호스트를 알 수 없고 다른 브로커도 사용할 수 있음"
+quorum.zookeeper-missing:
+  en: ZooKeeper at {host} is not in these files, and other brokers may use it
+  ko: "{host}의 ZooKeeper는 이 파일들에 없고 다른 브로커도 사용할 수 있음"
+quorum.more-nodes:
+  en: the cluster may have more nodes than these files describe
+  ko: 이 파일들에 없는 노드가 클러스터에 더 있을 수 있음
+quorum.voter-missing:
+  en: voter {id} is not described here
+  ko: "{id}번 voter가 여기에 정의되어 있지 않음"
+quorum.host-missing:
+  en: "{key} names {host}, which is not in these files"
+  ko: "{key}의 {host} 호스트가 이 파일들에 없음"
+quorum.some-files:
+  en: these {count} files may not be all nodes of the cluster
+  ko: 이 파일 {count}개가 클러스터의 모든 노드는 아닐 수 있음
+quorum.one-file:
+  en: one server.properties describes only one node of the cluster
+  ko: server.properties 하나에는 클러스터의 노드 하나만 정의됨
+quorum.some-servers:
+  en: these files describe {count} of the {total} servers of the ensemble
+  ko: 앙상블의 서버 {total}대 중 {count}대만 이 파일들에 있음
+quorum.dynamic-file:
+  en: its dynamicConfigFile {path} is not in these files
+  ko: dynamicConfigFile({path})이 이 파일들에 없음
+
+# Topics
+topic.diskless:
+  en: a diskless topic is in object storage
+  ko: 디스크리스 토픽은 오브젝트 스토리지에 저장됨
+topic.controllers-decide:
+  en: controllers decide {key}
+  ko: "{key} 값은 컨트롤러가 정함"
+topic.controllers-differ:
+  en: the controllers differ in {key}, which they decide
+  ko: 컨트롤러가 정하는 {key} 값이 컨트롤러마다 다름
+topic.brokers-differ:
+  en: the brokers differ in {key}
+  ko: "{key} 값이 브로커마다 다름"
+topic.unnamed:
+  en: "the topic name is not known: {reason}"
+  ko: "토픽 이름을 알 수 없음: {reason}"
+topic.other-cluster:
+  en: the service's bootstrap address may belong to another cluster
+  ko: 서비스의 부트스트랩 주소가 다른 클러스터의 것일 수 있음
+topic.created-elsewhere:
+  en: the topic is created elsewhere
+  ko: 토픽이 다른 곳에서 생성됨
+topic.config-map:
+  en: these files do not define its ConfigMap exactly once
+  ko: 이 파일들에 해당 ConfigMap이 없거나 여러 개 있음
+
+# Volumes
+volume.location:
+  en: the location of the volume is not known
+  ko: 볼륨의 위치를 알 수 없음
+volume.maybe-network:
+  en: "{source} may be network storage"
+  ko: "{source} 볼륨은 네트워크 스토리지일 수 있음"
+volume.external:
+  en: the {kind} {name} is defined outside these files
+  ko: "{kind} {name}의 정의가 이 파일들 밖에 있음"
+volume.missing:
+  en: the volume {name} is not described here
+  ko: "{name} 볼륨이 여기에 정의되어 있지 않음"
+volume.templated:
+  en: a template decides about the volume
+  ko: 템플릿이 볼륨을 정함
+volume.variable:
+  en: "{text} decides about the volume"
+  ko: 볼륨이 {text} 값에 따라 다름
+volume.from-command:
+  en: a command gives it the volumes
+  ko: 명령으로 볼륨을 지정함
+volume.storage-missing:
+  en: the storage is not described in these files
+  ko: 이 파일들에 스토리지가 정의되어 있지 않음
+volume.invalid-type:
+  en: Strimzi has no storage of type {type}
+  ko: Strimzi에는 {type} 유형의 스토리지가 없음
+volume.image-directory:
+  en: the data directory of {image} is not known
+  ko: "{image}의 데이터 디렉터리를 알 수 없음"
+
+# Metrics and alerts
+monitoring.options-unresolved:
+  en: the Java options have no value in these files
+  ko: 이 파일들에 Java 옵션 값이 없음
+monitoring.options-hidden:
+  en: a running broker does not report its Java options
+  ko: 실행 중인 브로커는 Java 옵션을 보고하지 않음
+monitoring.options-elsewhere:
+  en: property files do not contain the Java options
+  ko: 속성 파일에는 Java 옵션이 없음
+monitoring.target-missing:
+  en: "{name} is scraped, but not in these files"
+  ko: 수집 대상({name})이 이 파일들에 없음
+monitoring.target-may-match:
+  en: "{name} may be one of them"
+  ko: "{name}도 그중 하나일 수 있음"
+monitoring.target-may-report:
+  en: "{name} may report it"
+  ko: "{name}에서 보고할 수 있음"
+monitoring.prometheus-missing:
+  en: these files do not configure its Prometheus
+  ko: 이 파일들에 Prometheus 설정이 없음
+monitoring.level:
+  en: the monitoring level is not known
+  ko: 모니터링 수준을 알 수 없음
+monitoring.alert-placeholder:
+  en: "{name} still has the placeholder {text}"
+  ko: "{name}에 자리 표시자({text})가 남아 있음"
+monitoring.other-pods:
+  en: its monitors select other pods, unless an overlay changes them
+  ko: 오버레이가 바꾸지 않는 한 모니터가 다른 파드를 선택함
+monitoring.allow-list:
+  en: a pattern of the allowList cannot be evaluated
+  ko: allowList의 패턴을 평가할 수 없음
+monitoring.allow-list-templated:
+  en: a template fills in the allowList
+  ko: 템플릿이 allowList를 채움
+monitoring.monitor-unselected:
+  en: Prometheus does not select a monitor that may scrape it
+  ko: 메트릭을 수집할 수 있는 모니터를 Prometheus가 선택하지 않음
+monitoring.image:
+  en: the image may expose metrics itself
+  ko: 이미지가 자체적으로 메트릭을 노출할 수 있음
+monitoring.unselected:
+  en: Prometheus does not select the {kind}
+  ko: Prometheus가 {kind} 리소스를 선택하지 않음
+monitoring.unless-overlay:
+  en: "{reason}, unless an overlay changes them"
+  ko: 오버레이가 바꾸지 않는 한 {reason}
+monitoring.additional-configs:
+  en: "{reason}, but it has additionalScrapeConfigs"
+  ko: "{reason} (단, additionalScrapeConfigs가 있음)"
+monitoring.labels-templated:
+  en: a template sets the labels of the {kind}
+  ko: 템플릿이 {kind}의 레이블을 설정함
+monitoring.one-namespace:
+  en: the Prometheus in these files searches only the namespace {name}
+  ko: 이 파일들의 Prometheus는 {name} 네임스페이스만 검색함
+monitoring.namespace:
+  en: Prometheus may not select the namespace of the {kind}
+  ko: Prometheus가 {kind}의 네임스페이스를 선택하지 않을 수 있음
+monitoring.duration-templated:
+  en: its duration is a template
+  ko: 지속 시간이 템플릿임
+monitoring.expression-templated:
+  en: its expression is a template
+  ko: 표현식이 템플릿임
+monitoring.threshold-templated:
+  en: a template fills in its threshold
+  ko: 템플릿이 임계값을 채움
+monitoring.discovery-resource:
+  en: a {kind} finds the targets
+  ko: "{kind}에서 수집 대상을 찾음"
+monitoring.discovery:
+  en: "{key} finds the targets"
+  ko: "{key}에서 수집 대상을 찾음"
+monitoring.relabeled:
+  en: the job changes the addresses of its targets
+  ko: 수집 작업이 대상의 주소를 바꿈
+monitoring.address-templated:
+  en: a template fills in the address
+  ko: 템플릿이 주소를 채움
+monitoring.only-alerts:
+  en: these files describe alerts, but not the cluster
+  ko: 이 파일들에 알림은 있지만 클러스터는 없음
+monitoring.other-label:
+  en: its alerts select {label} {selected}, not {actual}
+  ko: 알림이 선택하는 {label} 값은 {selected}이지만 실제 값은 {actual}임
+monitoring.open-monitoring-off:
+  en: its alerts need open monitoring, which is off
+  ko: 알림에 필요한 오픈 모니터링이 꺼져 있음
+monitoring.other-exporter:
+  en: the only {exporter} in these files belongs to another cluster
+  ko: 이 파일들에는 다른 클러스터의 {exporter}만 있음
+monitoring.confluent-reporter:
+  en: Confluent's reporter may send metrics
+  ko: Confluent 리포터가 메트릭을 보낼 수 있음
+monitoring.filled-elsewhere:
+  en: filled in elsewhere
+  ko: 다른 곳에서 채워짐
+
+# Container images
+image.computed:
+  en: "{name} computes the value at container start"
+  ko: 컨테이너가 시작될 때 {name}에서 값을 계산함
+image.variable-computed:
+  en: "{name} is computed when the container starts"
+  ko: 컨테이너가 시작될 때 {name} 값이 계산됨
+image.assembled:
+  en: the image puts it together when it starts
+  ko: 이미지가 시작될 때 값을 조합함
+image.generated-id:
+  en: "{image} generates a cluster id if KAFKA_CLUSTER_ID is not set"
+  ko: KAFKA_CLUSTER_ID가 없으면 {image}에서 클러스터 ID를 생성함
+image.fixed-id:
+  en: "{image} uses a fixed cluster ID if CLUSTER_ID is not set"
+  ko: CLUSTER_ID가 없으면 {image}에서 고정된 클러스터 ID를 사용함
+image.from-directory:
+  en: it is read from a file in {path}
+  ko: "{path}의 파일에서 읽는 값임"
+image.from-file:
+  en: it is read from a file
+  ko: 파일에서 읽는 값임
+image.writes-jaas:
+  en: "{image} writes a JAAS file from its variables"
+  ko: "{image}에서 변수로 JAAS 파일을 생성함"
+image.has-default:
+  en: "{image} has a default for {name}"
+  ko: "{image}에 {name} 기본값이 있음"
+image.default-server-id:
+  en: "{image} writes 1 to myid if ZOO_SERVER_ID is not set"
+  ko: ZOO_SERVER_ID가 없으면 {image}에서 myid에 1을 기록함
+image.default-my-id:
+  en: "{image} writes 1 to myid if ZOO_MY_ID is not set"
+  ko: ZOO_MY_ID가 없으면 {image}에서 myid에 1을 기록함
+image.binds-all:
+  en: "{image} binds to 0.0.0.0 unless KAFKA_LISTENERS is set"
+  ko: KAFKA_LISTENERS가 없으면 {image}에서 0.0.0.0에 바인딩함
+image.directory-by-id:
+  en: "{image} stores data in a directory named after NODE_ID"
+  ko: "{image}의 데이터 디렉터리 이름은 NODE_ID를 따름"
+image.directory-by-host:
+  en: "{image} stores data in a directory named after the host"
+  ko: "{image}의 데이터 디렉터리 이름은 호스트 이름을 따름"
+image.version-adds-settings:
+  en: "{image} of this version adds settings of its own"
+  ko: 이 버전의 {image}에서 자체 설정을 추가함
+image.unknown-may-set:
+  en: "{image} is unknown and may set it"
+  ko: 알려지지 않은 {image}에서 설정할 수 있음
+image.may-set:
+  en: the image may set it
+  ko: 이미지가 설정할 수 있음
+image.of-file-may-set:
+  en: the image with this file may set it
+  ko: 이 파일을 포함한 이미지가 설정할 수 있음
+image.opens-jmx:
+  en: "{image} opens JMX on 9581"
+  ko: "{image}에서 9581 포트로 JMX를 노출함"
+image.java-options:
+  en: "{image} starts Java with {options}"
+  ko: "{image}의 Java 시작 옵션: {options}"
+image.missing:
+  en: the service has no image
+  ko: 서비스에 이미지가 없음
+image.unknown:
+  en: the image is unknown
+  ko: 이미지를 알 수 없음
+image.no-tag:
+  en: the image has no tag
+  ko: 이미지에 태그가 없음
+image.maybe-tag:
+  en: "{text} may contain a tag"
+  ko: "{text}에 태그가 있을 수 있음"
+image.decides:
+  en: the image decides
+  ko: 이미지에 따라 다름
+image.assumed:
+  en: the image is only assumed to come from the Dockerfile of the same name
+  ko: 이미지가 같은 이름의 Dockerfile로 빌드되는지 확실하지 않음
+image.dockerfile-unread:
+  en: its Dockerfile was not read and may add Java options
+  ko: 읽지 못한 Dockerfile이 Java 옵션을 추가할 수 있음
+image.may-add-options:
+  en: its Dockerfile or start script may add Java options
+  ko: Dockerfile이나 시작 스크립트가 Java 옵션을 추가할 수 있음
+image.may-add-settings:
+  en: "{image} may add settings of its own"
+  ko: "{image}에서 자체 설정을 추가할 수 있음"
+image.unknown-adds-settings:
+  en: "{image} is unknown and may add settings of its own"
+  ko: 알려지지 않은 {image}에서 자체 설정을 추가할 수 있음
+image.may-replace:
+  en: "{key} has a value that Kafka rejects, but the image may replace it"
+  ko: "{key} 값은 Kafka가 거부하지만 이미지가 바꿀 수 있음"
+
+# Containers and their start
+container.conditional-variable:
+  en: the start command sets {name} under a condition
+  ko: 시작 명령이 {name} 값을 조건부로 설정함
+container.override-file:
+  en: this is an override file, and its base file was not read
+  ko: 오버라이드 파일이며 기본 파일은 읽지 못함
+container.compose-file:
+  en: COMPOSE_FILE in {path} lists a file that could not be loaded
+  ko: "{path}의 COMPOSE_FILE에 불러오지 못한 파일이 있음"
+container.include-missing:
+  en: "{path}, named in include, does not exist"
+  ko: include에 지정한 {path} 파일이 없음
+container.depends-on-shell:
+  en: "{name} depends on the shell that runs Compose"
+  ko: "{name} 값이 Compose를 실행하는 셸에 따라 다름"
+container.not-from-env-file:
+  en: "{name} comes from the shell or --env-file, not from the service's env_file"
+  ko: "{name} 값은 서비스의 env_file이 아닌 셸이나 --env-file에서 가져옴"
+container.from-shell:
+  en: "{name} comes from the shell that runs `docker compose`"
+  ko: "{name} 값은 `docker compose`를 실행하는 셸에서 가져옴"
+container.env-file-unreadable:
+  en: its env file {path} cannot be read
+  ko: 환경 변수 파일({path})을 읽을 수 없음
+container.script-edits:
+  en: "{path} changes the settings before Kafka starts"
+  ko: Kafka가 시작되기 전에 {path}에서 설정을 바꿈
+container.command-edits:
+  en: the container's command edits the configuration before Kafka starts
+  ko: Kafka가 시작되기 전에 컨테이너의 명령이 설정을 수정함
+container.mount-unreadable:
+  en: the file that is mounted at {path} cannot be read
+  ko: "{path}에 마운트된 파일을 읽을 수 없음"
+container.configuration-missing:
+  en: its configuration {path} is not in these files
+  ko: 설정 파일({path})이 이 파일들에 없음
+container.configuration:
+  en: its configuration {path}
+  ko: 설정 파일 {path}
+container.start-configuration:
+  en: the configuration file it starts with
+  ko: 시작할 때 사용하는 설정 파일
+container.env-file-missing:
+  en: its env file {path} does not exist
+  ko: 환경 변수 파일({path})이 없음
+container.env-file-unresolved:
+  en: its env file {path} has no value here
+  ko: 환경 변수 파일의 경로({path})를 알 수 없음
+container.script-missing:
+  en: the start script {path} is not in these files and may change settings
+  ko: 이 파일들에 없는 시작 스크립트({path})가 설정을 바꿀 수 있음
+
+# Templates
+template.conditional-value:
+  en: the value depends on a condition in the template
+  ko: 값이 템플릿의 조건에 따라 다름
+template.conditional-key:
+  en: "{key} depends on conditions of the template"
+  ko: "{key} 값이 템플릿의 조건에 따라 다름"
+template.sets-value:
+  en: a template that could not be rendered sets it
+  ko: 렌더링하지 못한 템플릿이 설정함
+template.not-rendered:
+  en: the template {path} is not rendered
+  ko: "{path} 템플릿을 렌더링하지 못함"
+template.partly-rendered:
+  en: "{path} is not fully rendered"
+  ko: "{path}의 일부를 렌더링하지 못함"
+template.adds-variables:
+  en: a template adds variables
+  ko: 템플릿이 변수를 추가함
+template.adds-sources:
+  en: a template adds sources of variables
+  ko: 템플릿이 변수의 출처를 추가함
+template.adds-settings:
+  en: a template adds settings
+  ko: 템플릿이 설정을 추가함
+template.command:
+  en: a template decides about the command
+  ko: 템플릿이 명령을 정함
+template.node-count:
+  en: the template is rendered for an unknown number of nodes
+  ko: 템플릿이 적용되는 노드 수를 알 수 없음
+template.server-count:
+  en: the template is rendered for an unknown number of servers
+  ko: 템플릿이 적용되는 서버 수를 알 수 없음
+template.per-node:
+  en: this template is rendered for each node
+  ko: 이 템플릿은 노드마다 렌더링됨
+template.per-server:
+  en: this template is rendered for each server
+  ko: 이 템플릿은 서버마다 렌더링됨
+template.placeholder-line:
+  en: line {line} is a placeholder for settings that are not in these files
+  ko: "{line}행은 이 파일들에 없는 설정의 자리 표시자임"
+template.overriding-line:
+  en: line {line} is a placeholder that may override earlier settings
+  ko: "{line}행의 자리 표시자가 앞의 설정을 덮어쓸 수 있음"
+template.include:
+  en: line {line} of {source} includes other content
+  ko: "{source}의 {line}행에서 다른 내용을 불러옴"
+template.generated-value:
+  en: template statements generate the value
+  ko: 템플릿 구문이 값을 생성함
+
+# Ansible
+ansible.generated:
+  en: cp-ansible generates it during the installation
+  ko: cp-ansible이 설치 중에 생성함
+ansible.default:
+  en: cp-ansible's default
+  ko: cp-ansible 기본값
+ansible.variables:
+  en: its variables have no value in these files
+  ko: 이 파일들에 변수 값이 없음
+ansible.adds-security:
+  en: cp-ansible may add security settings
+  ko: cp-ansible이 보안 설정을 추가할 수 있음
+ansible.modified-copy:
+  en: the project's copy of cp-ansible omits it, unlike the released one
+  ko: 프로젝트의 cp-ansible 사본에는 배포판과 달리 이 설정이 없음
+ansible.task-edits:
+  en: a {action} task edits the rendered file
+  ko: "{action} 태스크가 렌더링된 파일을 수정함"
+ansible.depends-on-task:
+  en: "{key} depends on which playbook or task runs"
+  ko: "{key} 값이 실행하는 플레이북이나 태스크에 따라 다름"
+ansible.some-voters:
+  en: the playbooks do not configure all controllers or ZooKeeper servers
+  ko: 플레이북에 일부 컨트롤러나 ZooKeeper 서버의 설정이 없음
+ansible.no-broker:
+  en: the playbooks configure no broker
+  ko: 플레이북에 브로커 설정이 없음
+
+# Managed platforms
+platform.fixed:
+  en: "{platform} does not allow changing it"
+  ko: "{platform}에서는 변경할 수 없음"
+platform.sets:
+  en: "{source} sets it"
+  ko: "{source}에서 설정함"
+platform.set-by:
+  en: set by {name}
+  ko: "{name}에서 설정함"
+platform.leaves-empty:
+  en: "{source} leaves {key} empty"
+  ko: "{source}의 {key} 기본값은 비어 있음"
+platform.provider-tls:
+  en: the provider uses TLS
+  ko: 프로바이더가 TLS를 사용함
+platform.aiven-client-certificates:
+  en: Aiven asks for certificates
+  ko: Aiven은 인증서를 요구함
+platform.aiven-defaults:
+  en: Aiven's defaults are not known
+  ko: Aiven의 기본값을 알 수 없음
+platform.aiven-certificates:
+  en: Aiven gives out certificates
+  ko: Aiven이 인증서를 발급함
+platform.aiven-tls:
+  en: Aiven has no listener without TLS
+  ko: Aiven의 모든 리스너는 TLS를 사용함
+platform.confluent-keys:
+  en: Confluent Cloud requires API keys
+  ko: Confluent Cloud는 API 키를 요구함
+platform.confluent-listener:
+  en: Confluent Cloud has only this listener
+  ko: Confluent Cloud에는 이 리스너만 있음
+platform.always-public:
+  en: "{tier} clusters are always public"
+  ko: "{tier} 클러스터는 항상 공개됨"
+
+# Amazon MSK
+msk.serverless:
+  en: MSK Serverless has no other
+  ko: MSK Serverless에는 다른 선택지가 없음
+msk.no-brokers:
+  en: MSK runs no cluster without brokers
+  ko: MSK는 브로커가 없는 클러스터를 실행하지 않음
+msk.base64:
+  en: MSK rejects a configuration in Base64
+  ko: MSK는 Base64로 인코딩된 구성을 거부함
+msk.accepts-all:
+  en: without client_authentication, MSK accepts all clients
+  ko: client_authentication이 없으면 MSK는 모든 클라이언트를 허용함
+msk.no-access:
+  en: no authentication method is enabled, and neither is unauthenticated access
+  ko: 인증 방식과 비인증 접근이 모두 꺼져 있음
+msk.zones-for-brokers:
+  en: MSK supports {brokers} brokers only in {zones} zones
+  ko: MSK는 브로커 {brokers}대를 가용 영역 {zones}곳에만 배치할 수 있음
+msk.configuration-missing:
+  en: the MSK configuration is not in these files
+  ko: MSK 구성이 이 파일들에 없음
+msk.configuration-unknown:
+  en: the MSK configuration is unknown ({reason})
+  ko: MSK 구성을 알 수 없음 ({reason})
+
+# CloudFormation and Pulumi
+stack.after-creation:
+  en: "{name} is known only after it is created"
+  ko: "{name} 값은 생성된 뒤에만 알 수 있음"
+stack.after-deployment:
+  en: known only after deployment
+  ko: 배포한 뒤에만 알 수 있음
+stack.part-after-deployment:
+  en: part of it is known only after deployment
+  ko: 일부는 배포한 뒤에만 알 수 있음
+stack.account:
+  en: depends on the AWS account
+  ko: AWS 계정에 따라 다름
+stack.region:
+  en: depends on the AWS region
+  ko: AWS 리전에 따라 다름
+stack.at-deployment:
+  en: set at deployment
+  ko: 배포할 때 정해짐
+stack.name:
+  en: the stack name is set at deployment
+  ko: 스택 이름은 배포할 때 정해짐
+stack.evaluated-later:
+  en: "{name} is evaluated at deployment"
+  ko: "{name} 값은 배포할 때 평가됨"
+stack.function-imports:
+  en: imports a value from another stack
+  ko: 함수는 다른 스택의 값을 가져옴
+stack.function-macro:
+  en: is the output of a macro
+  ko: 값은 매크로의 출력임
+stack.function-later:
+  en: is evaluated at deployment
+  ko: 함수는 배포할 때 평가됨
+stack.function-output:
+  en: reads an output of another stack
+  ko: 함수는 다른 스택의 출력을 읽음
+stack.dynamic-reference:
+  en: resolved from Parameter Store or Secrets Manager at deployment
+  ko: 배포할 때 Parameter Store나 Secrets Manager에서 가져옴
+stack.extended:
+  en: "{name} can extend it at deployment"
+  ko: 배포할 때 {name}에서 내용을 추가할 수 있음
+stack.not-created:
+  en: "{name} is not created, because of its condition"
+  ko: "{name} 리소스는 조건 때문에 생성되지 않음"
+stack.macro-creates:
+  en: "{macro} may create {name}"
+  ko: "{macro} 매크로가 {name} 리소스를 생성할 수 있음"
+stack.macro-changes:
+  en: the macro {macro} may change it at deployment
+  ko: 배포할 때 {macro} 매크로가 바꿀 수 있음
+stack.resource-missing:
+  en: the template has no {name}
+  ko: 템플릿에 {name} 리소스가 없음
+stack.nested-missing:
+  en: the template of the nested stack is not in these files
+  ko: 중첩 스택의 템플릿이 이 파일들에 없음
+stack.named-nested-missing:
+  en: the template of nested stack {name} is not in these files
+  ko: 중첩 스택 {name}의 템플릿이 이 파일들에 없음
+stack.mapping-key:
+  en: the key of the mapping is unknown
+  ko: 매핑의 키를 알 수 없음
+stack.condition:
+  en: condition {name} is unknown
+  ko: "{name} 조건을 알 수 없음"
+stack.adds-resources:
+  en: "{name} may add resources at deployment"
+  ko: 배포할 때 {name}에서 리소스를 추가할 수 있음
+stack.parameter-undeclared:
+  en: the parameter {name} is not declared
+  ko: "{name} 파라미터가 선언되지 않음"
+stack.parameter-secret:
+  en: the parameter {name} is a secret
+  ko: "{name} 파라미터는 비밀 값임"
+stack.parameter-unset:
+  en: the parameter {name} has no default
+  ko: "{name} 파라미터에 기본값이 없음"
+stack.parameter-store:
+  en: the parameter {name} comes from Parameter Store
+  ko: "{name} 파라미터는 Parameter Store에서 가져옴"
+stack.configured:
+  en: "{name} is set by the stack's configuration"
+  ko: "{name} 값은 스택 설정에서 정해짐"
+stack.secret:
+  en: a secret of the stack
+  ko: 스택의 비밀 값
+stack.conflicting-files:
+  en: "files of variables set it differently: choose one with --var-file"
+  ko: "변수 파일마다 값이 다름: --var-file로 하나를 선택"
+stack.other-environment:
+  en: its file may not be for production
+  ko: 해당 파일이 프로덕션용이 아닐 수 있음
+stack.default-replaced:
+  en: a file that may not be for production replaces its default
+  ko: 프로덕션용이 아닐 수 있는 파일이 기본값을 바꿈
+
+# Terraform
+terraform.instances:
+  en: the number of instances of {name} is unknown
+  ko: "{name}의 인스턴스 수를 알 수 없음"
+terraform.comparison:
+  en: a compared value is unknown
+  ko: 비교하는 값을 알 수 없음
+terraform.function:
+  en: "{name}() is not evaluated"
+  ko: "{name}() 함수는 평가하지 않음"
+terraform.secret:
+  en: made of a secret
+  ko: 비밀 값으로 만든 값임
+terraform.list:
+  en: the list is unknown
+  ko: 목록을 알 수 없음
+terraform.after-apply:
+  en: known after apply
+  ko: apply 후에 알 수 있음
+terraform.release-values:
+  en: values of {name} that cannot be resolved may set it
+  ko: "{name}의 알 수 없는 values에서 설정할 수 있음"
+terraform.other-units:
+  en: other units of Terragrunt may have more
+  ko: 다른 Terragrunt 유닛에 더 있을 수 있음
+terraform.reference:
+  en: "{root}.{name} is set when Terraform runs"
+  ko: "{root}.{name} 값은 Terraform을 실행할 때 정해짐"
+terraform.variable:
+  en: var.{name} is set when Terraform runs
+  ko: var.{name} 값은 Terraform을 실행할 때 정해짐
+terraform.terragrunt-reference:
+  en: "{root}.{name} is set when Terragrunt runs"
+  ko: "{root}.{name} 값은 Terragrunt를 실행할 때 정해짐"
+terraform.terragrunt-overrides:
+  en: Terragrunt may give it another value
+  ko: Terragrunt가 다른 값을 지정할 수 있음
+terraform.terragrunt-merges:
+  en: Terragrunt merges it
+  ko: Terragrunt가 병합하는 값임
+terraform.not-in-files:
+  en: it is not declared in these files
+  ko: 이 파일들에 선언되어 있지 않음
+terraform.unknown:
+  en: "{name} is unknown: {reason}"
+  ko: "{name} 값을 알 수 없음: {reason}"
+terraform.module-changes:
+  en: "{module} may change it"
+  ko: "{module}에서 바꿀 수 있음"
+terraform.module-missing:
+  en: the source of its module is not in these files
+  ko: 모듈의 소스가 이 파일들에 없음
+terraform.module-not-installed:
+  en: "{source} is not installed: run `terraform init` to fetch it"
+  ko: "{source} 모듈이 설치되지 않음: `terraform init` 실행"
+terraform.file-unreadable:
+  en: "{path} in the same directory cannot be read"
+  ko: 같은 디렉터리의 {path} 파일을 읽을 수 없음
+terraform.sensitive:
+  en: "sensitive: Terraform does not show it"
+  ko: 민감한 값이라 Terraform이 표시하지 않음
+terraform.list-after-apply:
+  en: the plan does not show the items of this list; check its Terraform files
+  ko: 플랜에 이 목록의 항목이 없어 Terraform 파일을 검사해야 함
+terraform.plan-unfinished:
+  en: Terraform could not finish the plan
+  ko: Terraform이 플랜을 완료하지 못함
+terraform.maybe-secret:
+  en: the value of {name} may be a secret
+  ko: "{name} 값은 비밀 값일 수 있음"
+terraform.withheld:
+  en: the value of {name} is kept from pull requests
+  ko: "{name} 값은 풀 리퀘스트에 제공되지 않음"
+terraform.data-source:
+  en: "{name} is read when Terraform runs"
+  ko: "{name} 값은 Terraform을 실행할 때 조회됨"
+terraform.attribute:
+  en: "{name} is known after apply"
+  ko: "{name} 값은 apply 후에 알 수 있음"
+terraform.undeclared:
+  en: "{name} is not declared"
+  ko: "{name} 선언이 없음"
+
+# Kubernetes operators
+operator.sets:
+  en: set by the operator
+  ko: 오퍼레이터가 설정함
+operator.resource-missing:
+  en: its {kind} is not in these files
+  ko: "{kind} 리소스가 이 파일들에 없음"
+operator.other-brokers:
+  en: "{key} is set, so other Kafka resources have brokers of the same cluster"
+  ko: "{key} 설정이 있으므로 다른 Kafka 리소스에도 이 클러스터의 브로커가 있음"
+operator.adds-settings:
+  en: the operator adds settings of its own
+  ko: 오퍼레이터가 자체 설정을 추가함
+operator.replication-tls:
+  en: the operator decides whether the replication listener uses TLS
+  ko: 복제 리스너의 TLS 사용 여부는 오퍼레이터가 정함
+operator.strimzi-certificates:
+  en: Strimzi secures it with certificates of its own
+  ko: Strimzi가 자체 인증서로 보호함
+operator.strimzi-heap:
+  en: Strimzi gives Java half of it
+  ko: Strimzi가 그 절반을 Java에 할당함
+operator.no-roles:
+  en: no roles
+  ko: 역할이 없음
+operator.more-acls:
+  en: other KafkaUser resources may have ACLs
+  ko: 다른 KafkaUser 리소스에 ACL이 있을 수 있음
+operator.kafka-missing:
+  en: the Kafka resource {name} is not in these files
+  ko: Kafka 리소스({name})가 이 파일들에 없음
+operator.pools-missing:
+  en: its KafkaNodePools are not in these files
+  ko: KafkaNodePool이 이 파일들에 없음
+
+# Helm charts
+chart.sets:
+  en: set by the chart
+  ko: 차트가 설정함
+chart.old-authentication:
+  en: auth.enabled of an old chart decides
+  ko: 이전 차트의 auth.enabled에 따라 다름
+chart.default-tag:
+  en: the image tag is the default of {source}
+  ko: 이미지 태그는 {source}의 기본값임
+chart.installs:
+  en: "{source} installs Kafka {version}"
+  ko: "{source}에서 설치하는 버전: Kafka {version}"
+chart.labels:
+  en: the labels of the pods depend on the release
+  ko: 파드의 레이블이 릴리스에 따라 다름
+chart.default-by-version:
+  en: its default depends on the version of {source}
+  ko: 기본값이 {source}의 버전에 따라 다름
+chart.values-missing:
+  en: "{source} may set it, and is not in these files"
+  ko: 이 파일들에 없는 {source}에서 설정할 수 있음
+chart.values-unavailable:
+  en: the values of {source} are unavailable
+  ko: "{source}의 값을 읽을 수 없음"
+chart.one-server:
+  en: the chart starts one server
+  ko: 차트가 서버 한 대를 시작함
+chart.zookeeper:
+  en: ZooKeeper's own chart writes zoo.cfg
+  ko: ZooKeeper 차트가 zoo.cfg를 생성함
+chart.templates-missing:
+  en: the chart's templates are not in these files
+  ko: 차트의 템플릿이 이 파일들에 없음
+chart.releases:
+  en: the releases of {path} could not be evaluated
+  ko: "{path}의 릴리스를 평가하지 못함"
+chart.external-settings:
+  en: "{key} names settings that are not in these files"
+  ko: "{key}에 지정한 설정이 이 파일들에 없음"
+
+# Pods
+pod.replicas-unset:
+  en: these files do not set the number of replicas
+  ko: 이 파일들에 레플리카 수가 없음
+pod.invalid-count:
+  en: the value is not a number of pods
+  ko: 값이 파드 수가 아님
+pod.count:
+  en: the number of pods is not known
+  ko: 파드 수를 알 수 없음
+pod.one-by-default:
+  en: Kubernetes starts one pod
+  ko: Kubernetes가 파드 하나를 시작함
+pod.scaled-elsewhere:
+  en: "no replicas are written: it is scaled elsewhere"
+  ko: 레플리카가 없으며 다른 곳에서 스케일링함
+pod.adds-settings:
+  en: the pods that use the ConfigMap may add settings
+  ko: ConfigMap을 사용하는 파드가 설정을 추가할 수 있음
+pod.command-writes:
+  en: a command of the pod writes it
+  ko: 파드의 명령이 기록하는 값임
+pod.init-writes:
+  en: an init container may write its configuration to {path}
+  ko: 초기화 컨테이너가 {path}에 설정을 기록할 수 있음
+pod.init-adds:
+  en: an init container adds settings in {path}
+  ko: 초기화 컨테이너가 {path}에 설정을 추가함
+pod.at-runtime:
+  en: it is known only when the pod runs
+  ko: 파드가 실행될 때만 알 수 있음
+pod.field-at-runtime:
+  en: "{path} is known only when the pod runs"
+  ko: "{path} 값은 파드가 실행될 때만 알 수 있음"
+pod.entry-missing:
+  en: the {kind} {name} has no entry {key} here
+  ko: "{kind} {name}에 {key} 항목이 없음"
+pod.generated-name:
+  en: Kubernetes makes up the name of the pod
+  ko: 파드 이름은 Kubernetes가 생성함
+
+# Running clusters
+live.not-kafka:
+  en: this server is not Apache Kafka
+  ko: 이 서버는 Apache Kafka가 아님
+live.acls:
+  en: ACLs were not read
+  ko: ACL을 읽지 못함
+live.alerts:
+  en: alerts cannot be read from a cluster
+  ko: 클러스터에서는 알림을 읽을 수 없음
+live.log-dirs:
+  en: the log directories were not read
+  ko: 로그 디렉터리를 읽지 못함
+live.loopback:
+  en: it is reached on loopback, possibly through a tunnel
+  ko: 루프백으로 접속했으며 터널일 수 있음
+live.settings:
+  en: its settings were not read
+  ko: 설정을 읽지 못함
+live.not-serving:
+  en: it is not serving requests, so its settings cannot be read
+  ko: 요청을 처리하지 않아 설정을 읽을 수 없음
+live.shared-address:
+  en: several brokers have this address, as behind a load balancer
+  ko: 로드 밸런서 뒤에 있는 것처럼 여러 브로커의 주소가 같음
+live.address:
+  en: its address is unknown
+  ko: 주소를 알 수 없음
+live.disk-size:
+  en: the broker does not report the size of its disks
+  ko: 브로커가 디스크 크기를 보고하지 않음
+live.down:
+  en: the broker is down
+  ko: 브로커가 다운됨
+live.controller-settings:
+  en: kafkalint does not ask controllers for their settings
+  ko: kafkalint는 컨트롤러의 설정을 조회하지 않음
+live.controller-version:
+  en: kafkalint does not ask controllers for their version
+  ko: kafkalint는 컨트롤러의 버전을 조회하지 않음
+live.controller-protocol:
+  en: the protocol of the controllers is unknown
+  ko: 컨트롤러의 프로토콜을 알 수 없음
+live.version:
+  en: brokers do not report their version, and their settings match several
+  ko: 브로커가 버전을 보고하지 않고 설정은 여러 버전과 일치함
+live.permissions:
+  en: the permissions of this user were not read
+  ko: 이 사용자의 권한을 읽지 못함
+live.last-fetch:
+  en: this version of Kafka does not report when a voter last fetched
+  ko: 이 Kafka 버전은 voter의 마지막 복제 시각을 보고하지 않음
+live.hidden-setting:
+  en: Kafka does not show {key}
+  ko: Kafka가 {key} 값을 숨김
+live.partitions:
+  en: its partitions were not read
+  ko: 파티션을 읽지 못함
+live.hidden-topic:
+  en: broker {id} stores topic {name}, which this user cannot see
+  ko: 브로커 {id}에 이 사용자가 볼 수 없는 {name} 토픽이 있음
+live.hidden-replicas:
+  en: broker {id} stores more replicas than this user can see
+  ko: 브로커 {id}에 이 사용자가 볼 수 없는 복제본이 있음
+live.describe-denied:
+  en: an ACL denies {principal} Describe on topic {name}
+  ko: ACL이 {name} 토픽에 대한 {principal}의 Describe를 거부함
+live.unreachable:
+  en: the broker is registered, but unreachable from here
+  ko: 브로커가 등록되어 있지만 여기서는 연결할 수 없음

@@ -12,7 +12,7 @@ from typing import Final
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.encryption import probes
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import Provenance, Value, all_of, all_origins, known, unknown
 from kafkalint.model import Cluster, Endpoint, Listener, NamedCertificate, Node, RelatedService
 from kafkalint.model.facts import fact, once, subject
@@ -193,11 +193,7 @@ def _checks_host_names(listener: Listener) -> Value[bool]:
     if value.get():
         return value.map(lambda _: True)
     tls.need()
-    reason = (
-        as_reason("Kafka before 2.0 does not verify host names by default")
-        if value.is_absent
-        else NO_REASON
-    )
+    reason = phrase("security.no-host-verification") if value.is_absent else NO_REASON
     return Value(False, value.origins, Provenance.KAFKA if reason else Provenance.DERIVED, reason)
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 from kafkalint.core.hosts import is_loopback
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.knowledge import images
@@ -59,7 +60,7 @@ def _interface(
         is_open = role == "ui" and name in INTERFACES["open_consoles"]
         return known("console" if is_open else "", *number.origins)
     if not number.is_known:
-        return unknown(number.reason or "the port is not known", *number.origins)
+        return unknown(number.reason or phrase("port.unknown"), *number.origins)
     ports = listening_ports(related_service)
     if ports is None:
         return unknown("its listeners have no value in these files", *number.origins)
@@ -118,7 +119,7 @@ def _ports_of_clients(cluster: Cluster) -> set[str]:
 
 def _zookeeper_interface(node: Node, number: Value[int]) -> Value[str]:
     if not number.is_known:
-        return unknown(number.reason or "the port is not known", *number.origins)
+        return unknown(number.reason or phrase("port.unknown"), *number.origins)
     text = str(number.data)
     client = node.settings.get("clientPort")
     if client is not None and client.is_known and client.data.strip() == text:

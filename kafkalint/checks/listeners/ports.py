@@ -9,6 +9,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.admin_consoles import admin_interface
 from kafkalint.checks.listeners.repairs import internal_listener
 from kafkalint.core.hosts import is_loopback
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, derive, known, unknown
 from kafkalint.model import Cluster, Container, Entity, Node, RelatedService, platform_of
 from kafkalint.model.facts import fact, subject
@@ -129,9 +130,9 @@ def is_open(port: PublishedPort) -> Value[bool]:
     """Return whether something in the container listens on the port."""
     node, number = port.node, port.target
     if not is_of_known_image(port):
-        return unknown("the container's ports are not known", port.anchor)
+        return unknown(phrase("port.all-unknown"), port.anchor)
     if not number.is_known:
-        return unknown(number.reason or "the port is not known", *number.origins)
+        return unknown(number.reason or phrase("port.unknown"), *number.origins)
     if port.related_service is not None:
         answer = service_listens_on(port.related_service, number.data)
         return answer.at((port.port.origin, *answer.origins))

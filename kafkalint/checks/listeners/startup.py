@@ -152,7 +152,10 @@ def _duplicate_ports(node: Node) -> Problems:
         yield bound
         return
     if unresolved := unresolved_entry(bound.data):
-        yield unknown(phrase("unknown.no-value", name=f"{unresolved} in listeners"), *bound.origins)
+        yield unknown(
+            phrase("unknown.no-value", name=phrase("part.in-listeners", text=unresolved)),
+            *bound.origins,
+        )
         return
     by_port: dict[str, dict[str, Endpoint]] = {}
     for point in endpoints(bound.data):

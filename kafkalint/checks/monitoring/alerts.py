@@ -20,6 +20,7 @@ from kafkalint.checks.monitoring.collection import (
     monitor_selection,
     rule_selection,
 )
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import (
     Undecided,
     Value,
@@ -209,7 +210,7 @@ def _monitoring_level(alert: Alert, platform: Platform, managed: Managed) -> Pro
     lower_levels = _MONITORING_LEVELS[: _MONITORING_LEVELS.index(needed)]
     level = managed.monitoring_level
     if not level.is_known:
-        yield unknown(level.reason or "the monitoring level is not known", *level.origins)
+        yield unknown(level.reason or phrase("monitoring.level"), *level.origins)
     elif level.data in lower_levels:
         origins = all_origins([alert.metric, level])
         yield Problem("monitoring-level-low", origins, level=level.data, needed=needed)
@@ -484,7 +485,9 @@ def _is_working_alert(alert: Alert, signal: str) -> Value[bool]:
     for text in (*dimensions, *alert.actions.or_else(())):
         blank = blank_to_fill_in(text)
         if blank:
-            return unknown(f"{alert.name} still has the placeholder {blank}", alert.anchor)
+            return unknown(
+                phrase("monitoring.alert-placeholder", name=alert.name, text=blank), alert.anchor
+            )
     return all_of(conditions)
 
 

@@ -10,6 +10,7 @@ from kafkalint.checks.monitoring.jmx import open_jmx_port, runs_on_machine
 from kafkalint.checks.monitoring.selection import is_selected
 from kafkalint.core import bounded_patterns
 from kafkalint.core.hosts import is_loopback
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Value,
@@ -156,7 +157,7 @@ def _unselected_pods(alert: Alert) -> Problems:
     origins = alert.metric.origins
     unit = alert.cluster.unit
     if unit and any("kustomization" in path.lower() for path in unit.files):
-        yield unknown("its monitors select other pods, unless an overlay changes them", *origins)
+        yield unknown(phrase("monitoring.other-pods"), *origins)
     else:
         yield Problem("pods-not-selected", origins + anchors_of(targets))
 
@@ -186,7 +187,7 @@ def metric_filter(alert: Alert) -> Problems:
 
 def _allows(pattern: str, metric: str) -> Value[bool]:
     """Return whether a pattern matches the whole name, as the reporter's `isAllowed` requires."""
-    undecided: Value[bool] = unknown("a pattern of the allowList cannot be evaluated")
+    undecided: Value[bool] = unknown(phrase("monitoring.allow-list"))
     try:
         compiled = bounded_patterns.compile_bounded(pattern)
     except bounded_patterns.PatternError:
@@ -234,7 +235,7 @@ def monitor_selection(alert: Alert, exporter: str) -> Problems:
     # Other platforms have monitors that the files do not show, such as those of a public chart.
     shows_all_monitors = bool(component) or cluster.platform == "kubernetes"
     if selected or not shows_all_monitors:
-        yield unknown("Prometheus does not select a monitor that may scrape it", *origins)
+        yield unknown(phrase("monitoring.monitor-unselected"), *origins)
     else:
         yield Problem("resource-not-selected", origins, kind=targets[0].monitor)
 
@@ -323,7 +324,7 @@ def _agent_problems(target: ScrapeTarget, node: Node, container: Container) -> P
     if agent_ports:
         yield Problem("exporter-port-differs", origins, ports=agent_ports)
     elif any(_EXPORTER_VARIABLE.search(variable.name) for variable in container.variables):
-        yield unknown("the image may expose metrics itself", target.anchor)
+        yield unknown(phrase("monitoring.image"), target.anchor)
     else:
         yield Problem("exporter-missing", origins)
 

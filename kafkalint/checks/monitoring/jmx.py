@@ -68,7 +68,9 @@ def _management_properties(options: Iterable[Value[str]]) -> dict[str, Value[str
             name, _, text = word.strip("\"'").partition("=")
             value = option.with_data(text)
             if placeholder(word):
-                value = unknown(phrase("unknown.no-value", name="a Java option"), *option.origins)
+                value = unknown(
+                    phrase("unknown.no-value", name=phrase("part.java-option")), *option.origins
+                )
             if name.startswith(_PREFIX):
                 properties[name.removeprefix(_PREFIX)] = value
             elif value.is_unknown and not name.startswith("-"):  # It stands for whole options.

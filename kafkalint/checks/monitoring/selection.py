@@ -5,6 +5,7 @@ Source: prometheus-operator.dev/docs, API reference, PrometheusSpec.
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.model import Cluster
 from kafkalint.model.cluster import MonitoringResource, Observer
@@ -67,11 +68,11 @@ def _is_selected_by(server: MonitoringResource, resource: MonitoringResource) ->
     )
     if selected.or_else(True):
         return selected
-    excluded = f"Prometheus does not select the {resource.kind}"
+    excluded = phrase("monitoring.unselected", kind=resource.kind)
     if server.is_kustomized or resource.is_kustomized:
-        return unknown(f"{excluded}, unless an overlay changes them")
+        return unknown(phrase("monitoring.unless-overlay", reason=excluded))
     if resource.kind != "PrometheusRule" and server.spec.get("additionalScrapeConfigs").is_filled:
-        return unknown(f"{excluded}, but it has additionalScrapeConfigs")
+        return unknown(phrase("monitoring.additional-configs", reason=excluded))
     return selected
 
 
@@ -82,7 +83,7 @@ def _matches_labels(selector: Field, resource: MonitoringResource) -> Value[bool
         return known(True)
     written = resource.metadata.get("labels")
     if written.is_open:
-        return unknown(f"a template sets the labels of the {resource.kind}")
+        return unknown(phrase("monitoring.labels-templated", kind=resource.kind))
     labels = dict.fromkeys(_INSTALLER_LABELS, FROM_RELEASE)
     for key, value in written.texts().items():
         labels[key] = value.or_else(FROM_RELEASE).replace(RELEASE_NAME, FROM_RELEASE)
@@ -95,11 +96,11 @@ def _matches_namespace(
     namespace = resource.metadata.get("namespace").word
     own = server.metadata.get("namespace").word
     if selector.is_absent and own and namespace not in ("", own):
-        return unknown(f"the Prometheus in these files searches only the namespace {own}")
+        return unknown(phrase("monitoring.one-namespace", name=own))
     if not selector.is_filled:
         return known(True)
     keys = {key for key, _ in selector.get("matchLabels").entries()}
     keys.update(field.word for field in selector.find("matchExpressions[].key"))
     if keys - {_NAMESPACE_LABEL} or not namespace:
-        return unknown(f"Prometheus may not select the namespace of the {resource.kind}")
+        return unknown(phrase("monitoring.namespace", kind=resource.kind))
     return selects(selector, {_NAMESPACE_LABEL: namespace})

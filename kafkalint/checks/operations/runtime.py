@@ -12,7 +12,7 @@ from typing import Any
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.containers.startup import tool_probes
 from kafkalint.checks.containers.variables import EnvironmentVariable, family_of, opened_port
-from kafkalint.core.phrases import NO_REASON, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
@@ -232,13 +232,15 @@ def heap_bytes(node: Node) -> Value[int]:
                 int(number) * _UNITS[unit.lower()], option.origins, option.provenance, option.reason
             )
     if open_text is not None and (last is None or last.is_default):
-        return unknown(phrase("unknown.no-value", name="a Java option"), *open_text.origins)
+        return unknown(
+            phrase("unknown.no-value", name=phrase("part.java-option")), *open_text.origins
+        )
     if last is not None:
         return last
     for option in node.jvm_options:
         if share := _SHARE.search(option.data):
             return _share_of_limit(node, int(share[1]), option)
-    reason = as_reason("kafka-server-start.sh starts Java with -Xmx1G")
+    reason = phrase("image.java-options", image="kafka-server-start.sh", options="-Xmx1G")
     return Value(_DEFAULT_HEAP, (node.anchor,), Provenance.KAFKA, reason)
 
 

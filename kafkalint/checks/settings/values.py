@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.settings.validity import address_typo, conflict, is_at_least, version_origins
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
@@ -73,7 +73,7 @@ def invalid_value(setting: Setting) -> Problems:
     open_part = placeholder(value.or_else(""))
     if not value.is_known or open_part:
         if any(validation.is_restricted(key, one) for one in possible_versions(setting.node)):
-            part = "a part of it" if value.sensitive else open_part
+            part = phrase("part.of-value") if value.sensitive else open_part
             yield unknown(
                 value.reason or phrase("unknown.no-value", name=part or key), *value.origins
             )
@@ -81,7 +81,7 @@ def invalid_value(setting: Setting) -> Problems:
         text = str(value.data)
         is_token = _TOKEN.fullmatch(text) and kafka_settings.type_of(key) in _NUMBERS
         if is_token or _TO_BE_REPLACED.search(text):  # as in broker.id=BROKER_ID
-            reason = f"{text} is a placeholder whose value is not in these files"
+            reason = phrase("unknown.placeholder", text=text)
             yield unknown(reason, *value.origins)
         else:
             yield from _literal_value(setting, text)
@@ -225,7 +225,7 @@ def _hidden(owner: Node | RelatedService) -> Reason:
     if partial or container is None:
         return partial
     is_strange = container.image is None or not container.image.family or container.is_built
-    return container.partial or (as_reason("the image may set it") if is_strange else NO_REASON)
+    return container.partial or (phrase("image.may-set") if is_strange else NO_REASON)
 
 
 @fact

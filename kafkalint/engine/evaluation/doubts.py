@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cached_property
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Origin, Value
 from kafkalint.engine.rule import Rule
@@ -55,7 +55,7 @@ class Doubts:
         if self._cluster.running is not None:
             return NO_REASON
         if program := uncovered_program(entity):
-            return as_reason(f"kafkalint has no data for {program}; use `kafkalint live`")
+            return phrase("unknown.no-data-use-live", source=program)
         for value in problem.values.values():
             if isinstance(value, Value) and value.is_unknown:
                 hint = as_reason("supply the value or use `kafkalint live`")

@@ -161,7 +161,7 @@ class ClusterEvaluator:
 
         applies = _applies(rule, subject.scope)
         if variant and rule.impact == "broken":
-            applies = unknown("it fails only with the defaults of some brokers")
+            applies = unknown(phrase("unknown.some-defaults"))
         if applies is False:
             return
 

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.missing_inputs import invalid_value
 from kafkalint.core.package_data import json_table, read_data
-from kafkalint.core.phrases import Reason, as_reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, unknown
@@ -208,7 +208,7 @@ def default_reason(speaker: str, key: str, text: str) -> Reason:
     return (
         defaults_to(speaker, f"{key}={text}")
         if text
-        else as_reason(f"{speaker} leaves {key} empty")
+        else phrase("platform.leaves-empty", source=speaker, key=key)
     )
 
 
@@ -222,8 +222,10 @@ def _agreed_default(key: str, scope: str) -> Value[Any]:
         if version == having[0]:
             agreed = value
         if (value.is_absent, value.data) != (agreed.is_absent, agreed.data):
-            change = f"the default changed between Kafka {versions.before(version)} and {version}"
-            return unknown(f"{change}, and the version is not known")
+            change = phrase(
+                "version.default-changed", before=versions.before(version), after=version
+            )
+            return unknown(phrase("version.also-unknown", reason=change))
     return agreed
 
 
@@ -237,7 +239,9 @@ def parse(key: str, value: Value[str], scope: str = "broker") -> Value[Any]:
     hidden = value.sensitive or is_sensitive(key)
     placeholder = first_placeholder(value.data)
     if placeholder is not None:
-        reason = no_value("", "a part of it") if hidden else no_value(value.data, placeholder)
+        reason = (
+            no_value("", phrase("part.of-value")) if hidden else no_value(value.data, placeholder)
+        )
         return unknown(reason, *value.origins)
     try:
         data = parse_as(value.data, type_of(key, scope))

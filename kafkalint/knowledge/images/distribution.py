@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 
 from kafkalint.core.package_data import json_table
+from kafkalint.core.phrases import phrase
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.images.configuration import ImageConfiguration
@@ -97,7 +98,7 @@ def _start_line(
     elif len(directories) == 1 and len(directories & {"", "/"}) == 0:  # as of log.dirs
         draft.supply(key, f"{directories.pop()}/${{KAFKA_RELEASE}}")
     else:
-        draft.set_unknown(key, f"{key} in {name} depends on the Kafka version")
+        draft.set_unknown(key, phrase("version.decides-file", key=key, file=name))
 
 
 def _possible(draft: ImageConfiguration, uses_zookeeper: bool) -> list[str]:

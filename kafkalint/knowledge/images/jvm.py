@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, quotable
 from kafkalint.knowledge.images.configuration import ImageConfiguration
@@ -54,7 +55,7 @@ def read(draft: ImageConfiguration, *ports: str, heap: str = _HEAP_OPTIONS) -> N
     environment["JMX_PORT"] = draft.first_set(*ports, "JMX_PORT")
     environment[_HEAP_OPTIONS] = draft.first_set(heap)
     if environment[_HEAP_OPTIONS] is None and (text := draft.family.heap):
-        reason = f"{draft.family.title} starts Java with {text}"
+        reason = phrase("image.java-options", image=draft.family.title, options=text)
         environment[_HEAP_OPTIONS] = draft.own(text, reason)
     draft.jvm_options.extend(start_script_options(environment))
     _check_heap_sizes(draft)

@@ -85,13 +85,13 @@ def login_modules(listener: Listener, mechanism: str) -> Value[tuple[LoginModule
             return unknown(phrase("unknown.no-value", name=key), *inline.origins)
         return inline.map(jaas.modules)
     if node.partial:
-        return unknown(f"the JAAS configuration is not known: {node.partial}", node.anchor)
+        return unknown(phrase("security.jaas-unknown", reason=node.partial), node.anchor)
 
     file = jaas_file(node)
     if not file.is_known:
         return file.propagate()
     if _has_unresolved_structure(file.data):
-        return unknown(phrase("unknown.no-value", name="a part of the JAAS file"), *file.origins)
+        return unknown(phrase("unknown.no-value", name=phrase("part.of-jaas-file")), *file.origins)
     sections = jaas.sections(file.data)
     section = sections.get(f"{listener.name.lower()}.KafkaServer") or sections.get("KafkaServer")
     if section is None:
@@ -111,11 +111,11 @@ def jaas_file(node: Node) -> Value[str]:
     if not node.jaas.is_absent or node.has_all_jvm_options:
         return node.jaas
     if container is None:
-        return unknown("Java's options are not known and may name a JAAS file", node.anchor)
+        return unknown(phrase("security.jaas-in-options"), node.anchor)
     if node.partial:
-        return unknown(f"the JAAS file is not known: {node.partial}", node.anchor)
+        return unknown(phrase("security.jaas-file-unknown", reason=node.partial), node.anchor)
     if container.image is None or not container.image.family or container.is_built:
-        return unknown("the image may contain a JAAS file", node.anchor)
+        return unknown(phrase("security.jaas-in-image"), node.anchor)
     return absent(node.anchor)
 
 

@@ -8,6 +8,7 @@ reads the same two keys and exists from 2.4 to 3.9; SimpleAclAuthorizer was remo
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Value,
@@ -180,11 +181,11 @@ def broker_principal(node: Node) -> Value[str]:
     """Return the principal with which the broker connects to others, "User:admin"."""
     if is_set(node, "principal.builder.class"):
         builder = node.settings["principal.builder.class"]
-        return unknown("the principal depends on principal.builder.class", *builder.origins)
+        return unknown(phrase("security.principal-builder"), *builder.origins)
     for listener in listeners(node):
         if listener.is_inter_broker.is_true:
             return _principal(listener, INTER_BROKER_MECHANISM)
-    return unknown("the inter-broker listener is not known", node.anchor)
+    return unknown(phrase("security.inter-broker-listener"), node.anchor)
 
 
 @once
@@ -202,18 +203,18 @@ def _principal(listener: Listener, mechanism_key: str) -> Value[str]:
         return _sasl_principal(listener, effective(listener.node, mechanism_key))
     if client_auth(listener).or_else("") == "none":
         return known(ANONYMOUS, *origins)
-    reason = "the principal is the subject of the broker's certificate, which is not available"
+    reason = phrase("security.principal-in-certificate")
     return unknown(reason, *origins)
 
 
 def _sasl_principal(listener: Listener, mechanism: Value[str]) -> Value[str]:
     if not mechanism.is_known or mechanism.data in ("GSSAPI", "OAUTHBEARER"):
-        reason = f"with {mechanism.data}, the principal is known only after login"
+        reason = phrase("security.principal-at-runtime", mechanism=mechanism.data)
         return unknown(mechanism.reason or reason, *mechanism.origins)
     modules = login_modules(listener, mechanism.data)
     name = _first_username(modules.or_else(()))
     if not name or placeholder(name):
-        return unknown(modules.reason or "the broker's user name is not known", *modules.origins)
+        return unknown(modules.reason or phrase("security.broker-user"), *modules.origins)
     return known(f"User:{name}", *modules.origins)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge.definitions import settings as kafka_settings
@@ -202,7 +203,7 @@ def _broker_count_for(service: RelatedService, cluster: Cluster) -> Value[int]:
     for address in find_addresses(servers.or_else("")):
         if any(is_address_of(address, node) for node in service.cluster.nodes):
             return broker_count(cluster)
-    reason = "the service's bootstrap address may belong to another cluster"
+    reason = phrase("topic.other-cluster")
     return unknown(reason, *servers.origins)
 
 

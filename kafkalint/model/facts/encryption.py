@@ -10,6 +10,7 @@ from collections.abc import Callable
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.missing_inputs import invalid_value
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins, known, unknown
 from kafkalint.model import Listener, Node
@@ -46,7 +47,9 @@ def uses_sasl(listener: Listener) -> Value[bool]:
 def _has_protocol(listener: Listener, *protocols: str) -> Value[bool]:
     protocol = listener.protocol
     if protocol.is_known and protocol.data not in PROTOCOLS:
-        reason = invalid_value(f"{protocol.data} is not a security protocol", PROTOCOL_MAP)
+        reason = invalid_value(
+            phrase("security.invalid-protocol", text=protocol.data), PROTOCOL_MAP
+        )
         return unknown(reason, *protocol.origins)
     return protocol.map(lambda name: name in protocols)
 
@@ -68,7 +71,7 @@ def client_auth(listener: Listener) -> Value[str]:
     value: Value[str] = effective_for(listener, key)
     mode = value.map(str.lower)
     if mode.is_known and mode.data not in ("none", "requested", "required"):
-        return unknown(f"Kafka does not start with ssl.client.auth={value.data}", *value.origins)
+        return unknown(phrase("security.invalid-client-auth", value=value.data), *value.origins)
     return mode
 
 

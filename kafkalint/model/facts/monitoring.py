@@ -42,7 +42,7 @@ def exposes_metrics(node: Node) -> Value[bool]:
         if _AGENT.search(text) or _JMX_PORT.search(text):
             return known(True, *option.origins)
         if "${" in text:
-            return unknown("the Java options have no value in these files", *option.origins)
+            return unknown(phrase("monitoring.options-unresolved"), *option.origins)
     for key in ("metric.reporters", "kafka.metrics.reporters"):
         if is_set(node, key):
             return known(True, *node.settings[key].origins)
@@ -53,9 +53,9 @@ def _exposes_metrics_elsewhere(node: Node) -> Value[bool]:
     """Return false if the files describe the whole process, and otherwise an unknown value."""
     container = node.container
     if node.cluster.running is not None:
-        return unknown("a running broker does not report its Java options", node.anchor)
+        return unknown(phrase("monitoring.options-hidden"), node.anchor)
     if container is None and not is_operated(node.cluster):
-        return unknown("property files do not contain the Java options", node.anchor)
+        return unknown(phrase("monitoring.options-elsewhere"), node.anchor)
     if container is not None and container.partial:
         return unknown(container.partial, node.anchor)
     reason = unread_metrics_input(node)
@@ -97,7 +97,7 @@ def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
     for target in cluster.monitoring.scrape_targets:
         is_kafka_exporter = kafka_signals.exporter_called(target.name) not in ("", _NODE_EXPORTER)
         if is_kafka_exporter and cluster.member(target.host) is None:
-            return unknown(f"{target.name} is scraped, but not in these files", target.anchor)
+            return unknown(phrase("monitoring.target-missing", name=target.name), target.anchor)
     return any_of(map(exposes_metrics, brokers(cluster)))
 
 
@@ -159,9 +159,9 @@ def _scraped_members(cluster: Cluster) -> Value[frozenset[str]]:
         elif target.address.is_unknown:
             return unknown(target.address.reason, *target.address.origins)
         elif _may_be_member(target):
-            return unknown(f"{target.name} may be one of them", target.anchor)
+            return unknown(phrase("monitoring.target-may-match", name=target.name), target.anchor)
     if not names:
-        return unknown("these files do not configure its Prometheus", cluster.anchor)
+        return unknown(phrase("monitoring.prometheus-missing"), cluster.anchor)
     return known(frozenset(names), *(target.anchor for target in cluster.monitoring.scrape_targets))
 
 
@@ -183,9 +183,9 @@ def scraped_exporters(cluster: Cluster) -> Value[frozenset[str]]:
         if exporter:
             scraped.add(exporter)
         elif not _UNRELATED_HOST.search(target.host) and target.port != _PROMETHEUS_PORT:
-            return unknown(f"{target.name} may report it", target.anchor)
+            return unknown(phrase("monitoring.target-may-report", name=target.name), target.anchor)
     if not scraped:
-        return unknown("these files do not configure its Prometheus", cluster.anchor)
+        return unknown(phrase("monitoring.prometheus-missing"), cluster.anchor)
     return known(frozenset(scraped), *anchors_of(targets))
 
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from kafkalint.core.closed_sets import find_member
 from kafkalint.core.hosts import is_loopback
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import (
     Origin,
     Value,
@@ -88,13 +89,13 @@ def _is_voter(node: Node) -> Value[bool]:
     voters = node.settings.get(VOTERS_KEY)
     own_id = effective(node, "node.id")
     if voters is None or not has_explicit_id(node) or not own_id.is_known:
-        return unknown("process.roles is not known", node.anchor)
+        return unknown(phrase("quorum.roles"), node.anchor)
 
     voter_ids = []
     for entry in voters.or_else("").split(","):
         voter_id, _, _ = entry.strip().partition("@")
         if not voter_id.isdecimal():
-            return unknown("the voters have no value in these files", *voters.origins)
+            return unknown(phrase("quorum.voters-unresolved"), *voters.origins)
         voter_ids.append(voter_id)
     return known(str(own_id.data) in voter_ids, *all_origins((own_id, voters)))
 
@@ -255,7 +256,7 @@ def broker_count(cluster: Cluster) -> Value[int]:
     """Return the number of brokers; unknown if more may exist than are described."""
     if cluster.managed is not None:
         if cluster.managed.brokers.is_absent:
-            return unknown("the platform decides how many brokers there are", cluster.anchor)
+            return unknown(phrase("quorum.brokers-by-platform"), cluster.anchor)
         return cluster.managed.brokers
 
     nodes = brokers(cluster)
@@ -412,11 +413,11 @@ def kafka_version(cluster: Cluster) -> Value[str]:
     node_versions = [node.version for node in nodes]
     for version in node_versions:
         if not version.is_known:
-            reason = version.reason or "the Kafka version is not in these files"
+            reason = version.reason or phrase("version.missing")
             return unknown(reason, *version.origins)
     origins = all_origins(node_versions)
     if len({version.data for version in node_versions}) > 1:
-        return unknown("the nodes run different versions", *origins)
+        return unknown(phrase("version.mixed"), *origins)
     return node_versions[0].at(origins)
 
 
@@ -480,9 +481,7 @@ def combine_version_results(texts: Sequence[str], node: Node) -> Value[str]:
     """
     if not any(texts) or all(texts):
         return known(texts[-1], *node.version.origins)
-    return unknown(
-        "the result depends on the Kafka version, which is not known", *node.version.origins
-    )
+    return unknown(phrase("version.decides"), *node.version.origins)
 
 
 def chart_of(cluster: Cluster) -> Chart | None:

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.missing_inputs import not_set_here
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
@@ -138,7 +139,7 @@ def _dynamic_quorum(cluster: Cluster, node: Node, setting: Value[tuple[str, ...]
         origins = dict.fromkeys(setting.origins + anchors_of(members))
         size = process_count(members).at(tuple(origins))
     else:
-        reason = "controller.quorum.bootstrap.servers names addresses, not the voters"
+        reason = phrase("quorum.bootstrap-only")
         size = unknown(reason, *setting.origins)
     anchor = next(iter(setting.origins), node.anchor)
     return _build_quorum(cluster, "kraft-dynamic", size, anchor=anchor)
@@ -188,7 +189,7 @@ def _ensemble_size(lines: list[Value[str]]) -> Value[int]:
             return line.propagate()
         text = line.or_else("")
         if text and placeholder(text) == text.strip():
-            return unknown(f"{text} may stand for several servers", *origins)
+            return unknown(phrase("quorum.several-servers", text=text), *origins)
     return known(len(lines), *origins)
 
 
@@ -201,7 +202,7 @@ def _standalone_size(cluster: Cluster, members: tuple[Node, ...]) -> Value[int]:
             return unknown(not_set_here("server.N", node.partial), node.anchor)
     if is_single and copies(members[0]).is_known:
         return known(1, *copies(members[0]).origins)
-    reason = "no server.N line: each runs standalone"
+    reason = phrase("quorum.standalone")
     return known(1, *anchors_of(members), reason=reason)
 
 
@@ -236,9 +237,9 @@ def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:
     elif len(addresses) > 1:
         size = known(len(addresses), *connect.origins)
     elif is_loopback(addresses[0].host):
-        size = known(1, *connect.origins, reason="the only ZooKeeper address is on localhost")
+        size = known(1, *connect.origins, reason=phrase("quorum.local-zookeeper"))
     else:
-        size = unknown("one ZooKeeper address may stand for a whole ensemble", *connect.origins)
+        size = unknown(phrase("quorum.one-zookeeper-address"), *connect.origins)
     return _build_quorum(cluster, "zookeeper", size, voters)
 
 

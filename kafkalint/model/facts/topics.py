@@ -183,7 +183,7 @@ def replication_factor(topic: Topic) -> Value[int]:
     for key in _DISKLESS_KEYS:
         diskless = topic.settings.get(key, absent())
         if diskless.is_unknown or diskless.or_else("").strip().lower() == "true":
-            reason = diskless.reason or "a diskless topic is in object storage"
+            reason = diskless.reason or phrase("topic.diskless")
             return unknown(reason, *diskless.origins)
     if _is_not_created_yet(topic):
         configured = common_broker_value(topic.cluster, INTERNAL[topic.name].replication_factor)
@@ -360,9 +360,11 @@ def controller_value(cluster: Cluster, key: str, on_brokers: Value[T], since: st
     origins = all_origins([*values, on_brokers])
     for value in values:
         if not value.is_known:
-            return unknown(because(f"controllers decide {key}", value.reason), *origins)
+            return unknown(
+                because(phrase("topic.controllers-decide", key=key), value.reason), *origins
+            )
     if len(distinct) > 1:
-        return unknown(f"the controllers differ in {key}, which they decide", *origins)
+        return unknown(phrase("topic.controllers-differ", key=key), *origins)
 
     on_controllers = values[0]
     if not since:
@@ -411,7 +413,7 @@ def common_broker_value(cluster: Cluster, key: str) -> Value[Any]:
 
     distinct = {value.data for value in values}
     if len(distinct) > 1 and any(isinstance(data, (str, tuple)) for data in distinct):
-        return unknown(f"the brokers differ in {key}", *values[0].origins)
+        return unknown(phrase("topic.brokers-differ", key=key), *values[0].origins)
     lowest = min(distinct)
     deciding = [value for value in values if value.data == lowest]
     return Value(lowest, all_origins(deciding), deciding[0].provenance, deciding[0].reason)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple, TypeVar
 
 from kafkalint.core.missing_inputs import unrendered
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model.inputs import Unit
@@ -17,7 +17,7 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 T = TypeVar("T")
 
-_CONDITION = unrendered("the value depends on a condition in the template")
+_CONDITION = unrendered(phrase("template.conditional-value"))
 _QUANTITY = regex(r"([0-9]{1,18}(?:\.[0-9]{1,9})?)([kMGTP]|[KMGTP]i|)\Z")
 _UNITS = {unit: 1000**power for power, unit in enumerate(("", "k", "M", "G", "T", "P"))}
 
@@ -127,7 +127,7 @@ class Field(NamedTuple):
         if line in conditional or (is_empty and line + 1 in conditional):
             reason = _CONDITION
         elif _is_unrendered(entry.value):
-            reason = as_reason("a template that could not be rendered sets it")
+            reason = phrase("template.sets-value")
         elif isinstance(entry.value, Scalar) and (hole := placeholder(entry.value.text)):
             reason = unrendered(phrase("unknown.no-value", name=hole))
         return Field(self.owner, entry.value, entry.origin, reason)

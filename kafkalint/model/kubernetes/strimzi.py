@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.values import Value, collect, unknown
 from kafkalint.knowledge.strimzi_operator import Operator
@@ -291,7 +292,7 @@ class DescribedKafka(NamedTuple):
             return self.kafka.get("replicas").integer()
         counts = [pool.replicas for pool in self.pools if "broker" in pool.roles.or_else(())]
         if not counts:
-            return unknown("no brokers are described here", self.spec.place)
+            return unknown(phrase("unknown.no-brokers"), self.spec.place)
         return collect(counts).map(sum)
 
 

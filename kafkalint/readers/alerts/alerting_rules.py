@@ -13,6 +13,7 @@ from typing import NamedTuple, TypeVar
 from kafkalint.core import bounded_patterns
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.phrases import phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -252,7 +253,7 @@ def _duration(rule: tree_node.Mapping) -> Value[float]:
     try:
         return known(promql.seconds(written.text), written.origin)
     except InputError:
-        return unknown("its duration is a template", written.origin)
+        return unknown(phrase("monitoring.duration-templated"), written.origin)
 
 
 def _enabled(rule: tree_node.Mapping) -> Value[bool]:

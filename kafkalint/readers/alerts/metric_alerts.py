@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Alert
@@ -31,7 +32,9 @@ def by_metric(alert: Alert, place: Callable[[str], Origin] | None = None) -> Ite
         terms = (datadog_query if alert.system == "datadog" else promql).read(text)
     except InputError as problem:
         is_open = placeholders.placeholder(text) is not None
-        hidden = unknown("its expression is a template" if is_open else problem.message, whole)
+        hidden = unknown(
+            phrase("monitoring.expression-templated") if is_open else problem.message, whole
+        )
         yield replace(alert, metric=hidden, comparison=hidden, threshold=hidden)
         return
     for term in terms:
@@ -60,7 +63,7 @@ def by_metric(alert: Alert, place: Callable[[str], Origin] | None = None) -> Ite
 
 def _threshold(term: Term, place: Origin) -> Value[float]:
     if term.threshold == promql.FILLED_IN:
-        return unknown("a template fills in its threshold", place)
+        return unknown(phrase("monitoring.threshold-templated"), place)
     return absent(place) if term.threshold is None else known(term.threshold, place)
 
 

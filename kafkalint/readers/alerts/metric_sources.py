@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 
 from kafkalint.core import bounded_patterns
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known, unknown
@@ -44,7 +45,7 @@ def _monitor_targets(kind: str, node: Mapping) -> Iterator[ScrapeTarget]:
     yield ScrapeTarget(
         f"{kind} {name.text}",
         (ports or [name])[0].origin,
-        address=unknown(f"a {kind} finds the targets", name.origin),
+        address=unknown(phrase("monitoring.discovery-resource", kind=kind), name.origin),
         monitor=kind,
         labels={key: value.text for key, value in labels.items() if isinstance(value, Scalar)},
         namespaces=_namespaces(node),
@@ -71,15 +72,15 @@ def _job_targets(job: Mapping) -> Iterator[ScrapeTarget]:
         return
     discovery_key = next((key for key in job.entries if key.endswith("_sd_configs")), "")
     if discovery_key:
-        yield _target(name, unknown(f"{discovery_key} finds the targets", name.origin))
+        yield _target(name, unknown(phrase("monitoring.discovery", key=discovery_key), name.origin))
     if _is_relabelled(job):  # an exporter such as blackbox is asked about the targets instead
-        yield _target(name, unknown("the job changes the addresses of its targets", name.origin))
+        yield _target(name, unknown(phrase("monitoring.relabeled"), name.origin))
         return
     for group in job.sequence("static_configs") or ():
         for address in group.sequence("targets") or ():
             if isinstance(address, Scalar):
                 is_open = placeholder(address.text) is not None
-                reason = "a template fills in the address"
+                reason = phrase("monitoring.address-templated")
                 origin = address.origin
                 yield _target(
                     address, unknown(reason, origin) if is_open else known(address.text, origin)

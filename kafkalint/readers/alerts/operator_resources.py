@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import PurePosixPath
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.model.cluster import MonitoringResource
 from kafkalint.model.kubernetes.objects import KubernetesObject, root
 from kafkalint.readers.interface import SourceFile, Workspace
@@ -31,7 +31,7 @@ def read(
         return None
     field = root(KubernetesObject("", kind, "", "", {}, {}, node))
     if is_template:
-        field = field._replace(reason=as_reason(f"the template {file.path} is not rendered"))
+        field = field._replace(reason=phrase("template.not-rendered", path=file.path))
     is_kustomized = file.chart is None and _is_kustomized(file.path, workspace)
     return MonitoringResource(kind, field.get("metadata"), field.get(spec_key), is_kustomized)
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from kafkalint.core.errors import UsageError
-from kafkalint.core.phrases import Reason, as_reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Node
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
@@ -125,8 +125,8 @@ def _text(node: Node, key: str) -> str:
 def external_ensemble_reason(host: str) -> Reason:
     """Return the message that an external ZooKeeper server may serve more brokers."""
     if blank := placeholder(host):
-        return as_reason(f"ZooKeeper at {blank} may be on any host, and other brokers may use it")
-    return as_reason(f"ZooKeeper at {host} is not in these files, and other brokers may use it")
+        return phrase("quorum.zookeeper-anywhere", host=blank)
+    return phrase("quorum.zookeeper-missing", host=host)
 
 
 def matching_cluster(clusters: Sequence[Cluster], running: Cluster) -> Cluster:

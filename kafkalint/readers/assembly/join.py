@@ -14,7 +14,7 @@ from itertools import combinations
 from posixpath import dirname
 
 from kafkalint.core.hosts import DOCKER_HOST
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -28,7 +28,7 @@ from kafkalint.readers.assembly.identity import (
     listener_addresses,
 )
 
-_MAYBE_MORE = as_reason("the cluster may have more nodes than these files describe")
+_MAYBE_MORE = phrase("quorum.more-nodes")
 
 _END_OF_NAME = regex(r"[.:]")
 
@@ -106,11 +106,11 @@ def _merge_quorum(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
     machines = {voter.id: voter.host for voter in cluster_identity.quorum(parts[0]) if voter.id}
     joined, nodes = _merge(parts), []
     for node, number in zip(joined.nodes, ids, strict=True):
-        host: Value[str] = unknown("no voter address names a machine", node.anchor)
+        host: Value[str] = unknown(phrase("placement.voter-addresses"), node.anchor)
         host = known(machines[number], node.anchor) if number in machines else host
         nodes.append(replace(node, host=host))
     missing = sorted(machines.keys() - {*ids})
-    reason = as_reason(f"voter {missing[0]} is not described here") if missing else NO_REASON
+    reason = phrase("quorum.voter-missing", id=missing[0]) if missing else NO_REASON
     reason = reason if machines else parts[0].gaps.unknown_nodes_reason
     return replace(
         joined, nodes=tuple(nodes), gaps=replace(joined.gaps, unknown_nodes_reason=reason)
@@ -190,7 +190,7 @@ def _with_host(cluster: Cluster, hosts: Iterable[str] = ()) -> Cluster:
     if cluster.platform != "compose":
         return cluster
     machines = [*set(hosts) - cluster_identity.container_names(cluster)]
-    machine: Value[str] = unknown("these files do not say which machine it runs on", cluster.anchor)
+    machine: Value[str] = unknown(phrase("placement.node-host"), cluster.anchor)
     if len(machines) == 1:
         machine = known(machines[0], cluster.anchor)
     nodes = (replace(node, host=machine) if node.container else node for node in cluster.nodes)
@@ -328,7 +328,7 @@ def _with_distinct_names(nodes: Sequence[Node]) -> tuple[Node, ...]:
 
 def _with_version(node: Node, version: str) -> Node:
     origins = node.version.origins or (node.anchor,)
-    chosen = Value(version, origins, Provenance.SUPPLIED, as_reason("set by --kafka-version"))
+    chosen = Value(version, origins, Provenance.SUPPLIED, phrase("version.from-option"))
     return replace(node, version=chosen) if node.software == "kafka" else node
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import islice
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -22,7 +22,7 @@ _LEVELS = 4
 Alerts seldom identify their cluster, so proximity has to. The limit is our choice, and reaches a
 project's root from monitoring/prometheus/rules/.
 """
-_ELSEWHERE = as_reason("these files describe alerts, but not the cluster")
+_ELSEWHERE = phrase("monitoring.only-alerts")
 
 _CONTENT_LABELS = frozenset({"topic", "group", "group_id", "consumergroup", "name"})
 """Labels that select something inside a cluster, which may have the name of another cluster."""
@@ -165,23 +165,17 @@ def _mismatch_reason(alert: Alert, cluster: Cluster, targets: Sequence[Cluster])
     for label, actual in identity.items():
         selected = alert.dimensions.get(label, absent()).or_else("")
         if actual and _PLAIN_NAMES.fullmatch(selected) and actual not in selected.split("|"):
-            return as_reason(f"its alerts select {label} {selected}, not {actual}")
+            return phrase("monitoring.other-label", label=label, selected=selected, actual=actual)
     metric = alert.metric.or_else("") or ""
     if not signals.is_kafka_metric(metric):
         return NO_REASON
     exporter = signals.exporter_of(metric)
     if exporter in ("jmx", "msk"):
         is_closed = cluster.managed and cluster.managed.open_monitoring.or_else(True) is False
-        return (
-            as_reason("its alerts need open monitoring, which is off") if is_closed else NO_REASON
-        )
+        return phrase("monitoring.open-monitoring-off") if is_closed else NO_REASON
     owners = [other for other in targets if exporter in map(exporter_of, other.related_services)]
     is_foreign = owners and cluster not in owners
-    return (
-        as_reason(f"the only {exporter} in these files belongs to another cluster")
-        if is_foreign
-        else NO_REASON
-    )
+    return phrase("monitoring.other-exporter", exporter=exporter) if is_foreign else NO_REASON
 
 
 def attach_scrape_targets(

@@ -47,9 +47,7 @@ def mark_fixtures(clusters: Iterable[Cluster], named_files: Set[str]) -> Iterato
 
     Fixtures that only configure clients are dropped. Tests run Compose projects as they are.
     """
-    unread = UnreadInput(
-        as_reason("a test may complete this fixture"), as_reason("pass the file by name")
-    )
+    unread = UnreadInput(phrase("unknown.fixture"), as_reason("pass the file by name"))
     for cluster in clusters:
         is_fixture = cluster.files and all(map(TEST_DATA.match, cluster.files))
         if not is_fixture or cluster.platform == "compose" or named_files & {*cluster.files}:

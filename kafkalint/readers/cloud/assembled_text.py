@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable
 from typing import Any, Self
 
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value
 from kafkalint.readers.cloud.resource import Reference, used_at
@@ -134,11 +134,7 @@ def concatenate(
         if placeholder:
             where += [origin for origin in value.origins if not _covers(origins, origin)]
         if not value.is_known or not is_scalar(value.data):
-            reason = (
-                reason
-                or value.reason
-                or as_reason(f"{placeholder} is known only after it is created")
-            )
+            reason = reason or value.reason or phrase("stack.after-creation", name=placeholder)
         elif value.provenance is not Provenance.EXPLICIT:
             how = value.provenance
     hide = any(value.sensitive for value, _ in parts)

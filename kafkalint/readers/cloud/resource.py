@@ -14,7 +14,7 @@ from heapq import merge
 from typing import Any
 
 from kafkalint.core.missing_inputs import not_set_here
-from kafkalint.core.phrases import NO_REASON, Reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record, field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
@@ -246,7 +246,7 @@ def _as_block(value: Value[Any]) -> Value[dict[str, Value[Any]]]:
 
 def _member(data: Any, name: str) -> Value[Any] | None:
     if isinstance(data, Reference):
-        return unknown(f"{data.address} is known only after it is created")
+        return unknown(phrase("stack.after-creation", name=data.address))
     if isinstance(data, tuple):
         for first in data[:1]:
             member = _member(first.data, name) if first.is_known else first

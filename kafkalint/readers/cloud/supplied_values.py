@@ -6,15 +6,15 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from kafkalint.core.missing_inputs import InputKind, lacking
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 from kafkalint.readers.cloud.resource import plain, snake
 from kafkalint.readers.interface import Workspace
 from kafkalint.workspace import environment_files
 
-_CONFLICT_REASON = "files of variables set it differently: choose one with --var-file"
-_MAYBE_NOT_PRODUCTION = as_reason("its file may not be for production")
+_CONFLICT_REASON = phrase("stack.conflicting-files")
+_MAYBE_NOT_PRODUCTION = phrase("stack.other-environment")
 """The reason that marks a value of `others`."""
 # Conventional variable names; the tools have no standard one for the environment.
 _ENVIRONMENT = regex(r"(?:deploy(?:ment)?_)?(?:environment|env|stage)(?:_name|_type)?")
@@ -72,7 +72,7 @@ def reconcile_with_default(name: str, value: Value[Any], default: Value[Any] | N
         return value
     if default is None or str(_plain(value)).lower() == str(_plain(default)).lower():
         return _with_reason(value, NO_REASON)
-    reason = "a file that may not be for production replaces its default"
+    reason = phrase("stack.default-replaced")
     return unknown(
         lacking(reason, InputKind.PARAMETER, name), *default.origins[:1], *value.origins[:1]
     )

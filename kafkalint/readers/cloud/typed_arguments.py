@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.errors import KafkalintError
 from kafkalint.core.missing_inputs import because
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.values import Origin, Provenance, Value, known, quotable, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
@@ -132,9 +132,9 @@ def paths(resources: Iterable[Resource]) -> tuple[str, ...]:
 
 def _unusable(value: Value[Any], what: str) -> Value[Any]:
     if isinstance(value.data, Reference):
-        reason = f"{value.data.address} is known only after it is created"
+        reason = phrase("stack.after-creation", name=value.data.address)
     else:
-        reason = f"{quotable(repr(str(value.data)), 'this value')} is {what}"
+        reason = as_reason(f"{quotable(repr(str(value.data)), 'this value')} is {what}")
     return unknown(value.reason or reason, *value.origins)
 
 
@@ -157,7 +157,7 @@ def read_settings(value: Value[Any], what: str) -> Settings:
             return Settings(_settings_from_map(value), because(what, value.reason))
         return Settings(_settings_from_map(value))
     if not isinstance(value.data, str):
-        reason = value.reason or "it is defined elsewhere"
+        reason = value.reason or phrase("unknown.defined-elsewhere")
         return Settings({}, because(what, reason))
     return _settings_from_text(value, what)
 
@@ -193,7 +193,7 @@ def _entry(entry: Property, value: Value[Any]) -> Value[str]:
     text = entry.value.strip()
     if not value.is_known and "${" in text:
         unresolved = placeholder(text)
-        reason = f"{unresolved} is not known" if unresolved else value.reason
+        reason = phrase("unknown.value", name=unresolved) if unresolved else value.reason
         inputs = value.reason.inputs
         if "${local." not in text:  # A local value may depend on any of them.
             inputs = tuple(x for x in inputs if f".{x.name}}}" in text or f"{{{x.name}}}" in text)

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
 from typing import Literal, NamedTuple
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, unknown
 from kafkalint.knowledge.images import Family
@@ -295,7 +296,7 @@ def _as_placeholder(match: re.Match[str]) -> str:
 def _assigned(start: Start, match: re.Match[str], name: str, text: str) -> Value[str]:
     """Return the text that `match` assigns; unknown if the server may start without it."""
     if any(match.end() - 1 in span for span in _optional_spans(start.text.data)):
-        return unknown(f"the start command sets {name} under a condition", *start.text.origins)
+        return unknown(phrase("container.conditional-variable", name=name), *start.text.origins)
     return Value(text, start.text.origins)
 
 

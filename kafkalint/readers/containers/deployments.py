@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.knowledge.platforms import PlatformName
@@ -29,7 +29,7 @@ from kafkalint.readers.containers.members import (
     unknown_nodes_reason,
 )
 
-NO_BROKERS_REASON = as_reason("no broker is described here")
+NO_BROKERS_REASON = phrase("unknown.no-broker")
 _CONSOLES: tuple[ServiceRole, ...] = ("ui", "connect")
 
 _KAFKA_ROLES: frozenset[ServiceRole] = frozenset(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import NamedTuple
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge.images import recognise
@@ -23,7 +24,7 @@ def parse_image(reference: Value[str]) -> Image:
     if parts.tag:
         tag = literal(Value(parts.tag, origins))
     elif parts.unresolved:
-        tag = unknown(f"{parts.unresolved} may contain a tag", *origins)
+        tag = unknown(phrase("image.maybe-tag", text=parts.unresolved), *origins)
     elif reference.is_unknown:
         tag = unknown(reference.reason, *origins)
     return Image(literal(reference), parts.repository, tag, parts.digest, parts.family)

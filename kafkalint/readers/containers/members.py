@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
 from kafkalint.core.missing_inputs import because
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
@@ -413,7 +413,7 @@ def _unseen_voter(
         if key != QUORUM_KEYS[0] and text_of(member, QUORUM_KEYS[0]):
             continue  # the voters are all controllers, whatever the bootstrap servers are
         if value is not None and value.is_unknown and not text_of(member, "zookeeper.connect"):
-            return because(f"{key} is unknown", value.reason)
+            return because(phrase("unknown.because-unknown", name=key), value.reason)
         listed = voters(text_of(member, key))
         for address in listed:
             if address.id in ids:
@@ -421,7 +421,7 @@ def _unseen_voter(
             if not address.is_literal and len(listed) <= count:
                 continue
             if not names.reaches_member(address, member):
-                return as_reason(f"{key} names {address.host}, which is not in these files")
+                return phrase("quorum.host-missing", key=key, host=address.host)
     return NO_REASON
 
 
@@ -430,7 +430,7 @@ def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> Reason:
     if value is None:
         return NO_REASON
     if value.is_unknown:
-        return because("zookeeper.connect is unknown", value.reason)
+        return because(phrase("unknown.because-unknown", name="zookeeper.connect"), value.reason)
     for address in servers(str(value.data))[0]:
         if not names.reaches_member(address, member):
             return external_ensemble_reason(address.host)

@@ -50,7 +50,6 @@ _NEEDED_AT_START = frozenset(
     "controller.quorum.bootstrap.servers inter.broker.listener.name zookeeper.connect".split()
 )
 """Settings that Kafka may need to start, and that an unidentified image may set itself."""
-_UNREAD_SCRIPT = "the start script {} is not in these files and may change settings"
 _METRICS_OPTION = regex(r"-javaagent:|jmxremote\.port=|JMX_PORT=")
 _LOGIN_FILES = (
     "/opt/bitnami/kafka/config/kafka_jaas.conf",
@@ -85,7 +84,7 @@ def build(
     login = _jaas(described, applied)
     partial, open_keys = described.missing or applied.partial, None
     if not partial and not _shows_dockerfile(described) and _is_guessed(described.family):
-        partial = as_reason(f"{described.written_image or 'its image'} is unknown and may set it")
+        partial = phrase("image.unknown-may-set", image=described.written_image or "its image")
         open_keys = _NEEDED_AT_START
     node = Node(
         described.name,
@@ -141,16 +140,14 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
     sourced = command_lines.sourced_files(start)
     for script in (start.script, *(path for path in sourced if not files.has(path))):
         if script:
-            yield UnreadInput(as_reason(_UNREAD_SCRIPT.format(script)))
+            yield UnreadInput(phrase("container.script-missing", path=script))
     is_manual = start.runs in ("kafka", "zookeeper")
     # An image's own start script writes the configuration after these have run.
     for script in command_lines.custom_scripts(start) if is_manual else ():
         if files.script(script) is None:
-            yield UnreadInput(as_reason(_UNREAD_SCRIPT.format(script)))
+            yield UnreadInput(phrase("container.script-missing", path=script))
     if command_lines.edits_configuration(start):
-        yield UnreadInput(
-            as_reason("the container's command edits the configuration before Kafka starts")
-        )
+        yield UnreadInput(phrase("container.command-edits"))
     if described.missing:
         keys = None if described.missing == UNRENDERED_VARIABLES else frozenset[str]()
         yield UnreadInput(described.missing, as_reason("check the rendered manifest"), keys)
@@ -159,13 +156,13 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
 def _unknown_jvm_options_reason(described: DescribedContainer) -> Reason:
     """Return why Java may get options that the variables do not show, or "" if it cannot."""
     if described.is_built and not described.dockerfile:
-        return as_reason("its Dockerfile was not read and may add Java options")
+        return phrase("image.dockerfile-unread")
     for script in command_lines.custom_scripts(described.start):
         if not command_lines.is_image_script(script) and described.files.script(script) is None:
-            return as_reason(_UNREAD_SCRIPT.format(script))
+            return phrase("container.script-missing", path=script)
     commands = (described.dockerfile, described.start.text.or_else(""))
     if any(map(_METRICS_OPTION.search, commands)):
-        return as_reason("its Dockerfile or start script may add Java options")
+        return phrase("image.may-add-options")
     return NO_REASON
 
 
@@ -236,9 +233,10 @@ def _without_guesses(
     """
     family, key = described.family, "log.dirs" if described.role == "kafka" else "dataDir"
     if described.role == "kafka" and _is_guessed(family):
-        reason = "{} has a value that Kafka rejects, but the image may replace it"
         settings = {
-            name: unknown(invalid_value(reason.format(name), name), *value.origins)
+            name: unknown(
+                invalid_value(phrase("image.may-replace", key=name), name), *value.origins
+            )
             if value.is_known
             and not value.is_default
             and not placeholder(value.data)
@@ -257,7 +255,7 @@ def _without_guesses(
     for_data = [target for target in kept if _FOR_DATA.search(target.rstrip("/"))]
     if not for_data or any(f"{path.data}/".startswith(f"{target.rstrip('/')}/") for target in kept):
         return settings
-    reason = f"the data directory of {described.written_image or 'its image'} is not known"
+    reason = phrase("volume.image-directory", image=described.written_image or "its image")
     return {**settings, key: unknown(reason, described.anchor)}
 
 
@@ -296,10 +294,10 @@ def _image_configuration(described: DescribedContainer, version: Value[str]) -> 
     if applied.discards_defaults:
         unread = [path for path in unread if effects.get(path) != "fallback"]
     if unread:
-        applied.partial = as_reason(f"the file that is mounted at {unread[0]} cannot be read")
+        applied.partial = phrase("container.mount-unreadable", path=unread[0])
         applied.settings = {key: x for key, x in applied.settings.items() if not x.is_default}
     if start.runs == "unknown" and not applied.partial:
-        applied.partial = as_reason(_UNREAD_SCRIPT.format(start.script))
+        applied.partial = phrase("container.script-missing", path=start.script)
     return applied
 
 
@@ -348,7 +346,7 @@ def _shell_text(value: Value[str], name: str, keeps_placeholders: bool = False) 
         return value.with_data(listeners)
     if keeps_placeholders and placeholder(text):
         return value
-    return unknown(f"{name} is computed when the container starts", *value.origins)
+    return unknown(phrase("image.variable-computed", name=name), *value.origins)
 
 
 def _resolved(
@@ -379,18 +377,18 @@ def _version(described: DescribedContainer) -> Value[str]:
         if written is not None and numbers and described.role == "kafka":
             return Value(numbers[1], written.origins)
     if image is None:
-        return unknown("the service has no image")
+        return unknown(phrase("image.missing"))
     if image.tag.is_unknown:
         return image.tag
     origins = image.tag.origins
     if family is None:
-        return unknown("the image is unknown", *origins)
+        return unknown(phrase("image.unknown"), *origins)
     version = images.kafka_version(family, image.tag.or_else("latest"))
     if version is not None:
         return Value(version, origins)
     if image.tag.is_absent:
-        return unknown("the image has no tag", *origins)
-    return unknown(f"the tag {image.tag.data} does not identify a Kafka version", *origins)
+        return unknown(phrase("image.no-tag"), *origins)
+    return unknown(phrase("version.not-in-tag", tag=image.tag.data), *origins)
 
 
 def _uses_family_tags(image: Image | None, family: Family) -> bool:
@@ -405,7 +403,7 @@ def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[s
     for option in applied.jvm_options:
         if option.is_unknown or placeholder(option.data):
             is_private = option.is_known and "password" in option.data.lower()  # with a $ in it
-            part = "a part of Java's options" if is_private else placeholder(option.or_else(""))
+            part = phrase("part.of-java-options") if is_private else placeholder(option.or_else(""))
             reason = option.reason or phrase("unknown.no-value", name=part or "")
             return unknown(reason, *option.origins)
     if described.family is not None and described.family.name == "bitnami-kafka":
@@ -433,7 +431,7 @@ def _manual_configuration(
     if entries is not None:
         draft.copy(entries)
     elif any(_is_below(path, mount.target.or_else("")) for mount in described.mounts):
-        draft.partial = as_reason(f"its configuration {path} is not in these files")
+        draft.partial = phrase("container.configuration-missing", path=path)
     else:
         uses_zookeeper = "zookeeper.connect" in dict(command_lines.overrides(described.start))
         draft.partial = _load_distribution_file(draft, path, uses_zookeeper)
@@ -463,5 +461,9 @@ def _load_distribution_file(draft: ImageConfiguration, path: str, uses_zookeeper
             except KeyError:
                 break
             return NO_REASON
-    what = f"its configuration {path}" if path else "the configuration file it starts with"
-    return as_reason(f"{what} is not in these files")
+    what = (
+        phrase("container.configuration", path=path)
+        if path
+        else phrase("container.start-configuration")
+    )
+    return phrase("unknown.file-missing", subject=what)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Literal, NamedTuple, get_args
 
 from kafkalint.core.closed_sets import find_member, parse_member
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.images import Family, recognise
@@ -57,7 +57,7 @@ _SERVER_SERVICE = regex(
 _KAFKA_SERVICE = regex(r"(?i)(?:[a-z0-9]+[-_.])*kafka[-_.]?\d*\Z")
 _ZOOKEEPER_NAME = regex(r"(?:^|[-_.])(?:zookeeper|zk)\d*\Z")
 
-UNRENDERED_VARIABLES = as_reason("a template adds variables")
+UNRENDERED_VARIABLES = phrase("template.adds-variables")
 """A reason for `missing`. In Kubernetes, the last variable with a name overrides the others."""
 
 ContainerRole = Literal[Software, ServiceRole, "redpanda"]

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model import Topic
@@ -93,7 +93,7 @@ def _topic(name: str, options: dict[str, str], configs: list[str], place: Origin
         if equals
     }
     if "alter" in options:
-        reason = as_reason("the topic is created elsewhere")
+        reason = phrase("topic.created-elsewhere")
         elsewhere: Value[int] = unknown(reason, place)
         return Topic(
             name, place, partitions=elsewhere, replicas=elsewhere, settings=settings, partial=reason

@@ -8,7 +8,7 @@ from typing import Any, Literal, NamedTuple, TypeVar
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
-from kafkalint.core.phrases import Reason, as_reason
+from kafkalint.core.phrases import Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import (
     Origin,
@@ -156,7 +156,7 @@ def kafka_version(image: Image) -> Value[str]:
     version = images.kafka_version(family, tag.or_else("latest")) if family else None
     if version is None:
         what = f"the tag {tag.data}" if tag.is_known else "the image"
-        return unknown(f"{what} does not identify a Kafka version", *tag.origins)
+        return unknown(phrase("version.not-in-image", image=what), *tag.origins)
     return Value(version, tag.origins, tag.provenance, tag.reason)
 
 
@@ -177,7 +177,7 @@ def authorization(field: Field, classes: Callable[[str], str], user: str) -> dic
     """Return the authorizer and super user settings; `user` is the principal prefix."""
     name = field.get("type").text().map(classes)
     if field.is_absent:
-        name = supplied("", field.place, "no authorization")
+        name = supplied("", field.place, phrase("security.no-authorization"))
     settings = {"authorizer.class.name": name}
     users = field.get("superUsers")
     if users.reason:
@@ -225,7 +225,7 @@ def reserves_memory(resources: Field) -> Value[bool]:
 def replicas_or_unknown(replicas: Value[int]) -> Value[int]:
     """Return the replica count, treating an absent value as unknown."""
     if replicas.is_absent:
-        return unknown("these files do not set the number of replicas", *replicas.origins)
+        return unknown(phrase("pod.replicas-unset"), *replicas.origins)
     return replicas
 
 
@@ -235,13 +235,13 @@ def evictable(most: Value[str], least: Value[str], total: Value[int]) -> Value[i
     text = written.or_else("0")
     number = whole_number(text.removesuffix("%"))
     if number is None:
-        return unknown("the value is not a number of pods", *written.origins)
+        return unknown(phrase("pod.invalid-count"), *written.origins)
     if text.endswith("%"):  # Kubernetes rounds up
         number = -(-total.or_else(0) * number // 100)
     elif written is most:
         return written.map(lambda _: number)
     if not total.is_known:
-        return unknown("the number of pods is not known", *written.origins)
+        return unknown(phrase("pod.count"), *written.origins)
     return written.map(lambda _: number if written is most else max(0, total.data - number))
 
 
@@ -334,7 +334,7 @@ def _zones_of_term(term: Field) -> Value[tuple[str, ...]]:
         if is_zone_label(expression.get("key").word) and expression.get("operator").word == "In":
             values = expression.get("values")
             if values.is_open or not values.items():
-                return unknown(values.reason or "the list of zones is not known", values.place)
+                return unknown(values.reason or phrase("placement.zone-list"), values.place)
             return collect(item.text() for item in values.items()).map(tuple)
     return absent(term.place)
 

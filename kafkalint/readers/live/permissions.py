@@ -13,7 +13,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from kafkalint.core.package_data import json_table
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.model.authorizer import EVERY_CLIENT, Resource
 from kafkalint.readers.live.snapshot import Acl, Refusal, Snapshot
@@ -105,16 +105,14 @@ def hidden_topics_reason(snapshot: Snapshot) -> Reason:
     for broker in brokers:
         stored = {name.rpartition("-")[0] for at in broker.log_dirs or () for name in at.sizes}
         if hidden := sorted(stored - visible):
-            return as_reason(
-                f"broker {broker.id} stores topic {hidden[0]}, which this user cannot see"
-            )
+            return phrase("live.hidden-topic", id=broker.id, name=hidden[0])
     if snapshot.authorizer and (number := _broker_with_extra_replicas(snapshot)) is not None:
-        return as_reason(f"broker {number} stores more replicas than this user can see")
+        return phrase("live.hidden-replicas", id=number)
     if any(broker.log_dirs is None for broker in brokers):
         for acl in snapshot.acls or ():
             if _hides_topics(acl, snapshot.principal, visible):
-                return as_reason(
-                    f"an ACL denies {acl.principal} Describe on topic {acl.resource_name}"
+                return phrase(
+                    "live.describe-denied", principal=acl.principal, name=acl.resource_name
                 )
     return NO_REASON
 

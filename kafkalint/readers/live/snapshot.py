@@ -366,7 +366,7 @@ class Refusal(Plain, frozen=True):
         if self.kind == "version":
             return as_reason(f"needs {self.needs or 'a newer Kafka'}")
         if self.kind == "unsupported":  # see model.other_servers; never saved
-            return as_reason("is not supported by this server")
+            return phrase("request.unsupported")
         if self.kind == "timeout":
             return as_reason("timed out")
         return as_reason(f"failed{f': {self.error}' if self.error else ''}")

@@ -81,7 +81,7 @@ class PropertyFile:
         elif before and texts == {value.data}:
             self.settings[key] = value
         else:
-            reason = f"{key} depends on conditions of the template"
+            reason = phrase("template.conditional-key", key=key)
             self.settings[key] = self._unknown(key, reason, value.origins)
 
     def doubt(self, key: str, reason: Reason | str, entry: Property) -> None:
@@ -91,9 +91,7 @@ class PropertyFile:
 
     def record_placeholder(self, line: int, key: str = "") -> None:
         """Record that a placeholder on `line` may set any key with the literal prefix of `key`."""
-        self.partial = self.partial or as_reason(
-            f"line {line} is a placeholder for settings that are not in these files"
-        )
+        self.partial = self.partial or phrase("template.placeholder-line", line=line)
         unresolved = _KEY_PLACEHOLDER.search(key)
         prefix = key[: unresolved.start()] if unresolved is not None else ""
         if prefix.endswith("."):
@@ -114,7 +112,7 @@ class PropertyFile:
             for key, value in self._before_open_line.items()
             if value.origins[:1] == self.settings[key].origins[:1]
         )
-        reason = as_reason(f"line {line} is a placeholder that may override earlier settings")
+        reason = phrase("template.overriding-line", line=line)
         return (
             (UnreadInput(reason, as_reason("check the rendered file"), earlier),) if earlier else ()
         )

@@ -13,6 +13,7 @@ from fnmatch import fnmatchcase
 from itertools import pairwise
 from posixpath import basename, commonprefix, dirname, join
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.syntax.placeholders import placeholder
@@ -62,7 +63,7 @@ class ServiceUnit:
         last = lines[-1]
         if last.is_certain:
             return last.value
-        return unknown(f"{last.key} depends on conditions of the template", *last.value.origins)
+        return unknown(phrase("template.conditional-key", key=last.key), *last.value.origins)
 
 
 def installed_path(source: str, target: str) -> str:
@@ -193,7 +194,7 @@ def _assignments(words: Sequence[str], line: Line) -> Iterator[tuple[str, Value[
         if line.is_certain:
             yield name, line.value.with_data(text)
         else:
-            reason = f"{name} depends on conditions of the template"
+            reason = phrase("template.conditional-key", key=name)
             yield name, unknown(reason, *line.value.origins)
 
 

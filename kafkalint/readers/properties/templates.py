@@ -19,7 +19,7 @@ from posixpath import dirname, join, normpath
 from typing import NamedTuple
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
@@ -393,7 +393,7 @@ def read_template(
     if template.adds_lines:
         place = template.adds_lines
         name = "the template" if place.path == text.path else place.path
-        file.partial = as_reason(f"line {place.line} of {name} includes other content")
+        file.partial = phrase("template.include", line=place.line, source=name)
         file.is_open = True
     entries = []
     for entry, state, is_generated, value in template.entries:
@@ -402,7 +402,7 @@ def read_template(
         if has_placeholder_in_key(entry):
             file.record_placeholder(entry.line, entry.key)
         elif is_generated:
-            file.doubt(entry.key, "template statements generate the value", entry)
+            file.doubt(entry.key, phrase("template.generated-value"), entry)
         elif state is _State.WRITTEN:
             file.write(entry.key, value)
         else:

@@ -10,7 +10,7 @@ from typing import TypeVar
 from kafkalint.core import record
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
@@ -108,7 +108,7 @@ def _cluster(target: _Target, topics: Sequence[Topic]) -> Cluster:
         platform="kafka",
         unit=Unit(f"{place} ({label})" if label else place, place, environment=target.environment),
         declared_topics=tuple(topics),
-        gaps=Gaps(unknown_nodes_reason=as_reason("the brokers are described elsewhere")),
+        gaps=Gaps(unknown_nodes_reason=phrase("unknown.brokers-elsewhere")),
         files=tuple(dict.fromkeys((*paths, *(origin.path for origin in origins)))),
     )
 
@@ -147,7 +147,7 @@ def _topicctl(document: Field) -> tuple[_Target, Topic]:
         spec.get("partitions").integer(),
         spec.get("replicationFactor").integer(),
         settings,
-        as_reason("a template adds settings") if spec.get("settings").is_open else NO_REASON,
+        phrase("template.adds-settings") if spec.get("settings").is_open else NO_REASON,
     )
 
 
@@ -155,7 +155,7 @@ def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[_T
     spec = item.get("spec")
     directory = posixpath.dirname(item.place.path)
     settings = _settings(spec.get("configs"))
-    partial = as_reason("a template adds settings") if spec.get("configs").is_open else NO_REASON
+    partial = phrase("template.adds-settings") if spec.get("configs").is_open else NO_REASON
     for reference in spec.get("configMapRefs").items():  # they override the topic's own settings
         named = config_maps.get(reference.word, ())
         near = [
@@ -164,7 +164,7 @@ def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[_T
         if len(near) == 1:
             settings |= _settings(near[0].get("data"))
         else:
-            partial = as_reason("these files do not define its ConfigMap exactly once")
+            partial = phrase("topic.config-map")
             settings = {key: unknown(partial, reference.place) for key in settings}
     return _Target("Jikkou", scope=directory), _topic(
         item.get("metadata", "name"),
@@ -207,7 +207,7 @@ def _topic(
         replicas=replicas,
         settings=settings,
         partial=partial,
-        unnamed=NO_REASON if name.word else name.reason or as_reason("the name is not known"),
+        unnamed=NO_REASON if name.word else name.reason or phrase("unknown.name"),
     )
 
 

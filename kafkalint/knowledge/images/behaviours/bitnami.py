@@ -17,6 +17,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Origin,
@@ -175,9 +176,7 @@ def _write_variables(draft: ImageConfiguration) -> None:
     for name, key in _COMMANDS.items():
         command = draft.first_set(name)
         if command is not None:
-            draft.set_unknown(
-                key, f"{name} computes the value at container start", *command.origins
-            )
+            draft.set_unknown(key, phrase("image.computed", name=name), *command.origins)
 
 
 def _set_cluster_id(draft: ImageConfiguration) -> None:
@@ -187,7 +186,7 @@ def _set_cluster_id(draft: ImageConfiguration) -> None:
     if written is None and draft.ignores_environment:
         return
     draft.metadata["cluster.id"] = written or unknown(
-        f"{draft.family.title} generates a cluster id if KAFKA_CLUSTER_ID is not set",
+        phrase("image.generated-id", image=draft.family.title),
         draft.anchor,
     )
 
@@ -364,8 +363,8 @@ def _configure_tls(draft: ImageConfiguration) -> None:
         draft.write("ssl.key.password", password)
     if kind.is_known and kind.data == "PEM":
         for key in ("ssl.keystore.key", "ssl.keystore.certificate.chain"):
-            draft.set_unknown(key, f"it is read from a file in {CERTIFICATES}", *kind.origins)
-        draft.set_unknown("ssl.truststore.certificates", "it is read from a file", *kind.origins)
+            draft.set_unknown(key, phrase("image.from-directory", path=CERTIFICATES), *kind.origins)
+        draft.set_unknown("ssl.truststore.certificates", phrase("image.from-file"), *kind.origins)
         return
     if kind.is_known:
         listeners = setting(draft, "LISTENERS") or setting(draft, "LISTENER_SECURITY_PROTOCOL_MAP")
@@ -412,9 +411,7 @@ def _write_logins(draft: ImageConfiguration) -> None:
         if listener in ("INTERNAL", "CLIENT") and protocol.startswith("SASL_"):
             for mechanism in _mechanisms(draft):
                 key = f"listener.name.{listener.lower()}.{mechanism.lower()}.sasl.jaas.config"
-                draft.set_unknown(
-                    key, f"{draft.family.title} writes a JAAS file from its variables"
-                )
+                draft.set_unknown(key, phrase("image.writes-jaas", image=draft.family.title))
 
 
 def _secure_brokers(draft: ImageConfiguration, listeners: str) -> None:
@@ -429,7 +426,7 @@ def _secure_brokers(draft: ImageConfiguration, listeners: str) -> None:
     for name in names:
         for mechanism in MECHANISMS.lower().split(","):
             key = f"listener.name.{name.lower()}.{mechanism}.sasl.jaas.config"
-            draft.set_unknown(key, f"{draft.family.title} writes a JAAS file from its variables")
+            draft.set_unknown(key, phrase("image.writes-jaas", image=draft.family.title))
 
 
 def _configure_controllers(draft: ImageConfiguration, prefix: str) -> None:
@@ -488,8 +485,8 @@ def _credential(draft: ImageConfiguration, name: str) -> Value[str]:
         return written
     if name not in _STILL_DEFAULTED and draft.at_least("4.3").or_else(False):
         draft.fail_missing_variable(name)
-        return unknown(f"{name} is not set", draft.anchor)
-    return draft.own(_USERS[name], f"{draft.family.title} has a default for {name}")
+        return unknown(phrase("unknown.variable-not-set", name=name), draft.anchor)
+    return draft.own(_USERS[name], phrase("image.has-default", image=draft.family.title, name=name))
 
 
 def _jaas(draft: ImageConfiguration, line: Callable[..., str], *values: Value[str]) -> Value[str]:

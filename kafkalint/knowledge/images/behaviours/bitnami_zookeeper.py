@@ -6,6 +6,7 @@ Source: bitnami/containers, bitnami/zookeeper/3.5 to 3.9: scripts/libzookeeper.s
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge.images.configuration import ImageConfiguration
@@ -35,7 +36,7 @@ def apply(draft: ImageConfiguration) -> None:
     if not draft.takes(draft.mounted_file):
         _generate(draft)
     draft.metadata["myid"] = draft.first_set("ZOO_SERVER_ID") or draft.own(
-        "1", f"{draft.family.title} writes 1 to myid if ZOO_SERVER_ID is not set"
+        "1", phrase("image.default-server-id", image=draft.family.title)
     )
     draft.check_myid_location("/bitnami/zookeeper/data", "ZOO_SERVER_ID")
     flags = draft.first_set("JVMFLAGS")

@@ -7,7 +7,7 @@ such an image writes by itself is not known, so everything that is not written s
 from __future__ import annotations
 
 from kafkalint.core.missing_inputs import unrendered
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import jvm
@@ -55,8 +55,10 @@ def apply(draft: ImageConfiguration) -> None:
     for variable, text in draft.family.defaults.items():
         draft.default(draft.property_of(variable) or variable, text)
     title = draft.family.title
-    what = "" if draft.family.name else "is unknown and "
-    reason = as_reason(f"{title} {what}may add settings of its own")
+    if draft.family.name:
+        reason = phrase("image.may-add-settings", image=title)
+    else:
+        reason = phrase("image.unknown-adds-settings", image=title)
     variables = variables_in(title)
     draft.partial = unrendered(reason, variables) if variables else reason
     jvm.read(draft, "KAFKA_JMX_PORT")

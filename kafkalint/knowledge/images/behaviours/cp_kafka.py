@@ -7,6 +7,7 @@ They write a file with nothing but the variables in it, so Kafka's own defaults 
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import variable_names
@@ -85,7 +86,7 @@ def derive_listeners(draft: ImageConfiguration) -> None:
 def _everywhere(draft: ImageConfiguration, advertised: Value[str]) -> Value[str]:
     if not advertised.is_known:
         return unknown(advertised.reason, *advertised.origins)
-    reason = f"{draft.family.title} binds to 0.0.0.0 unless KAFKA_LISTENERS is set"
+    reason = phrase("image.binds-all", image=draft.family.title)
     return draft.own(listen_everywhere(advertised.data), reason, *advertised.origins)
 
 
@@ -98,7 +99,7 @@ def identify(draft: ImageConfiguration) -> None:
         draft.metadata["cluster.id"] = written
     elif draft.family.default_cluster_id:
         text = draft.family.default_cluster_id
-        reason = f"{draft.family.title} uses a fixed cluster ID if CLUSTER_ID is not set"
+        reason = phrase("image.fixed-id", image=draft.family.title)
         draft.metadata["cluster.id"] = draft.own(text, reason)
 
 

@@ -7,7 +7,7 @@ image's own and win over their KAFKA_ counterparts. From Kafka 4.0 on it is KRaf
 
 from __future__ import annotations
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value
 from kafkalint.knowledge import versions
@@ -83,7 +83,7 @@ def _set_ids(draft: ImageConfiguration, kraft: bool) -> None:
         draft.settings[key] = number.map(str.strip)
     directory = number.map(lambda text: f"/kafka/data/{text.strip()}")
     if directory.is_known:
-        reason = as_reason(f"{draft.family.title} stores data in a directory named after NODE_ID")
+        reason = phrase("image.directory-by-id", image=draft.family.title)
         directory = Value(directory.data, directory.origins, Provenance.IMAGE, reason)
     draft.settings["log.dirs"] = directory
 
@@ -105,7 +105,7 @@ def _convert_voters(draft: ImageConfiguration) -> None:
 
 def _set_cluster_id(draft: ImageConfiguration) -> None:
     written = draft.first_set("CLUSTER_ID")
-    reason = f"{draft.family.title} uses a fixed cluster ID if CLUSTER_ID is not set"
+    reason = phrase("image.fixed-id", image=draft.family.title)
     draft.metadata["cluster.id"] = written or draft.own(_CLUSTER_ID, reason)
 
 

@@ -6,7 +6,7 @@ tags like cp3.3.0, the box edited Confluent's file and read none of these variab
 
 from __future__ import annotations
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import variable_names
@@ -52,7 +52,7 @@ def apply(draft: ImageConfiguration) -> None:
         distribution.load_sample(draft, "server.properties")
         draft.supply("listeners", listener)
         _advertise(draft, number)
-        draft.partial = as_reason(f"{draft.family.title} of this version adds settings of its own")
+        draft.partial = phrase("image.version-adds-settings", image=draft.family.title)
     else:
         _write(draft, listener, number)
     _read_options(draft)
@@ -102,6 +102,6 @@ def _read_options(draft: ImageConfiguration) -> None:
     port = draft.first_set("BROKER_JMX_PORT")
     if port is None and draft.first_set("DISABLE_JMX") is None:
         draft.environment["BROKER_JMX_PORT"] = draft.own(
-            "9581", f"{draft.family.title} opens JMX on 9581"
+            "9581", phrase("image.opens-jmx", image=draft.family.title)
         )
     jvm.read(draft, "BROKER_JMX_PORT")

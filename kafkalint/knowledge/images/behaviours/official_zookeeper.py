@@ -5,6 +5,7 @@ Source: 31z4/zookeeper-docker, docker-entrypoint.sh and Dockerfile of 3.4.14 and
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.configuration import ImageConfiguration
@@ -17,7 +18,7 @@ def apply(draft: ImageConfiguration) -> None:
     if not draft.takes(draft.mounted_file):
         _generate(draft)
     draft.metadata["myid"] = draft.first_set("ZOO_MY_ID") or draft.own(
-        "1", f"{draft.family.title} writes 1 to myid if ZOO_MY_ID is not set"
+        "1", phrase("image.default-my-id", image=draft.family.title)
     )
     draft.check_myid_location(draft.text("/data", "ZOO_DATA_DIR"), "ZOO_MY_ID")
     flags = draft.first_set("SERVER_JVMFLAGS"), draft.first_set("JVMFLAGS")

@@ -5,6 +5,7 @@ Source: wurstmeister/kafka-docker, start-kafka.sh as it is since April 2018.
 
 from __future__ import annotations
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import configuration, distribution, jvm
@@ -58,20 +59,18 @@ def _mark_computed(draft: ImageConfiguration) -> None:
     ):
         value = draft.first_set(command)
         if value is not None and draft.first_set(variable) is None:
-            draft.set_unknown(
-                key, f"{command} computes the value at container start", *value.origins
-            )
+            draft.set_unknown(key, phrase("image.computed", name=command), *value.origins)
     protocol = draft.first_set("KAFKA_ADVERTISED_PROTOCOL_NAME", "KAFKA_PROTOCOL_NAME")
     if protocol is not None and not draft.at_least("1.1").or_else(True):
         for key in ("listeners", "advertised.listeners", "inter.broker.listener.name"):
-            draft.set_unknown(key, "the image puts it together when it starts", *protocol.origins)
+            draft.set_unknown(key, phrase("image.assembled"), *protocol.origins)
     command_value = draft.first_set("HOSTNAME_COMMAND")
     if command_value is not None and not draft.first_set(
         "KAFKA_ADVERTISED_HOST_NAME", "KAFKA_LISTENERS"
     ):
         draft.set_unknown(
             "advertised.host.name",
-            "HOSTNAME_COMMAND computes the value at container start",
+            phrase("image.computed", name="HOSTNAME_COMMAND"),
             *command_value.origins,
         )
 
@@ -85,7 +84,7 @@ def _store_logs(draft: ImageConfiguration) -> None:
     draft.supply(
         "log.dirs",
         directory,
-        f"{draft.family.title} stores data in a directory named after the host",
+        phrase("image.directory-by-host", image=draft.family.title),
     )
 
 

@@ -58,7 +58,7 @@ def is_writable(topic: Topic) -> Value[bool]:
     if not has_enough_replicas.is_false:
         return has_enough_replicas
     if not brokers(topic.cluster):
-        return unknown("no broker of this cluster is described here", topic.cluster.anchor)
+        return unknown(phrase("unknown.no-broker-of-cluster"), topic.cluster.anchor)
     is_capped = brokers_at_least(topic.cluster, "3.7")
     if not is_capped.is_known:
         return is_capped
@@ -194,7 +194,7 @@ def _zone_spreads(topic: Topic) -> Value[tuple[failure.ZoneSpread, ...]]:
     brokers_by_zone = list(zones.need().values())
     origins = all_origins((zones, replicas))
     if sum(brokers_by_zone) < replicas.need():
-        return unknown("there are fewer brokers than replicas", *origins)
+        return unknown(phrase("placement.too-few-brokers"), *origins)
     spread = failure.predicted_spread(replicas.data, brokers_by_zone)
     return known((spread,), *origins)
 
@@ -256,13 +256,13 @@ def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
             controller.host.need()  # The address of a voter may belong to a tunnel.
     votes = Counter(voter.host.lower() for voter in quorum.voters)
     if quorum.cluster.running and quorum.kind == "kraft-static" and any(map(is_loopback, votes)):
-        return unknown("the voters are on loopback, possibly through tunnels", quorum.anchor)
+        return unknown(phrase("placement.voters-on-loopback"), quorum.anchor)
 
     # A placeholder that several voters share may stand for a different host each time.
     shared_hosts = [host for host, count in votes.items() if count > 1]
     lists_all_voters = len(quorum.voters) == quorum.size.or_else(None)
     if any(map(placeholder, shared_hosts)) or not lists_all_voters:
-        return unknown("these files do not say which machine runs each voter", quorum.anchor)
+        return unknown(phrase("placement.voter-hosts"), quorum.anchor)
     origins = dict.fromkeys(voter.origin for voter in quorum.voters)
     return known(dict(votes), *origins)
 

@@ -148,7 +148,7 @@ def zone_sizes(cluster: Cluster) -> Value[dict[str, int]]:
 
 def _managed_zone_count(managed: Managed) -> Value[int]:
     if managed.zones.is_absent:
-        return unknown("the platform chooses the zones", *managed.zones.origins)
+        return unknown(phrase("placement.by-platform"), *managed.zones.origins)
     return managed.zones
 
 
@@ -232,7 +232,7 @@ def host_count(cluster: Cluster) -> Value[int]:
     hosts = [node.host for node in nodes]
     for host in hosts:
         if not host.is_known:
-            reason = host.reason or "these files do not say which machine runs each broker"
+            reason = host.reason or phrase("placement.broker-hosts")
             return unknown(reason, *host.origins)
     if cluster.gaps.unknown_nodes_reason and not is_fully_described(cluster):
         return unknown(cluster.gaps.unknown_nodes_reason, *all_origins(hosts))

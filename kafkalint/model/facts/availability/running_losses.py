@@ -11,7 +11,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import as_reason, phrase
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
@@ -313,7 +313,7 @@ def quorum_left(
         # Without an error, the brokers do not offer DescribeQuorum: the quorum is not among them.
         if uses_zookeeper or not (running.quorum_error or controllers(cluster)):
             return absent(cluster.anchor)
-        return unknown("the controller quorum could not be read")
+        return unknown(phrase("quorum.unread"))
     voters = [member for member in running.members if member.is_voter]
     well = {member.id for member in voters if not is_lagging(member).or_else(False)} - lost
     needed = failure_formulas.majority(len(voters))
@@ -321,7 +321,7 @@ def quorum_left(
         return known(False, cluster.anchor)
     well &= {voter.id for voter in voters if is_following(voter)}
     if len(well) < needed:
-        return unknown("the quorum depends on a voter that may be down or behind", cluster.anchor)
+        return unknown(phrase("quorum.doubtful-voter"), cluster.anchor)
     if len(well - maybe) < needed:
-        return unknown("the location of the controllers is unknown", cluster.anchor)
+        return unknown(phrase("placement.controllers"), cluster.anchor)
     return known(True, cluster.anchor)

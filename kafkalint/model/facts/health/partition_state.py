@@ -111,7 +111,7 @@ def partitions_sharing_racks(topic: Topic) -> Value[tuple[int, ...]]:
     sharing = [part.id for part, x in spreads if x and x.zones < min(x.replicas, count)]
     names = by_broker.data
     if not sharing and None in rack_names(topic.cluster) and _is_unclear(topic, names):
-        return unknown("the rack of a broker that is down is not known", topic.anchor)
+        return unknown(phrase("placement.rack-of-down-broker"), topic.anchor)
     return known(tuple(sharing), *topic.placement.origins)
 
 
@@ -148,7 +148,7 @@ def worst_rack(topic: Topic) -> Value[tuple[ZoneSpread, ...]]:
             return unknown(value.reason, *value.origins)
     spreads = dict.fromkeys(_spreads(topic))
     if None in spreads:
-        return unknown("the rack of a broker that is down is not known", topic.anchor)
+        return unknown(phrase("placement.rack-of-down-broker"), topic.anchor)
     return known(tuple(filter(None, spreads)), *placement.origins)
 
 

@@ -288,7 +288,7 @@ def is_online(directory: Directory) -> Value[bool]:
     node = directory.node
     is_serving = node.is_up.or_else(False) and node in brokers(node.cluster)
     if is_serving and node.explicit_directories is None:
-        return unknown("the log directories were not read", node.anchor)
+        return unknown(phrase("live.log-dirs"), node.anchor)
     return directory.is_offline.map(lambda is_offline: not is_offline)
 
 

@@ -231,12 +231,12 @@ def exposure(listener: Listener) -> Value[Exposure]:
     if is_on_host_network(container):
         return bound.map(lambda _: "public" if spans_machines else "network")
     if is_in_network_of_another(container):
-        return unknown("another container publishes its ports", *container.network_mode.origins)
+        return unknown(phrase("port.other-container"), *container.network_mode.origins)
     if not listener.port.is_known:
-        return unknown(listener.port.reason or "it has no port", *listener.port.origins)
+        return unknown(listener.port.reason or phrase("port.missing"), *listener.port.origins)
     for port in container.ports:
         if not port.target.is_known or not port.host_ip.is_known:
-            return unknown("a published port is not known", port.origin)
+            return unknown(phrase("port.published-unknown"), port.origin)
         if port.target.data == listener.port.data and not is_loopback(port.host_ip.data):
             return known("public", port.origin)
     if spans_machines:
@@ -289,7 +289,7 @@ def listens_on(node: Node, number: int) -> Value[bool]:
     """Return whether something in the node's container listens on a port."""
     container, image = node.container, node.container.image if node.container else None
     if container is None or image is None or image.family not in _PREDICTABLE:
-        return unknown("the container's ports are not known", node.anchor)
+        return unknown(phrase("port.all-unknown"), node.anchor)
     if number in mentioned_ports(node):
         return known(True)
     if node.partial:
@@ -390,7 +390,7 @@ def service_listens_on(related_service: RelatedService, number: int) -> Value[bo
     """Return whether the program answers on a port of its container."""
     container, usual = related_service.container, default_port(related_service)
     if not isinstance(container, Container) or container.is_built or usual is None:
-        return unknown("the container's ports are not known", related_service.anchor)
+        return unknown(phrase("port.all-unknown"), related_service.anchor)
     ports = listening_ports(related_service)
     is_own_start = container.command.is_absent and container.entrypoint.is_absent
     targets = (mount.target.or_else("") or "" for mount in container.mounts)

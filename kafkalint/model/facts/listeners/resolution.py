@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.missing_inputs import invalid_value, not_set_here
-from kafkalint.core.phrases import Reason, as_reason, phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
@@ -86,7 +86,7 @@ def listeners(node: Node) -> tuple[Listener, ...]:
         by_name.setdefault(point.name, _listener(node, point, bound, names))
     unresolved = unresolved_entry(bound.data)
     if unresolved:
-        reason = no_value(unresolved, f"{unresolved} in listeners")
+        reason = no_value(unresolved, phrase("part.in-listeners", text=unresolved))
         by_name["?"] = _unknown_listener(node, unknown(reason, *bound.origins))
     return tuple(by_name.values())
 
@@ -218,7 +218,7 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
             return _part(other.host, shown), _port(other.port, shown)
     unresolved = unresolved_entry(shown.data)
     if unresolved:
-        reason = no_value(unresolved, f"{unresolved} in advertised.listeners")
+        reason = no_value(unresolved, phrase("part.in-advertised", text=unresolved))
         return unknown(reason, *shown.origins), unknown(reason, *shown.origins)
     return absent(*shown.origins), absent(*shown.origins)
 
@@ -378,7 +378,7 @@ def _port(text: str, whole: Value[str]) -> Value[int]:
         return unknown(no_value(unresolved), *whole.origins)
     number = whole_number(text)
     if number is None:
-        reason = f"{text} is not a port"
+        reason = phrase("port.invalid", text=text)
         return unknown(reason, *whole.origins) if text else absent(*whole.origins)
     return Value(number, whole.origins, whole.provenance, whole.reason)
 
@@ -432,7 +432,9 @@ def protocol_of(node: Node, name: str, bound: Value[object], names: Sequence[str
     """
     unresolved = placeholder(name)
     if unresolved:
-        return unknown(no_value(unresolved, f"the listener name {unresolved}"), *bound.origins)
+        return unknown(
+            no_value(unresolved, phrase("part.listener-name", text=unresolved)), *bound.origins
+        )
     mapping = protocol_map(node)
     if mapping.is_unknown:
         is_from_image = mapping.origins == (node.anchor,)
@@ -444,13 +446,15 @@ def protocol_of(node: Node, name: str, bound: Value[object], names: Sequence[str
     if name in PROTOCOLS:
         return _named_after_protocol(node, name, bound)
     if name in _plaintext_by_default(node, names):
-        reason = as_reason("KRaft maps controller listeners to PLAINTEXT by default")
+        reason = phrase("security.controller-plaintext")
         return Value("PLAINTEXT", bound.origins, Provenance.KAFKA, reason)
     return unknown(_unmapped_reason(name), *bound.origins)
 
 
 def _unmapped_reason(name: str) -> Reason:
-    return invalid_value(f"listener {name} has no entry in {PROTOCOL_MAP}", PROTOCOL_MAP)
+    return invalid_value(
+        phrase("security.unmapped-listener", name=name, key=PROTOCOL_MAP), PROTOCOL_MAP
+    )
 
 
 def _mapped(
@@ -464,11 +468,15 @@ def _mapped(
     if text is None:
         unresolved = next(filter(None, map(placeholder, mapping.data)), None)
         if unresolved:
-            return unknown(no_value(unresolved, f"{unresolved} in {PROTOCOL_MAP}"), *origins)
+            return unknown(
+                no_value(unresolved, phrase("part.in-protocol-map", text=unresolved)), *origins
+            )
         return unknown(_unmapped_reason(name), *origins)
     unresolved = placeholder(text)
     if unresolved:
-        return unknown(no_value(unresolved, f"{unresolved} in {PROTOCOL_MAP}"), *origins)
+        return unknown(
+            no_value(unresolved, phrase("part.in-protocol-map", text=unresolved)), *origins
+        )
     return Value(text, origins, mapping.provenance, mapping.reason)
 
 

@@ -19,7 +19,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget
 from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import Notice, NoticeKind
-from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
 from kafkalint.knowledge.secrets.detection import is_distinct
@@ -38,23 +38,23 @@ _NESTED = {"AWS::CloudFormation::Stack": "TemplateURL", "AWS::Serverless::Applic
 _MAX_DEPTH = 80
 _SHORT_FORMS = {"!Ref": "Ref", "!Condition": "Condition"}
 _PSEUDO = {
-    "AWS::AccountId": "depends on the AWS account",
-    "AWS::NotificationARNs": "set at deployment",
-    "AWS::Partition": "depends on the AWS region",
-    "AWS::Region": "depends on the AWS region",
-    "AWS::StackId": "known only after deployment",
-    "AWS::StackName": "the stack name is set at deployment",
-    "AWS::URLSuffix": "depends on the AWS region",
+    "AWS::AccountId": phrase("stack.account"),
+    "AWS::NotificationARNs": phrase("stack.at-deployment"),
+    "AWS::Partition": phrase("stack.region"),
+    "AWS::Region": phrase("stack.region"),
+    "AWS::StackId": phrase("stack.after-deployment"),
+    "AWS::StackName": phrase("stack.name"),
+    "AWS::URLSuffix": phrase("stack.region"),
 }
 
 _VARIABLE = regex(r"\$\{(!?)([^{}\s!][^{}]*)\}")
 _LETTER = regex(r"[a-f]")
 _DEFEATS_REDACTION = ("Fn::Split", "Fn::Base64")
 _DEPLOY_TIME_REASONS = {
-    "Fn::ImportValue": "imports a value from another stack",
-    "Fn::Transform": "is the output of a macro",
-    "Fn::Cidr": "is evaluated at deployment",
-    "Fn::GetStackOutput": "reads an output of another stack",
+    "Fn::ImportValue": phrase("stack.function-imports"),
+    "Fn::Transform": phrase("stack.function-macro"),
+    "Fn::Cidr": phrase("stack.function-later"),
+    "Fn::GetStackOutput": phrase("stack.function-output"),
 }
 
 
@@ -237,7 +237,7 @@ def evaluate(node: Node, scope: StackContext, place: Location) -> Value[Any]:
     if isinstance(node, Scalar):
         text = scalar_text(node)
         if "{{resolve:" in text:
-            reason = "resolved from Parameter Store or Secrets Manager at deployment"
+            reason = phrase("stack.dynamic-reference")
             return unknown(reason, *origins)
         return Value(None if node.is_null else located_text(node, text, place.logical), origins)
     if isinstance(node, Sequence):
@@ -252,7 +252,7 @@ def evaluate(node: Node, scope: StackContext, place: Location) -> Value[Any]:
     for entry in node if isinstance(node, Mapping) else ():
         name = entry.key.text
         if name.startswith(("Fn::Transform", "Fn::ForEach::")):
-            return unknown(f"{name} can extend it at deployment", *origins)
+            return unknown(phrase("stack.extended", name=name), *origins)
         logical = f"{place.logical}.{name}"
         at = Location(
             (entry.origin._replace(logical=logical), *entry.via), logical, place.depth + 1
@@ -279,17 +279,20 @@ def _resolve_name(name: str, scope: StackContext, place: Location) -> Value[Any]
         path = ".".join(map(snake, attribute.split("."))) or "id"
         return Value(Reference(f"{scope.prefix}{resource}", path), place.origins)
     if scope.template.entry("Resources", resource) is not None:
-        return unknown(f"{resource} is not created, because of its condition", *place.origins)
+        return unknown(phrase("stack.not-created", name=resource), *place.origins)
     if scope.template.macros:
-        return unknown(f"{scope.template.macros[0]} may create {resource}", *place.origins)
+        return unknown(
+            phrase("stack.macro-creates", macro=scope.template.macros[0], name=resource),
+            *place.origins,
+        )
     scope.tell(phrase("input.undefined-name", name=resource), place.origins[0], "unreadable")
-    return unknown(f"the template has no {resource}", *place.origins)
+    return unknown(phrase("stack.resource-missing", name=resource), *place.origins)
 
 
 def _output(inner: StackContext | None, name: str, place: Location) -> Value[Any]:
     """Evaluate an output of a nested stack."""
     if inner is None:
-        return unknown("the template of the nested stack is not in these files", *place.origins)
+        return unknown(phrase("stack.nested-missing"), *place.origins)
     entry = inner.template.entry("Outputs", name)
     value = entry.value.get("Value") if entry else None
     if entry is None or value is None:
@@ -305,7 +308,7 @@ def _call_intrinsic(name: str, argument: Node, scope: StackContext, place: Locat
         return _NODE_FUNCTIONS[name](argument, scope, place)
     if name not in _VALUE_FUNCTIONS:
         reason = _DEPLOY_TIME_REASONS.get(name, "not a supported function")
-        return unknown(f"{name} {reason}", *place.origins)
+        return unknown(joined(" ", (name, reason)), *place.origins)
     count, function = _VALUE_FUNCTIONS[name]
     values = [evaluate(argument, scope, Location((), place.logical, place.depth))]
     if count > 1:
@@ -374,7 +377,7 @@ def _json(held: Value[Any]) -> Value[Any] | None:
     try:
         return held.with_data(json.dumps(plain(held), separators=(",", ":")))
     except ValueError as error:
-        return unknown(str(error) or "part of it is known only after deployment")
+        return unknown(str(error) or phrase("stack.part-after-deployment"))
 
 
 def _length(items: Value[Any]) -> Value[Any] | None:
@@ -455,7 +458,7 @@ def _find_in_map(node: Node, scope: StackContext, place: Location) -> Value[Any]
         message = f"Fn::FindInMap finds no {shown} in the template"
         scope.tell(message, place.origins[0], "unreadable")
         return unknown("the mapping has no such key", *place.origins)
-    why = undecided or unknown("the key of the mapping is unknown")
+    why = undecided or unknown(phrase("stack.mapping-key"))
     value = (
         reduce(lambda one, other: merge_alternatives(one, other, why), candidates)
         if candidates
@@ -473,7 +476,7 @@ def _if(node: Node, scope: StackContext, place: Location) -> Value[Any]:
     if decided.is_known:
         value = evaluate(first if decided.data else second, scope, place)
         return value.at((*value.origins, *decided.origins))
-    reason = f"condition {name.text if isinstance(name, Scalar) else ''} is unknown"
+    reason = phrase("stack.condition", name=name.text if isinstance(name, Scalar) else "")
     why = unknown(because(reason, decided.reason), *place.origins)
     return merge_alternatives(evaluate(first, scope, place), evaluate(second, scope, place), why)
 
@@ -515,7 +518,7 @@ def _evaluate_condition(node: Node, scope: StackContext, place: Location) -> Val
     try:
         is_same = plain(one) == plain(other)
     except ValueError:
-        return unknown("known only after deployment", *place.origins)
+        return unknown(phrase("stack.after-deployment"), *place.origins)
     return Value(is_same, (*place.origins, *one.origins, *other.origins))
 
 

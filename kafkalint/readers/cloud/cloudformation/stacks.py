@@ -9,7 +9,7 @@ from typing import Any
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
-from kafkalint.core.phrases import NO_REASON, as_reason, joined
+from kafkalint.core.phrases import NO_REASON, joined, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.model.cluster import StackState
@@ -129,9 +129,9 @@ def _build_stack(scopes: list[StackContext]) -> Stack:
     missing = [f"{s.prefix}{name}" for s in scopes for name, inner in s.stacks.items() if not inner]
     macros = [name for scope in scopes for name in scope.template.macros]
     custom = [name for name in macros if not name.startswith("AWS::Serverless")]  # of SAM
-    partial = as_reason(f"{custom[0]} may add resources at deployment") if custom else NO_REASON
+    partial = phrase("stack.adds-resources", name=custom[0]) if custom else NO_REASON
     if missing:
-        partial = as_reason(f"the template of nested stack {missing[0]} is not in these files")
+        partial = phrase("stack.named-nested-missing", name=missing[0])
     name = posixpath.basename(template.path)
     return Stack(
         name=name.split(".")[0] or name,
@@ -156,7 +156,7 @@ def _resources(scope: StackContext) -> Iterator[Resource]:
         anchor = Origin(entry.key.path, entry.key.span, f"Resources.{address}")
         held = _evaluate_attribute(scope, body, "Properties", anchor)
         if changing:
-            held = unknown(f"the macro {changing[0]} may change it at deployment", anchor)
+            held = unknown(phrase("stack.macro-changes", macro=changing[0]), anchor)
         arguments = {
             key: _decoded(key, value) for key, value in aws_shapes.arguments(kind, held).items()
         }

@@ -15,6 +15,7 @@ from typing import Any
 
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.readers.cloud import supplied_values
@@ -74,10 +75,10 @@ class Template:
         declared = Origin(self.path, entry.key.span, f"Parameters.{name}")
         body = entry.value
         if not isinstance(body, Mapping):
-            return unknown(f"the parameter {name} is not declared", declared)
+            return unknown(phrase("stack.parameter-undeclared", name=name), declared)
         kind = body.word("Type")
         if body.word("NoEcho").lower() == "true":
-            return unknown(f"the parameter {name} is a secret", declared)
+            return unknown(phrase("stack.parameter-secret", name=name), declared)
         default, value = body.entries.get("Default"), None
         if default is not None and isinstance(default.value, Scalar):
             origin = default.origin._replace(logical=declared.logical)
@@ -86,10 +87,10 @@ class Template:
             argument = reconcile_with_default(name, argument, value)
             value = argument.at((*argument.origins, declared))
         if value is None:
-            reason = lacking(f"the parameter {name} has no default", InputKind.PARAMETER, name)
+            reason = lacking(phrase("stack.parameter-unset", name=name), InputKind.PARAMETER, name)
             return unknown(reason, declared)
         if kind.startswith("AWS::SSM::Parameter::Value"):
-            return unknown(f"the parameter {name} comes from Parameter Store", declared)
+            return unknown(phrase("stack.parameter-store", name=name), declared)
         if (kind.startswith("List<") or kind == "CommaDelimitedList") and value.is_known:
             return _split_list(value)
         return value

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
@@ -27,8 +27,8 @@ from kafkalint.readers.cloud.typed_arguments import (
     text,
 )
 
-ELSEWHERE = as_reason("the cluster is described elsewhere")
-MORE_ACLS = as_reason("other files may show more ACLs")
+ELSEWHERE = phrase("unknown.cluster-described-elsewhere")
+MORE_ACLS = phrase("unknown.more-acls")
 _RESOURCE_PLACEHOLDER = regex(
     r"[\w:.-]*\$\{(?!var\.|local\.|each\.|data\.|module\.)"
     r'\w+\.[\w-]+(?:\[(?:\d+|\*|"[^"]*")\])?\.\w+\}'
@@ -61,9 +61,7 @@ def topic(
         manager=resource.type,
         declared_as=resource.address,
         provisioned=provisioned(resource),
-        unnamed=NO_REASON
-        if known_name.is_known
-        else known_name.reason or as_reason("the name is not known"),
+        unnamed=NO_REASON if known_name.is_known else known_name.reason or phrase("unknown.name"),
     )
 
 
@@ -203,7 +201,9 @@ def _provider_service(resource: Resource, provider: str) -> RelatedService:
     arguments = resource.arguments
     settings = {key: text(arguments[key]).as_secret() for key in arguments if is_sensitive(key)}
     if provider == "kafka":
-        settings["tls_enabled"] = by_platform("true", "the provider uses TLS", resource.anchor)
+        settings["tls_enabled"] = by_platform(
+            "true", phrase("platform.provider-tls"), resource.anchor
+        )
     for key in ("tls_enabled", "sasl_mechanism"):
         if key in arguments:
             settings[key] = text(arguments[key])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import platforms, versions
@@ -54,14 +54,14 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
     if tiered.is_known and not tiered.data:
         settings[_REMOTE] = known("false", *tiered.origins)
     settings["listener.name.ssl.ssl.client.auth"] = _kafka.by_platform(
-        "required", "Aiven asks for certificates", resource.anchor
+        "required", phrase("platform.aiven-client-certificates"), resource.anchor
     )
     node = _kafka.all_brokers(resource.anchor, settings)
     version = text(resource.value("kafka_user_config", "kafka_version"))
     node = replace(
         node,
         version=version.map(versions.minor),
-        partial=as_reason("Aiven's defaults are not known"),
+        partial=phrase("platform.aiven-defaults"),
         open_keys=platforms.platform(_SERVICE).keys | {_REMOTE},
     )
     cluster = Cluster(
@@ -77,11 +77,13 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
         managed=Managed(
             _SERVICE,
             tier=text(resource.value("plan")),
-            authentication={"mtls": _kafka.by_platform(True, "Aiven gives out certificates")},
+            authentication={
+                "mtls": _kafka.by_platform(True, phrase("platform.aiven-certificates"))
+            },
             deletion_protection=_kafka.protection(resource, "termination_protection"),
         ),
     )
-    return _kafka.with_listener(cluster, "SSL", 9092, "Aiven has no listener without TLS")
+    return _kafka.with_listener(cluster, "SSL", 9092, phrase("platform.aiven-tls"))
 
 
 def _dotted(resource: Resource, *path: str) -> Value[Any]:

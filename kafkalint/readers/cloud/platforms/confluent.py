@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import PlatformName
@@ -104,9 +105,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
             capacity=integer(resource.value("dedicated", "cku")),
             zones=_zones(availability),
             encryption_key=name(resource.value("byok_key", "id")),
-            authentication={
-                "api-key": _kafka.by_platform(True, "Confluent Cloud requires API keys")
-            },
+            authentication={"api-key": _kafka.by_platform(True, phrase("platform.confluent-keys"))},
             public=_public(stack, resource, tier),
             network=name(resource.value("network", "id")),
             deletion_protection=_kafka.protection(resource, "deletion_protection"),
@@ -114,7 +113,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
             credentials=_credentials(stack, parts),
         ),
     )
-    return _kafka.with_listener(cluster, "SASL_SSL", 9092, "Confluent Cloud has only this listener")
+    return _kafka.with_listener(cluster, "SASL_SSL", 9092, phrase("platform.confluent-listener"))
 
 
 def _tier(resource: Resource) -> Value[str]:
@@ -130,7 +129,7 @@ def _tier(resource: Resource) -> Value[str]:
 
 def _zones(availability: Value[str]) -> Value[int]:
     if availability.is_known and availability.data not in _ZONES:
-        reason = f"the number of zones for {availability.data} is not known"
+        reason = phrase("placement.zone-count", availability=availability.data)
         return unknown(reason, *availability.origins)
     return availability.map(lambda word: _ZONES[word])
 
@@ -138,9 +137,11 @@ def _zones(availability: Value[str]) -> Value[int]:
 def _public(stack: Stack, resource: Resource, tier: Value[str]) -> Value[bool]:
     """Return whether the cluster's endpoint is on the internet."""
     if not tier.is_known:
-        return unknown(tier.reason or "its type is not known", *tier.origins)
+        return unknown(tier.reason or phrase("unknown.type"), *tier.origins)
     if tier.data in _ALWAYS_PUBLIC:
-        return _kafka.by_platform(True, f"{tier.data} clusters are always public", *tier.origins)
+        return _kafka.by_platform(
+            True, phrase("platform.always-public", tier=tier.data), *tier.origins
+        )
     if tier.data == "dedicated":
         network = resource.value("network")
         if network.is_unknown:

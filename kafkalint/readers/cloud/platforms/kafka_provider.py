@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Acl, Cluster, Gaps, RelatedService
@@ -57,7 +57,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
             quotas=dict(chain.from_iterable(map(_quotas, stack.of_type("kafka_quota")))),
             acls=tuple(map(_acl, stack.of_type("kafka_acl"))),
             gaps=Gaps(
-                unknown_nodes_reason=as_reason("the brokers are described elsewhere"),
+                unknown_nodes_reason=phrase("unknown.brokers-elsewhere"),
                 unknown_acls_reason=_kafka.MORE_ACLS,
             ),
         )

@@ -23,7 +23,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.package_data import json_table
-from kafkalint.core.phrases import NO_REASON, as_reason, joined
+from kafkalint.core.phrases import NO_REASON, joined, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
@@ -261,7 +261,7 @@ class Program:
                 self.secrets.update([secret.data] if isinstance(secret.data, str) else ())
                 return secret.as_secret()
             if name.startswith("fn::"):
-                return unknown(f"{name} is evaluated at deployment", *origins)
+                return unknown(phrase("stack.evaluated-later", name=name), *origins)
             place = entry.origin._replace(logical=f"{logical}.{name}")
             members[name] = self.evaluate(entry.value, place, *entry.via, depth=depth + 1)
         return Value(members, origins)
@@ -295,7 +295,7 @@ class Program:
             attribute = ".".join(snake(str(name)) for name in rest) or "id"
             return Value(Reference(first, attribute), (origin,))
         if first == "pulumi":
-            return unknown("known only after deployment", origin)
+            return unknown(phrase("stack.after-deployment"), origin)
         value = self._variable(first, origin)
         for name in rest:
             value = _inner(value, name, expression)
@@ -304,7 +304,7 @@ class Program:
     def _variable(self, name: str, origin: Origin) -> Value[Any]:
         entry = self._variables.entries.get(name)
         if entry is None:
-            return unknown(f"{name} is set by the stack's configuration", origin)
+            return unknown(phrase("stack.configured", name=name), origin)
         if name not in self._known:
             self._known[name] = unknown(f"{name} depends on itself")
             place = entry.origin._replace(logical=f"variables.{name}")
@@ -467,7 +467,7 @@ def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
                     items[index] = Value(Reference(source.name, "id"), items[index].origins)
         return Value(tuple(items), (origin,))
     if not isinstance(node, Scalar) or node.text == "[secret]":
-        return Value(None, (origin,), Provenance.UNKNOWN, as_reason("a secret of the stack"), True)
+        return Value(None, (origin,), Provenance.UNKNOWN, phrase("stack.secret"), True)
     if node.text == _UNKNOWN:
         return _computed(name, origin, sources)
     if not node.style:
@@ -479,7 +479,7 @@ def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
 
 def _computed(name: str, origin: Origin, sources: list[State]) -> Value[object]:
     """Return an unknown property; its only dependency identifies a value, but not a whole list."""
-    reason = as_reason("known only after deployment")
+    reason = phrase("stack.after-deployment")
     if len(sources) != 1:
         return unknown(reason, origin)
     reference: Value[object] = Value(Reference(sources[0].name, "id"), (origin,))

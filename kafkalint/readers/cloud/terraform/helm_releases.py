@@ -8,7 +8,7 @@ from typing import Any
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
@@ -40,9 +40,7 @@ def clusters(stack: Stack, notices: list[Notice]) -> Iterator[Cluster]:
         unseen = NO_REASON
         for layer in _layers(release):
             if layer is None:
-                unseen = as_reason(
-                    f"values of {release.address} that cannot be resolved may set it"
-                )
+                unseen = phrase("terraform.release-values", name=release.address)
             else:
                 values = chart_values.merged(values, layer)
         place = release.anchor

@@ -13,7 +13,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason, joined
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -64,7 +64,7 @@ class DeclaredBlock(NamedTuple):
 class UnreadableModule(NamedTuple):
     """A module whose source is unavailable, with the reason."""
 
-    why: str
+    why: Reason | str
 
 
 class RootModule:
@@ -100,9 +100,7 @@ class RootModule:
         self.deciding_switches: dict[Origin, None] = {}  # those on which `left_out` depends
         self.inverted: set[Origin] = set()  # the switches to evaluate with the opposite value
         self.always_on: set[str] = set()  # the addresses of clusters that need no inverted switch
-        self.partial = (
-            as_reason("other units of Terragrunt may have more") if in_units else NO_REASON
-        )
+        self.partial = phrase("terraform.other-units") if in_units else NO_REASON
         self.modules = 0
         self.remote_calls: list[Resource] = []  # of Kafka modules whose source is unavailable
         self.environments: dict[str, str] = {}  # by the address prefix of a module, outermost first
@@ -244,7 +242,7 @@ class Module(EvaluationContext):
             return self._path(name)
         if root in ("terraform", "tofu"):
             chosen = self.root.workspace if name == "workspace" else None
-            return chosen or tf.unknown_from(f"{root}.{name} is set when Terraform runs")
+            return chosen or tf.unknown_from(phrase("terraform.reference", root=root, name=name))
         if root in ("count", "each", "self"):
             return super().name(root, name)
         block = self.configuration.resources.get((root, name))
@@ -267,8 +265,8 @@ class Module(EvaluationContext):
                 return tf.unknown_from(target.uncertain.reason, target.uncertain)
             return value
         if isinstance(target, UnreadableModule) or target is None:
-            why = target.why if target else "it is not declared in these files"
-            return tf.unknown_from(f"{wanted} is unknown: {why}")
+            why = target.why if target else phrase("terraform.not-in-files")
+            return tf.unknown_from(phrase("terraform.unknown", name=str(wanted), reason=why))
         kind, type_ = target.block.type, target.block.labels[0]
         if name not in bodies.META and name in bodies.argument_names(target.block.body):
             owner = target.scope.world
@@ -337,8 +335,10 @@ class Module(EvaluationContext):
         return self._values[key]
 
     def _missing(self, what: str) -> Value[Any]:
-        why = self.configuration.partial
-        return tf.unknown_from(f"{what} is not declared{f': {why}' if why else ''}")
+        reason = phrase("terraform.undeclared", name=what)
+        if self.configuration.partial:
+            reason = joined(": ", (reason, self.configuration.partial))
+        return tf.unknown_from(reason)
 
     def _variable(self, name: str) -> Value[Any]:
         block = self.configuration.variables.get(name)
@@ -352,8 +352,12 @@ class Module(EvaluationContext):
         if value is None and default is not None and not may_be_set_by_unit:
             value = self._default(name, default)
         if value is None:
-            why = as_reason(f"{self.published} may change it") if self.published else NO_REASON
-            reason = why or as_reason(f"var.{name} is set when Terraform runs")
+            why = (
+                phrase("terraform.module-changes", module=self.published)
+                if self.published
+                else NO_REASON
+            )
+            reason = why or phrase("terraform.variable", name=name)
             if self.call_arguments is None:
                 reason = lacking(reason, InputKind.PARAMETER, name)
             return tf.unknown_from(reason).at(self._place(block))
@@ -372,7 +376,7 @@ class Module(EvaluationContext):
                 self.root.switches[default.origin] = f"var.{name}"
                 value = Value(other) if default.origin in self.root.inverted else value
             return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
-        reason, at = as_reason(f"{self.published} sets {name}"), self.shown_at
+        reason, at = phrase("default.of-image", image=self.published, setting=name), self.shown_at
         return map_values(
             value,
             lambda held: (
@@ -578,11 +582,11 @@ def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | Un
     fetched = module.root.fetched(_manifest_key(module, block))
     if fetched is not None:
         return fetched, remote_modules.registry_address(named)
-    why = f"{named or 'its source'} is not installed: run `terraform init` to fetch it"
+    why = phrase("terraform.module-not-installed", source=named or "its source")
     return remote_modules.find_published(_release(block)) or _unreadable(module, block, why)
 
 
-def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
+def _unreadable(module: Module, block: Block, why: Reason | str) -> UnreadableModule:
     """Return an unreadable module, adding a notice if it may define a cluster."""
     words = " ".join([call_source(block), *block.body.attributes])
     may_be_cluster = "broker" in words or mentions_kafka(words.encode("utf-8", "replace"))

@@ -9,7 +9,7 @@ from typing import TypeVar
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason, joined
+from kafkalint.core.phrases import NO_REASON, joined, phrase
 from kafkalint.readers.cloud.terraform import is_configuration, is_override, is_variables
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import hcl, json, scalar
@@ -166,9 +166,7 @@ def _read(path: str, workspace: Workspace, configuration: Configuration) -> Body
         return hcl.read(text)
     except InputError as problem:
         configuration.notices.append(Notice("unreadable", path, problem.line, problem.text))
-        configuration.partial = as_reason(
-            f"{posixpath.basename(path)} in the same directory cannot be read"
-        )
+        configuration.partial = phrase("terraform.file-unreadable", path=posixpath.basename(path))
         return None
 
 

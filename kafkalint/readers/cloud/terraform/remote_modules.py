@@ -12,7 +12,7 @@ from functools import cache
 from typing import Any
 
 from kafkalint.core.package_data import read_data
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, all_origins, unknown
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
@@ -50,7 +50,7 @@ _CLIENTS = frozenset(
 """Words in the names of modules that only use or support a cluster."""
 _CLUSTER_INPUTS = frozenset({"kafka_version", "number_of_broker_nodes", "broker_per_zone"})
 _OTHER_SCOPES = ("topic", "producer", "consumer")
-_UNAVAILABLE = as_reason("the source of its module is not in these files")
+_UNAVAILABLE = phrase("terraform.module-missing")
 
 
 @cache
@@ -122,7 +122,7 @@ def relocate_to_call(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Va
     provenance, reason = value.provenance, value.reason
     is_plain = not isinstance(data, (dict, tuple)) and data is not None
     if not origins and provenance is Provenance.EXPLICIT and is_plain:
-        provenance, reason = Provenance.PLATFORM, as_reason(f"set by {name}")
+        provenance, reason = Provenance.PLATFORM, phrase("platform.set-by", name=name)
     return Value(data, origins or at, provenance, reason, value.sensitive)
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.phrases import NO_REASON
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value
 from kafkalint.knowledge.secrets.detection import (
@@ -73,7 +73,7 @@ def variables(workspace: Workspace) -> SuppliedVariables:
             name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False
         )
         if text == placeholder_for(name) and not is_sensitive(name):
-            value = tf.unknown_from(f"the value of {name} may be a secret")
+            value = tf.unknown_from(phrase("terraform.maybe-secret", name=name))
         if name.startswith(_PREFIX):
             last[name.removeprefix(_PREFIX)] = value
         else:
@@ -107,7 +107,7 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
     for path in (*variable_files(unit.working_files(workspace)), *unit.var_files):
         values |= _load_file(path, workspace)
     if unit.is_overridden:
-        values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
+        values = dict.fromkeys(values, tf.unknown_from(phrase("terraform.terragrunt-overrides")))
     nearby = environment_files.candidate_files(
         unit.directory, workspace.list, workspace.directories
     )
@@ -165,7 +165,7 @@ def _without_secrets(name: str, value: Value[Any], is_withheld: bool, key: str =
     if placeholder_for(name) == without_secret(name, data) or (key and is_secret(key, data)):
         return value.with_data(placeholder_for(name))
     if is_withheld and not describes_deployment(data):
-        return tf.unknown_from(f"the value of {name} is kept from pull requests")
+        return tf.unknown_from(phrase("terraform.withheld", name=name))
     return value
 
 

@@ -22,7 +22,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, lacking
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import Reason, joined
+from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -165,7 +165,11 @@ def _unit(unit_file: _File, workspace: Workspace) -> Unit:
         weaker = layers.pop()
         both = (name for name in weaker.keys() & inputs.keys() if unit_file.is_merged_deeply)
         joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
-        inputs = weaker | inputs | dict.fromkeys(joined, unknown_from("Terragrunt merges it"))
+        inputs = (
+            weaker
+            | inputs
+            | dict.fromkeys(joined, unknown_from(phrase("terraform.terragrunt-merges")))
+        )
     module = unit_file.path_of(sources[-1]) if sources else unit_file.directory
     files = [*dict.fromkeys(part.path for part in reversed(known))]
     paths = [] if is_overridden else [path for path in var_files if path]
@@ -245,7 +249,7 @@ class _File(EvaluationContext):
         return read_or_none(self._workspace, named) if named else None
 
     def name(self, root: str, name: str) -> Value[Any]:
-        elsewhere = unknown_from(f"{root}.{name} is set when Terragrunt runs")
+        elsewhere = unknown_from(phrase("terraform.terragrunt-reference", root=root, name=name))
         if root == "dependency":
             return unknown_from(lacking(elsewhere.reason, InputKind.DEPENDENCY, name))
         if root == "include" and (included := self.included.get(name)):

@@ -7,7 +7,7 @@ from pathlib import PurePosixPath
 from posixpath import basename
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
@@ -39,8 +39,8 @@ from kafkalint.syntax.tree_node import Entry, Mapping
 # Conventional variable names; Compose has no standard one for the environment.
 _ENVIRONMENT_VARIABLES = ("ENVIRONMENT", "DEPLOY_ENV", "ENV")
 
-OVERLAY = as_reason("this is an override file, and its base file was not read")
-_GUESSED = as_reason("the image is only assumed to come from the Dockerfile of the same name")
+OVERLAY = phrase("container.override-file")
+_GUESSED = phrase("image.assumed")
 
 _CONFIG_FILE = regex(r"(?i)\.(?:ya?ml|toml|conf|properties|alloy|river)(?:\Z|[\s\"'])")
 _SERVERS = regex(
@@ -103,7 +103,7 @@ def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Clust
         files=(*(path for path, _ in stack.layers), *env_files),
         environment=next((value.text for value in declared if not value.is_doubtful), ""),
     )
-    reason = as_reason(f"COMPOSE_FILE in {stack.env_file} lists a file that could not be loaded")
+    reason = phrase("container.compose-file", path=stack.env_file)
     unread = (
         (UnreadInput(reason, as_reason("add that file"), default_files=frozenset(unit.files)),)
         if stack.is_incomplete

@@ -10,7 +10,7 @@ from typing import NamedTuple, TypeVar
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -341,7 +341,7 @@ class _Builder:
         if len(self.project.scopes) < _MAX_LAYERS:
             root = self.documents.load(name)
         if root is None:
-            self.project.partial = as_reason(f"{path.text}, named in include, does not exist")
+            self.project.partial = phrase("container.include-missing", path=path.text)
             self._report_unresolved(path, str(self.project.partial))
         return root
 

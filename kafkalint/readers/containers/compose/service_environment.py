@@ -7,7 +7,7 @@ import posixpath
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.readers.containers.compose.interpolation import Variables, VariableValue
@@ -60,7 +60,7 @@ def _variable(
         if equals and expanded and "$" not in expanded:
             return expanded, whole.with_data(text)
         if expanded := _REFERENCE.sub("", expanded):  # The name if all references are unset.
-            return expanded, unknown(f"{name} depends on the shell that runs Compose", *origins)
+            return expanded, unknown(phrase("container.depends-on-shell", name=name), *origins)
     return name, _value(project, item, logical + name, via)
 
 
@@ -73,7 +73,7 @@ def _over_env_file(name: str, value: Value[str], below: Value[str] | None) -> Va
         return value
     if below.origins[0][:2] not in (origin[:2] for origin in value.origins):
         return value
-    reason = f"{name} comes from the shell or --env-file, not from the service's env_file"
+    reason = phrase("container.not-from-env-file", name=name)
     return unknown(reason, *value.origins)
 
 
@@ -93,7 +93,7 @@ def _inherited(project: Project, item: Entry, origins: tuple[Origin, ...]) -> Va
     value = scope.variables.get(name) if scope else None
     if value is not None:
         return Value(value.text, (*origins, *value.origins))
-    return unknown(f"{name} comes from the shell that runs `docker compose`", *origins)
+    return unknown(phrase("container.from-shell", name=name), *origins)
 
 
 def _env_files(
@@ -153,13 +153,13 @@ def _load_env_file(
         optional = (
             isinstance(item, Mapping) and boolean(project.plain(item.get("required"))) is False
         )
-        where = "has no value here" if placeholder(written) else "does not exist"
-        inputs = variables_in(written) or [MissingInput(InputKind.FILE, name or written)]
-        return (
-            NO_REASON
-            if optional
-            else as_reason(f"its env file {written} {where}").with_inputs(inputs)
+        reason = (
+            phrase("container.env-file-unresolved", path=written)
+            if placeholder(written)
+            else phrase("container.env-file-missing", path=written)
         )
+        inputs = variables_in(written) or [MissingInput(InputKind.FILE, name or written)]
+        return NO_REASON if optional else reason.with_inputs(inputs)
     is_raw = project.plain(item.get("format")) == "raw"
     file_variables = project.env_files.get((text.path, is_raw))
     if file_variables is None or "$" in text.content:
@@ -172,7 +172,7 @@ def _load_env_file(
         except InputError as problem:
             notice = Notice("unreadable", text.path, problem.line, problem.text)
             project.documents.notices.append(notice)
-            return as_reason(f"its env file {written} cannot be read")
+            return phrase("container.env-file-unreadable", path=written)
         project.env_files[text.path, is_raw] = file_variables
     if not project.affords(
         sum(2 + len(value.origins) for value in file_variables.values() if value), path
@@ -182,7 +182,7 @@ def _load_env_file(
     for key, value in project.first(file_variables.items(), "variables", path):
         logical = f"services.{service}.env_file.{key}"
         if value is None:
-            reason = f"{key} comes from the shell that runs `docker compose`"
+            reason = phrase("container.from-shell", name=key)
             variables[key] = unknown(reason, used_by)
             continue
         first, *rest = value.origins

@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
 
 from kafkalint.core.hosts import is_address
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
@@ -178,7 +178,7 @@ def _deploy(reader: Reader) -> dict[str, Any]:
     mode = reader.text("deploy", "mode")
     copies = reader.typed(number, "number", "deploy", "replicas")
     if mode.or_else("") == "global":
-        copies = unknown("one replica on every machine of the swarm", *mode.origins)
+        copies = unknown(phrase("placement.global-service"), *mode.origins)
     memory = reader.typed(size, "size", "deploy", "resources", "limits", "memory")
     most = reader.typed(number, "number", "deploy", "placement", "max_replicas_per_node")
     options: dict[str, Any] = {
@@ -373,7 +373,7 @@ def _port_range(text: str) -> _PortRange:
     first, dash, last = text.partition("-")
     low, high = number(first), number(last if dash else first)
     if low is None or high is None or high < low or high > 65535:
-        return _PortRange(None, as_reason(f"{text} is not a port"))
+        return _PortRange(None, phrase("port.invalid", text=text))
     if high - low > MAX_PORT_RANGE:
         return _PortRange([low, high])
     return _PortRange(list(range(low, high + 1)))
@@ -513,9 +513,9 @@ def host(project: Project, container: Container, anchor: Origin) -> Value[str]:
     """Return the host that a service runs on; Docker Compose uses one host for all services."""
     if not project.stack:
         place = project.headings.get(anchor.path, anchor)
-        return known(SINGLE_HOST, place, reason="Docker Compose uses a single host")
+        return known(SINGLE_HOST, place, reason=phrase("placement.single-host"))
     for constraint in container.constraints:
         match = _NODE_CONSTRAINT.match(constraint.data) if constraint.is_known else None
         if match:
             return Value(f"{match[1]} {match[2]}", constraint.origins)
-    return unknown("no placement constraint selects a machine", anchor)
+    return unknown(phrase("placement.no-constraint"), anchor)

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model import Mount
@@ -232,7 +233,7 @@ def _content(project: Project, kind: str, name: str, origin: Origin) -> Value[st
         inline_path = f"{content.path}#{kind}s.{name}"
         project.inline[inline_path] = content
         return Value(inline_path, (content.origin,))
-    return unknown(f"the {kind} {name} is defined outside these files", origin)
+    return unknown(phrase("volume.external", kind=kind, name=name), origin)
 
 
 class ProjectFiles:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Topic
@@ -36,7 +36,7 @@ _STORAGE_KEYS = tuple(
 _FIRST_ID = "platform.confluent.io/broker-id-offset"
 """The annotation that offsets broker IDs when several `Kafka` resources form one cluster."""
 
-_WHY = "set by the operator"
+_WHY = phrase("operator.sets")
 _MECHANISMS = {"plain": "PLAIN", "ldap": "PLAIN", "digest": "DIGEST-MD5", "oauth": "OAUTHBEARER"}
 _PORTS = {"internal": 9071, "external": 9092, "replication": 9072, "controller": 9074}
 _PURPOSES: dict[str, ListenerPurpose] = {
@@ -89,11 +89,9 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         for resource in resources
         if resource.kind == "Connect" and _connects_to(resource, kafka, resources)
     ]
-    reason = NO_REASON if beside else as_reason(f"its {kind} is not in these files")
+    reason = NO_REASON if beside else phrase("operator.resource-missing", kind=kind)
     if _FIRST_ID in kafka.annotations:
-        reason = as_reason(
-            f"{_FIRST_ID} is set, so other Kafka resources have brokers of the same cluster"
-        )
+        reason = phrase("operator.other-brokers", key=_FIRST_ID)
     members = [kafka, beside] if beside else [kafka]
     nodes = tuple(_node(member, is_kraft) for member in members)
     return Cluster(
@@ -150,7 +148,7 @@ def _connect(resource: KubernetesObject) -> RelatedService:
         place,
         role="connect",
         settings=settings,
-        partial=as_reason("the operator adds settings of its own"),
+        partial=phrase("operator.adds-settings"),
     )
 
 
@@ -194,7 +192,7 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
             generated.update(
                 _authentication(listener_spec, field.get("authentication", "type").word)
             )
-        reason = "each broker reads its zone from its machine"
+        reason = phrase("placement.zone-from-host")
         generated["broker.rack"] = (
             absent(spec.place) if racks.is_absent else unknown(reason, racks.place)
         )
@@ -211,7 +209,7 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
         software=software,
         definition=lambda: node_parts.definition("cfk", resource, {"spec": spec}),
         settings=settings,
-        partial=as_reason("the operator adds settings of its own"),
+        partial=phrase("operator.adds-settings"),
         supplied=_SUPPLIED,
         version=node_parts.kafka_version(parse_image(spec.get("image", "application").text())),
         replicas=node_parts.replicas_or_unknown(replicas.integer()),
@@ -222,7 +220,7 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
             node_parts.comma_separated(label.text() for label in racks.get("nodeLabels").items()),
         ),
         settings_anchor=spec.get("configOverrides").place,
-        jvm_options=(unknown("Confluent's reporter may send metrics", spec.place),),
+        jvm_options=(unknown(phrase("monitoring.confluent-reporter"), spec.place),),
         files=(resource.root.path,),
     )
 
@@ -242,7 +240,7 @@ def _listener(name: str, field: Field, others: dict[str, Field]) -> ListenerSpec
     if tls.is_absent and name == "replication":  # may inherit TLS from the internal listener
         inside = others["internal"].get("tls", "enabled").boolean()
         is_plaintext = inside.is_absent or inside.data is False
-        reason = "the operator decides whether the replication listener uses TLS"
+        reason = phrase("operator.replication-tls")
         tls = inside if is_plaintext else unknown(reason, field.place)
     if tls.is_absent:
         tls = known(False, field.place)

@@ -11,6 +11,7 @@ import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, all_origins, derive, known, unknown
 from kafkalint.knowledge import images, versions
@@ -59,7 +60,7 @@ _SASL_USERS = {
 }
 """By listener purpose: the user's key under `sasl`, its default, and the mechanism's key."""
 _OVERRIDES = ("extraConfig", "extraConfigYaml", "overrideConfiguration")
-_WHY = "set by the chart"
+_WHY = phrase("chart.sets")
 
 _LEGACY_PROTOCOLS = {
     "plaintext": "PLAINTEXT",
@@ -211,7 +212,7 @@ def _role_settings(
         settings[key] = values.written(path) or settings[key]
     is_aware = values.flag("brokerRackAwareness.enabled").or_else(True)
     if is_aware or values.written("brokerRackAssignment"):
-        reason = "each broker reads its zone from its machine"
+        reason = phrase("placement.zone-from-host")
         settings["broker.rack"] = unknown(reason, values.place)
     return settings
 
@@ -308,7 +309,7 @@ def _legacy_settings(values: ChartValues, is_kraft: Value[bool]) -> dict[str, Va
     elif is_kraft.is_known:
         settings["zookeeper.connect"] = known("kafka-zookeeper", values.field("zookeeper").place)
     if values.written("brokerRackAssignment"):
-        reason = "each broker reads its zone from its machine"
+        reason = phrase("placement.zone-from-host")
         settings["broker.rack"] = unknown(reason, values.field("brokerRackAssignment").place)
     return {key: value for key, value in settings.items() if not value.is_absent}
 
@@ -348,7 +349,7 @@ def _legacy_listener(
     place = values.field(path).place
     protocol = values.text(path).map(lambda text: _LEGACY_PROTOCOLS.get(text, text.upper()))
     if values.flag("auth.enabled").or_else(True):  # of charts before 11, with other values
-        protocol = unknown("auth.enabled of an old chart decides", place)
+        protocol = unknown(phrase("chart.old-authentication"), place)
     return ListenerSpec(name, purpose, protocol, known(_LEGACY_PORTS[name], place), place)
 
 
@@ -474,7 +475,7 @@ def _image(values: ChartValues) -> Image:
     """Return the configured image, falling back to the chart's default."""
     repository, tag, chart = values.text("image.repository"), values.text("image.tag"), values.chart
     if tag.is_absent:
-        reason = f"the image tag is the default of {chart.title}"
+        reason = phrase("chart.default-tag", source=chart.title)
         tag = unknown(reason, *repository.origins)
         if chart.kafka:
             tag = supplied(chart.kafka, repository.origins[0], reason)
@@ -496,7 +497,11 @@ def _version(values: ChartValues, run: Image) -> Value[str]:
     if not run.tag.is_default:
         return node_parts.kafka_version(replace(run, repository="bitnami/kafka"))
     minor = versions.minor(run.tag.or_else(""))
-    return supplied(minor, run.tag.origins[0], f"{values.chart.title} installs Kafka {minor}")
+    return supplied(
+        minor,
+        run.tag.origins[0],
+        phrase("chart.installs", source=values.chart.title, version=minor),
+    )
 
 
 def _memory_limit(values: ChartValues, role: str) -> Value[int]:
@@ -533,7 +538,7 @@ def _ports(values: ChartValues, role: str, listeners: Sequence[ListenerSpec]) ->
             picked = number if number.or_else(0) else unknown("Kubernetes picks it", kind.place)
             yield Port(listener.port, picked, known("", kind.place), kind.place)
         elif kind.word == "LoadBalancer" and listener.purpose == "client":
-            reach = unknown("the cloud decides who reaches a load balancer", kind.place)
+            reach = unknown(phrase("port.load-balancer"), kind.place)
             yield Port(listener.port, listener.port, reach, kind.place)
 
 
@@ -566,5 +571,5 @@ def _spread(values: ChartValues, role: str) -> Value[Separation]:
         return configured
     for constraint in (field.get("affinity"), field.get("topologySpreadConstraints")):
         if constraint.is_known and constraint.is_filled:
-            return unknown("the labels of the pods depend on the release", constraint.place)
+            return unknown(phrase("chart.labels"), constraint.place)
     return configured if preset.is_absent else preset.map(lambda text: _PRESETS.get(text, "none"))

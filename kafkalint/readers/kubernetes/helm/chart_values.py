@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple, TypeVar
 
 from kafkalint.core.package_data import json_table
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import input_defaults_to
 from kafkalint.core.values import (
@@ -128,7 +128,7 @@ class ChartValues(NamedTuple):
             return unknown(self.unseen, *written.origins)
         held = [default for default in self.chart.defaults(path) if default is not None]
         if len(held) > 1:
-            reason = as_reason(f"its default depends on the version of {self.chart.title}")
+            reason = phrase("chart.default-by-version", source=self.chart.title)
             return unknown(reason, *written.origins)
         if not held:
             return absent(*written.origins)
@@ -146,9 +146,10 @@ class ChartValues(NamedTuple):
 
     def elsewhere(self, *paths: str) -> tuple[UnreadInput, ...]:
         """Return the ConfigMaps and Secrets with settings that the values at `paths` name."""
-        reason = "{} names settings that are not in these files"
         return tuple(
-            UnreadInput(as_reason(reason.format(path))) for path in paths if self.written(path)
+            UnreadInput(phrase("chart.external-settings", key=path))
+            for path in paths
+            if self.written(path)
         )
 
     def directory(self, role: str, path: str) -> DirectorySpec:

@@ -12,7 +12,7 @@ from itertools import islice, product
 from pathlib import Path
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts, images
@@ -142,7 +142,7 @@ def of_release(release: Release, notices: list[Notice]) -> Iterator[ChartValues]
 
 def in_release(values: ChartValues, release: Release) -> ChartValues:
     """Return the values with the release's unit; unset ones are unknown if a layer is missing."""
-    unseen = release.missing and f"{release.missing} may set it, and is not in these files"
+    unseen = release.missing and phrase("chart.values-missing", source=release.missing)
     return values._replace(
         unseen=as_reason(unseen).with_inputs(release.missing_inputs),
         unit=release.unit,

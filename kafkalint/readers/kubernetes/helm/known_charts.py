@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import charts
@@ -40,9 +40,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def cluster(values: ChartValues) -> Cluster | None:
     """Build the cluster of a release, or return None if it has no nodes."""
     if not values.chart.is_covered:
-        values = values._replace(
-            unseen=as_reason(f"kafkalint has no data for {values.chart.title}")
-        )
+        values = values._replace(unseen=phrase("unknown.no-data", source=values.chart.title))
     nodes = tuple(_nodes(values))
     if not nodes:
         return None
@@ -123,7 +121,7 @@ def _confluent_brokers(values: ChartValues) -> Node:
     kafka, overrides = values.field("cp-kafka"), values.field("cp-kafka.configurationOverrides")
     image, why = (
         values.image("cp-kafka.image", "cp-kafka.imageTag"),
-        f"{values.chart.title} sets it",
+        phrase("platform.sets", source=values.chart.title),
     )
     written = values.properties("cp-kafka.configurationOverrides")
     if image.repository.endswith("/cp-enterprise-kafka"):
@@ -168,14 +166,14 @@ def _zookeeper_node(values: ChartValues, path: str, count: str, directory: str) 
     """Return one node for the ensemble configured at `path`; `count` is its replicas key."""
     replicas = values.number(f"{path}.{count}")
     if replicas.is_absent:
-        replicas = known(1, *replicas.origins, reason="the chart starts one server")
+        replicas = known(1, *replicas.origins, reason=phrase("chart.one-server"))
     return node_parts.node(
         "ZooKeeper",
         values.anchor(f"{path}.{count}"),
         None,
         [values.directory(f"{path}.", directory)],
         software="zookeeper",
-        partial=as_reason("ZooKeeper's own chart writes zoo.cfg"),
+        partial=phrase("chart.zookeeper"),
         replicas=replicas,
         definition=lambda: role_definition(values, f"{path}."),
         files=values.files,

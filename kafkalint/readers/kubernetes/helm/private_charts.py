@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from functools import cache
 
 from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Container, Node
@@ -25,7 +26,7 @@ _MIN_BROKER_KEYS = 2
 Our choice: a single key may be a coincidence.
 """
 _COUNTS = ("replicaCount", "replicas", "brokers")
-_ELSEWHERE = "the chart's templates are not in these files"
+_ELSEWHERE = phrase("chart.templates-missing")
 _OTHERS = ("topic", "producer", "consumer", "connect-worker")
 _SUPPLIED = frozenset({"broker.id", "node.id"})
 

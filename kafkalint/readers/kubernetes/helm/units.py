@@ -14,7 +14,7 @@ from kafkalint.core import crashes, render_commands
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
@@ -388,7 +388,7 @@ class Units:
         """Return the file, the reason and the hint if the deployed values are not all known."""
         release = result.release
         if release.missing:
-            reason = as_reason(f"the values of {release.missing} are unavailable")
+            reason = phrase("chart.values-unavailable", source=release.missing)
             reason = reason.with_inputs(release.missing_inputs)
             return release.origin.path, reason, as_reason("pass them with --values")
         directory = release.chart.directory
@@ -599,7 +599,7 @@ class Units:
                 path, joined(", or ", (f"{problem}; pass its values with --values", advice))
             )
             self._output.unread[release.unit] = UnreadInput(
-                as_reason(f"{path} is not fully rendered"), advice
+                phrase("template.partly-rendered", path=path), advice
             )
         if unread and result.fingerprint():
             path, reason, hint = unread
@@ -661,7 +661,7 @@ def _configures_brokers(manifest: Text) -> bool:
 
 
 def _unevaluated_reason(path: str) -> Reason:
-    return as_reason(f"the releases of {path} could not be evaluated")
+    return phrase("chart.releases", path=path)
 
 
 def _installs(installer: Installer, release: Release) -> bool:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, Pod, RelatedService
@@ -24,7 +24,7 @@ from kafkalint.readers.kubernetes.node_parts import (
 )
 
 _GROUP = "kafka.banzaicloud.io"
-_WHY = "koperator sets it"
+_WHY = phrase("platform.sets", source="koperator")
 _SUPPLIED = frozenset({"log.dirs", "advertised.listeners", "listeners", "zookeeper.connect"})
 _RELEASE = regex(r"(?<!\d)(?:\d\.\d+-)?(\d+\.\d+)\.\d+\Z")
 
@@ -53,11 +53,7 @@ def _cluster(resource: KubernetesObject) -> Cluster:
         platform="koperator",
         nodes=nodes,
         related_services=(RelatedService("the JMX exporter", spec.place, role="exporter"),),
-        gaps=Gaps(
-            unknown_nodes_reason=NO_REASON
-            if nodes
-            else as_reason("its brokers are not in these files")
-        ),
+        gaps=Gaps(unknown_nodes_reason=NO_REASON if nodes else phrase("unknown.brokers-missing")),
         files=(resource.root.path,),
     )
 
@@ -94,9 +90,7 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
             settings[key] = wanted if is_set else supplied("required", listener.place, _WHY)
     zones = spec.get("rackAwareness")
     if not zones.is_absent:
-        settings["broker.rack"] = unknown(
-            "each broker reads its zone from its machine", zones.place
-        )
+        settings["broker.rack"] = unknown(phrase("placement.zone-from-host"), zones.place)
     parts = {key: spec.get(key) for key in ("clusterImage", "listenersConfig", "envs")}
     parts.update((*group.entries(), *config.entries()))
     return node_parts.node(
@@ -184,4 +178,4 @@ def _budget(spec: Field) -> Value[int]:
 def _version(image: Field) -> Value[str]:
     tag = parse_image(image.text()).tag
     match = _RELEASE.search(tag.or_else(""))
-    return Value(match[1], tag.origins) if match else unknown("the image decides", image.place)
+    return Value(match[1], tag.origins) if match else unknown(phrase("image.decides"), image.place)

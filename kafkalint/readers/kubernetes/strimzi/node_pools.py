@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from ipaddress import IPv4Network
 
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Origin, Provenance, Value, absent, derive, known, unknown
 from kafkalint.knowledge import strimzi_operator, versions
@@ -65,8 +65,8 @@ _V1BETA1_LISTENERS = {"plain": (9092, False), "tls": (9093, True), "external": (
 """The port and default TLS setting of each fixed listener in v1beta1."""
 
 _SECURITY = "strimzi.io/internal-cluster-security"
-_OPERATOR_TLS_REASON = as_reason("Strimzi secures it with certificates of its own")
-_WHY = "Strimzi sets it"
+_OPERATOR_TLS_REASON = phrase("operator.strimzi-certificates")
+_WHY = phrase("platform.sets", source="Strimzi")
 _TOKEN_HANDLER = "oauthbearer.sasl.server.callback.handler.class"
 _VALIDATOR = "io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler"
 _MECHANISMS = {"scram-sha-512": "SCRAM-SHA-512", "oauth": "OAUTHBEARER"}
@@ -94,7 +94,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
     settings = _settings_of(cluster)
     for pool in pools:
         if cluster.is_kraft:
-            no_roles = unknown("no roles", *pool.roles.origins)
+            no_roles = unknown(phrase("operator.no-roles"), *pool.roles.origins)
             roles = no_roles if pool.roles.is_absent else pool.roles.map(",".join)
             settings = {**settings, "process.roles": roles}
         resources = _inherited_field(pool, kafka, "resources")
@@ -107,7 +107,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             _directories("kafka", pool.field.get("storage")),
             definition=partial(_definition, cluster, kafka, pool.field),
             settings=settings,
-            partial=as_reason("a template adds settings") if config.is_open else NO_REASON,
+            partial=phrase("template.adds-settings") if config.is_open else NO_REASON,
             supplied=_SUPPLIED | ({"broker.rack"} & settings.keys()),
             version=_kafka_version(kafka),
             patch_release=_patch_release(kafka),
@@ -140,7 +140,7 @@ def _heap(pool: Pool, kafka: Field) -> Value[str]:
     if not largest.is_absent:
         return known(f"-Xmx{largest.or_else('${heap}')}", *largest.origins)
     percent = f"-XX:MaxRAMPercentage={share.or_else('50')}"
-    return supplied(percent, options.place, "Strimzi gives Java half of it")
+    return supplied(percent, options.place, phrase("operator.strimzi-heap"))
 
 
 def zookeeper_node(cluster: DescribedKafka) -> Node:
@@ -149,7 +149,8 @@ def zookeeper_node(cluster: DescribedKafka) -> Node:
     pool = Pool("ZooKeeper", zookeeper, absent(), {})
     place = zookeeper.place
     defaults = {
-        key: supplied(text, place, "Strimzi sets it") for key, text in _ZOOKEEPER_SETTINGS.items()
+        key: supplied(text, place, phrase("platform.sets", source="Strimzi"))
+        for key, text in _ZOOKEEPER_SETTINGS.items()
     }
     return node_parts.node(
         pool.name,
@@ -218,7 +219,7 @@ def _separation(
 def _directories(software: Software, storage: Field) -> Iterator[DirectorySpec]:
     """Yield one data directory for each volume."""
     if not storage.is_known:
-        reason = storage.reason or "the storage is not described in these files"
+        reason = storage.reason or phrase("volume.storage-missing")
         what = unknown(reason, storage.place)
         yield DirectorySpec("the data directory", storage.place, what, path=what)
         return
@@ -229,7 +230,7 @@ def _directories(software: Software, storage: Field) -> Iterator[DirectorySpec]:
         if not kind.is_known or kind.data in KEPT_BY:
             kept_by = kind.map(lambda name: KEPT_BY[name])
         else:
-            kept_by = unknown(f"Strimzi has no storage of type {kind.data}", *kind.origins)
+            kept_by = unknown(phrase("volume.invalid-type", type=kind.data), *kind.origins)
         if is_deleted.is_absent:
             is_deleted = supplied(False, volume.place, defaults_to("Strimzi", "deleteClaim: false"))
         yield DirectorySpec(
@@ -282,11 +283,13 @@ def _settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
         settings["authorizer.class.name"] = field.get("authorizerClass").text()
     rack, metrics = kafka.get("rack"), kafka.get("metricsConfig")
     if not rack.is_absent:
-        reason = rack.reason or "each broker reads its zone from the label of its machine"
+        reason = rack.reason or phrase("placement.zone-from-label")
         settings["broker.rack"] = unknown(reason, rack.place)
     if not cluster.is_kraft:
         settings["process.roles"] = absent(kafka.place)  # whatever a template adds
-        settings["zookeeper.ssl.client.enable"] = supplied("true", kafka.place, "Strimzi sets it")
+        settings["zookeeper.ssl.client.enable"] = supplied(
+            "true", kafka.place, phrase("platform.sets", source="Strimzi")
+        )
     if metrics.get("type").word == "strimziMetricsReporter":
         settings["metric.reporters"] = known(_REPORTER, metrics.place)
     return settings
@@ -308,7 +311,7 @@ def _allowed_metrics(kafka: Field) -> Value[tuple[str, ...]]:
     if metrics.get("type").word != "strimziMetricsReporter" or allow_list.is_absent:
         return absent(metrics.place)
     if allow_list.is_open:
-        return unknown("a template fills in the allowList", allow_list.place)
+        return unknown(phrase("monitoring.allow-list-templated"), allow_list.place)
     return known(tuple(item.word for item in allow_list.items()), allow_list.place)
 
 
@@ -322,11 +325,9 @@ def _kafka_version(kafka: Field) -> Value[str]:
     """Return the minor Kafka version."""
     written = _patch_release(kafka)
     if written.is_absent:
-        return unknown(
-            "spec.kafka.version is not set: the operator chooses the version", kafka.place
-        )
+        return unknown(phrase("version.from-operator"), kafka.place)
     if written.is_known and not versions.minor(written.data):
-        return unknown(f"{written.data} is not a Kafka version", *written.origins)
+        return unknown(phrase("version.invalid", text=written.data), *written.origins)
     return written.map(versions.minor)
 
 
@@ -442,7 +443,7 @@ def _listener_settings(listeners: list[StrimziListener]) -> Iterator[tuple[str, 
         place = kind.origins[0]
         wanted = supplied("required" if kind.data == "tls" else "none", place, "")
         if kind.is_absent:
-            wanted = supplied("none", place, "authentication is not set")
+            wanted = supplied("none", place, phrase("security.no-authentication"))
         yield f"{prefix}ssl.client.auth", kind if kind.is_unknown else wanted
         for key, value in listener.field.get("authentication", "listenerConfig").texts().items():
             yield f"{prefix}{key}", value

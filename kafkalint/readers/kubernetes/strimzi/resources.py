@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 
-from kafkalint.core.phrases import NO_REASON, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
@@ -51,7 +51,7 @@ from kafkalint.readers.kubernetes.strimzi.node_pools import (
 )
 from kafkalint.syntax.placeholders import placeholder
 
-_MORE_ACLS = as_reason("other KafkaUser resources may have ACLs")
+_MORE_ACLS = phrase("operator.more-acls")
 
 _CAPITAL = regex(r"(?<=[a-z])(?=[A-Z])")
 _PATTERNS = {"prefix": "prefixed"}
@@ -189,7 +189,7 @@ def _external_cluster(
             if _is_managed(member)
         ),
         gaps=Gaps(
-            unknown_nodes_reason=as_reason(f"the Kafka resource {name} is not in these files"),
+            unknown_nodes_reason=phrase("operator.kafka-missing", name=name),
             unknown_acls_reason=_MORE_ACLS,
         ),
         files=_files(members),
@@ -253,7 +253,7 @@ def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
         gaps=Gaps(
             unknown_nodes_reason=NO_REASON
             if pools or described.has_inline_brokers
-            else as_reason("its KafkaNodePools are not in these files"),
+            else phrase("operator.pools-missing"),
             unknown_acls_reason=_MORE_ACLS,
         ),
         files=_files(together),
@@ -282,7 +282,7 @@ def _declared_topic(resource: KubernetesObject, manager: str = "") -> Topic:
         partitions=spec.get("partitions").integer(),
         replicas=spec.get("replicas").integer(),
         settings=config.texts(),
-        partial=as_reason("a template adds settings") if config.is_open else NO_REASON,
+        partial=phrase("template.adds-settings") if config.is_open else NO_REASON,
         manager=manager,
         declared_as=f"KafkaTopic {resource.name}",
         unapplied=TOPIC_ATTRIBUTES if is_paused else (),

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason
+from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
@@ -77,7 +77,7 @@ def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Clu
                 file = SourceFile(config_map.root.path, entry.text)
                 members += server_files.broker_files(file, workspace, resources.notices)
     for member in members:
-        member.file.partial = as_reason("the pods that use the ConfigMap may add settings")
+        member.file.partial = phrase("pod.adds-settings")
         member.file.is_open = True
     host = HostFiles(workspace)
     for group in file_grouping.grouped(members):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
@@ -77,7 +77,7 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
         if len(servers) > 1:  # they reach each other on localhost
             described = described._replace(name=f"{pod.name}/{item.get('name').word}")
             run = replace(run, network_mode=known(f"pod:{pod.name}", described.anchor))
-        host = unknown("Kubernetes chooses the machine of each pod", described.anchor)
+        host = unknown(phrase("placement.by-kubernetes"), described.anchor)
         files = (workload.resource.root.path,)
         member = members.member(described, run, files, host)
         if member.node is not None and not pod.namespace:  # a mounted file may show the namespace
@@ -98,7 +98,7 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
             namespace = workload.root.get("metadata", "namespace").text()
             metadata = member.metadata | ({} if namespace.is_absent else {"namespace": namespace})
             if "myid" in metadata and pod_volumes.is_written_by_command("myid", pod):
-                written = unknown("a command of the pod writes it", workload.root.place)
+                written = unknown(phrase("pod.command-writes"), workload.root.place)
                 metadata = {**metadata, "myid": written}
             member = member._replace(
                 node=node,
@@ -217,7 +217,7 @@ def _line(field: Field, variables: dict[str, Value[str]], shell: Shell) -> Value
         return absent(field.place)
     words = [expand(written_text(item), variables) for item in field.items()]
     if not isinstance(field.node, Sequence) or any(word.is_unknown for word in words):
-        return unknown("a template decides about the command", field.place)
+        return unknown(phrase("template.command"), field.place)
     line = _as_word(" ".join(word.data or "" for word in words))
     return Value(shell.run(line), (field.place,))
 
@@ -231,7 +231,7 @@ def _missing_file(volumes: Volumes, line: str) -> Reason:
     """Return why a configuration file in `line` is unavailable, or an empty string."""
     reasons = {**volumes.missing}
     for target in volumes.shared:
-        text = as_reason(f"an init container may write its configuration to {target}")
+        text = phrase("pod.init-writes", path=target)
         reasons.setdefault(target, text)
     return next(
         (reason for target, reason in reasons.items() if target.rstrip("/") in line), NO_REASON
@@ -299,7 +299,7 @@ def _owner(item: Field, pod: Pod) -> Value[str]:
     if not group.is_absent:
         return group
     is_prepared = any(pod_volumes.is_written_by_command(tool, pod) for tool in ("chown", "chmod"))
-    return unknown("a command gives it the volumes", item.place) if is_prepared else absent()
+    return unknown(phrase("volume.from-command"), item.place) if is_prepared else absent()
 
 
 # Probes, update strategy and disruption budget.

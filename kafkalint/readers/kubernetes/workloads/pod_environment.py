@@ -14,7 +14,7 @@ from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from kafkalint.core.missing_inputs import missing_file, unrendered
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model.kubernetes.objects import Field
@@ -81,7 +81,7 @@ def written_text(field: Field) -> Value[str]:
     if not isinstance(node, Scalar) or node.is_null:
         return field.text()
     if node.span.line in field.owner.conditional:
-        return unknown(unrendered("the value depends on a condition in the template"), field.place)
+        return unknown(unrendered(phrase("template.conditional-value")), field.place)
     return Value(node.text, (field.place,))
 
 
@@ -160,7 +160,7 @@ def _shell_reference(value: Value[str], names: Collection[str]) -> str:
 
 def _env_from(field: Field, pod: Pod, resources: Resources) -> tuple[dict[str, Value[str]], Reason]:
     variables: dict[str, Value[str]] = {}
-    missing = as_reason("a template adds sources of variables") if field.is_open else NO_REASON
+    missing = phrase("template.adds-sources") if field.is_open else NO_REASON
     room = _MAX_SHARED
     for item in field.items():
         prefix = item.get("prefix").word
@@ -195,7 +195,7 @@ def _value(item: Field, pod: Pod, resources: Resources) -> Value[str]:
             return _entry(kind, reference, pod, resources)
     field = source.get("fieldRef", "fieldPath")
     if field.is_absent:
-        return unknown("it is known only when the pod runs", source.place)
+        return unknown(phrase("pod.at-runtime"), source.place)
     return _downward_api_value(field, pod)
 
 
@@ -206,7 +206,7 @@ def _entry(kind: str, reference: Field, pod: Pod, resources: Resources) -> Value
     if entries is None:
         return unknown(missing_file(f"the {kind} {name}"), reference.place)
     if key not in entries:
-        return unknown(f"the {kind} {name} has no entry {key} here", reference.place)
+        return unknown(phrase("pod.entry-missing", kind=kind, name=name, key=key), reference.place)
     value = entries[key].value
     return value.at((*value.origins, reference.place))
 
@@ -227,7 +227,7 @@ def _downward_api_value(field: Field, pod: Pod) -> Value[str]:
     label = path.removeprefix("metadata.labels['").removesuffix("']")
     if label != path and label in pod.workload.labels:
         return known(pod.workload.labels[label], field.place)
-    return unknown(f"{path} is known only when the pod runs", field.place)
+    return unknown(phrase("pod.field-at-runtime", path=path), field.place)
 
 
 class Shell:

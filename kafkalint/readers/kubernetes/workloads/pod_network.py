@@ -132,7 +132,7 @@ def published_ports(pod: Pod, container: Field, resources: Resources) -> Iterato
             if has_addresses:
                 yield _port(item, inside, number, known("", item.place))
             elif kind == "LoadBalancer":
-                reach = unknown("the cloud decides who reaches a load balancer", item.place)
+                reach = unknown(phrase("port.load-balancer"), item.place)
                 yield _port(item, inside, number, reach)
             else:
                 picked = item.get("nodePort").integer()

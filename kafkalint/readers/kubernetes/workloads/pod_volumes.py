@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import missing_file
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Mount
@@ -112,7 +112,7 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
             size = claim.get("resources", "requests", "storage").quantity()
         elif volume is None:
             kind, server = "volume", absent()
-            source = unknown(f"the volume {name} is not described here", item.place)
+            source = unknown(phrase("volume.missing", name=name), item.place)
         else:
             reason = _add_files(files, name, volume, pod, resources)
             if reason and target.is_known:
@@ -124,9 +124,7 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
                 _copies(name, inside, container, pod, resources) if is_empty else ({}, False)
             )
             if is_extended and target.is_known:
-                missing[target.data] = as_reason(
-                    f"an init container adds settings in {target.data}"
-                )
+                missing[target.data] = phrase("pod.init-adds", path=target.data)
             if copies:
                 kind, source = "config", known(name, item.place)
                 files.entries.update(copies)
@@ -205,16 +203,16 @@ def _kind(volume: Field, name: str, pod: Pod) -> tuple[MountKind, Value[str], Va
     scratch, host = volume.get("emptyDir"), volume.get("hostPath", "path")
     if volume.is_open or any(kind.is_open for _, kind in volume.entries()):
         # a template or an overlay chooses between a claim and an empty directory
-        return "volume", unknown("a template decides about the volume", place), absent()
+        return "volume", unknown(phrase("volume.templated"), place), absent()
     if isinstance(scratch.node, Scalar) and placeholder(scratch.node.text):
-        return "volume", unknown(f"{scratch.node.text} decides about the volume", place), absent()
+        return "volume", unknown(phrase("volume.variable", text=scratch.node.text), place), absent()
     if not scratch.is_absent or volume.node is None:
         return "tmpfs" if scratch.get("medium").word == "Memory" else "pod", nothing, absent()
     if not volume.get("ephemeral").is_absent:
         return "pod", nothing, absent()
     if not host.is_absent:
         is_alone = pod.workload.replicas.or_else(2) == 1
-        elsewhere = unknown("each pod may run on another machine", host.place)
+        elsewhere = unknown(phrase("placement.pod-may-move"), host.place)
         return "bind", host.text() if is_alone else elsewhere, absent()
     if any(not volume.get(key).is_absent for key in (*_FILES, "projected", "downwardAPI")):
         return "config", known(name, place), absent()

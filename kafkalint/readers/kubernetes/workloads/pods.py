@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from kafkalint.core.hosts import file_server
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_origins, known, unknown
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.syntax.scalar import is_text
@@ -26,7 +27,7 @@ WORKLOADS = (
     *("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController"),
     *("DeploymentConfig", "Pod", "Job", "CronJob"),
 )
-GENERATED_NAME_REASON = "Kubernetes makes up the name of the pod"
+GENERATED_NAME_REASON = phrase("pod.generated-name")
 _MAX_PODS = 50
 """Maximum pods per workload that are modelled individually."""
 
@@ -259,14 +260,14 @@ def command_words(container: Field) -> list[tuple[str, Scalar]]:
 
 def _replicas(resource: KubernetesObject, spec: Field, top: Field) -> Value[int]:
     if resource.kind == "DaemonSet":
-        return unknown("one on every machine of the cluster", top.place)
+        return unknown(phrase("placement.daemon-set"), top.place)
     if resource.kind in ("Job", "CronJob"):
         return known(1, top.place)
     replicas = spec.get("replicas").integer()
     if replicas.is_absent:
-        return known(1, top.place, reason="Kubernetes starts one pod")
+        return known(1, top.place, reason=phrase("pod.one-by-default"))
     if replicas.or_else(1) == 0:
-        return unknown("no replicas are written: it is scaled elsewhere", *replicas.origins)
+        return unknown(phrase("pod.scaled-elsewhere"), *replicas.origins)
     return replicas
 
 

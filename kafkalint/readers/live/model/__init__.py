@@ -35,7 +35,7 @@ _PROVISIONING_FIELDS = (
 )
 """Provisioning options that brokers do not report."""
 
-NOT_KAFKA = as_reason("this server is not Apache Kafka")
+NOT_KAFKA = phrase("live.not-kafka")
 _BASIC_REQUESTS = frozenset({"ListGroups", "DescribeConfigs", "DescribeLogDirs"})
 """Requests that Kafka has offered in both modes since their introduction."""
 _MODE_KEYS = frozenset({"process.roles", "zookeeper.connect"})
@@ -69,7 +69,7 @@ def cluster(snapshot: Snapshot) -> Cluster:
         identity = f"{snapshot.cloudwatch.region}/{name}"
     anchor = logical_origin(f"cluster {name}")
     shown = snapshot.acls is not None or snapshot.authorizer is False
-    refused = running_state.refusal(snapshot, "DescribeAcls") or as_reason("ACLs were not read")
+    refused = running_state.refusal(snapshot, "DescribeAcls") or phrase("live.acls")
     liveness = assess(snapshot)
     service = _managed_service(snapshot)
     members = live_nodes.nodes(snapshot, liveness, partial)
@@ -90,9 +90,7 @@ def cluster(snapshot: Snapshot) -> Cluster:
             unknown_acls_reason=NO_REASON if shown else refused,
         ),
         acls=topics.acls(snapshot),
-        monitoring=Monitoring(
-            unknown_alerts_reason=as_reason("alerts cannot be read from a cluster")
-        ),
+        monitoring=Monitoring(unknown_alerts_reason=phrase("live.alerts")),
         quotas=dict(running_state.quotas(snapshot)),
         consumer_groups=topics.groups(snapshot),
         managed=_managed(service, members, anchor),

@@ -32,7 +32,7 @@ from kafkalint.readers.live.snapshot import (
 )
 
 _TWINS = ("node.id", "broker.id")
-ON_LOOPBACK = "it is reached on loopback, possibly through a tunnel"
+ON_LOOPBACK = phrase("live.loopback")
 
 # Our choice, about 5% of the settings: authorizers and vendors' builds add their own.
 _MAX_MISMATCHES = 15
@@ -116,9 +116,9 @@ def _broker_without_configs(
     name = f"broker {broker.id}"
     unconnected = running_state.unreachable_brokers(snapshot).get(broker.id, "")
     why = as_reason(unconnected) or why or running_state.refusal(snapshot, "DescribeConfigs", name)
-    why = why or as_reason("its settings were not read")
+    why = why or phrase("live.settings")
     if broker.fenced:
-        why = as_reason("it is not serving requests, so its settings cannot be read")
+        why = phrase("live.not-serving")
     node = Node(
         name,
         logical_origin(name),
@@ -187,8 +187,8 @@ def _host(broker: Broker, snapshot: Snapshot) -> Value[str]:
     if is_loopback(host):
         return unknown(ON_LOOPBACK, origin)
     if not internal and shared[host] > 1:
-        return unknown("several brokers have this address, as behind a load balancer", origin)
-    return known(host, origin) if host else unknown("its address is unknown", origin)
+        return unknown(phrase("live.shared-address"), origin)
+    return known(host, origin) if host else unknown(phrase("live.address"), origin)
 
 
 def _inter_broker_host(broker: Broker) -> str:
@@ -233,7 +233,7 @@ def _mean_unlisted_size(seen: LogDir) -> int | None:
 def _size(number: int | None, path: str, node: Node) -> Value[int]:
     origin = logical_origin(node.name, path)
     if number is None or number < 0:
-        return unknown("the broker does not report the size of its disks", origin)
+        return unknown(phrase("live.disk-size"), origin)
     return Value(number, (origin,))
 
 
@@ -244,11 +244,7 @@ def _lost_broker(number: int, snapshot: Snapshot) -> Node:
     up: Value[bool] = Value(_came_back(number, snapshot), (anchor,))
     if snapshot.brokers is None:
         up = unknown(phrase("unknown.brokers"), anchor)
-    why = (
-        as_reason("the broker is down")
-        if up.or_else(True) is False
-        else as_reason("its settings were not read")
-    )
+    why = phrase("live.down") if up.or_else(True) is False else phrase("live.settings")
     node = Node(name, anchor, partial=why, is_up=up)
     node.settings["node.id"] = Value(str(number), (anchor,))
     node.settings["process.roles"] = Value("broker", (anchor,))
@@ -274,10 +270,10 @@ def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
     node = Node(
         name,
         anchor,
-        partial=as_reason("kafkalint does not ask controllers for their settings"),
+        partial=phrase("live.controller-settings"),
         host=_controller_host(member, snapshot, name),
         is_up=running_state.is_up(member, snapshot, anchor),
-        version=unknown("kafkalint does not ask controllers for their version", anchor),
+        version=unknown(phrase("live.controller-version"), anchor),
     )
     node.settings["node.id"] = Value(str(member.id), (anchor,))
     node.settings["process.roles"] = Value("controller", (anchor,))
@@ -287,7 +283,7 @@ def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
 def _controller_host(member: QuorumMember, snapshot: Snapshot, name: str) -> Value[str]:
     address = running_state.address(member, snapshot)
     if address is None:
-        return unknown("its address is unknown", logical_origin(name))
+        return unknown(phrase("live.address"), logical_origin(name))
     if is_loopback(address[0]):
         return unknown(ON_LOOPBACK, logical_origin(name))
     return known(address[0], logical_origin(name))
@@ -315,7 +311,7 @@ def _controller_listeners(
         nowhere = absent(node.anchor)
         origin = logical_origin(f"broker {broker.id}", "listener.security.protocol.map")
         mapped = listener_protocols(broker).get(name)
-        protocol: Value[str] = unknown("the protocol of the controllers is unknown", origin)
+        protocol: Value[str] = unknown(phrase("live.controller-protocol"), origin)
         if mapped:
             protocol = Value(mapped, (origin,), Provenance.DERIVED)
         yield replace(listener, protocol=protocol, advertised_host=nowhere, advertised_port=nowhere)
@@ -341,9 +337,7 @@ def inferred_release(owner: str, configs: Mapping[str, Config], level: int = 0) 
     if len(close) > 1:
         version = next((name for name in close if level and METADATA_LEVELS.get(name) == level), "")
     if best > _MAX_MISMATCHES or not version:
-        return unknown(
-            "brokers do not report their version, and their settings match several", origin
-        )
+        return unknown(phrase("live.version"), origin)
     return known(version, origin)
 
 

@@ -129,7 +129,7 @@ def running(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Running:
         protocol=snapshot.security_protocol,
         bootstrap=snapshot.bootstrap,
         command_config="" if snapshot.config_file.endswith(SNAPSHOTS) else snapshot.config_file,
-        operations=unknown("the permissions of this user were not read", here)
+        operations=unknown(phrase("live.permissions"), here)
         if snapshot.authorized_operations is None
         else known(tuple(name.lower() for name in snapshot.authorized_operations), here),
     )
@@ -194,10 +194,10 @@ def _member(seen: QuorumMember, snapshot: Snapshot, votes: bool, now: int) -> Me
         behind=_seconds_since(seen.last_caught_up_ms, now, leads, anchor),
         host=known(listens_at[0], anchor)
         if listens_at
-        else unknown("its address is unknown", anchor),
+        else unknown(phrase("live.address"), anchor),
         port=known(listens_at[1], anchor)
         if listens_at
-        else unknown("its address is unknown", anchor),
+        else unknown(phrase("live.address"), anchor),
     )
 
 
@@ -230,7 +230,7 @@ def _seconds_since(then: int | None, now: int, leads: bool, anchor: Origin) -> V
     if leads:
         return known(0.0, anchor)
     if not now:
-        return unknown("this version of Kafka does not report when a voter last fetched", anchor)
+        return unknown(phrase("live.last-fetch"), anchor)
     if not then or then < 0:
         return absent(anchor)
     return known(max(0.0, (now - then) / 1000), anchor)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from kafkalint.core.phrases import Reason, as_reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
 from kafkalint.knowledge.definitions.settings import default_reason
 from kafkalint.model import OverriddenSetting
@@ -55,7 +55,7 @@ def _value(owner: str, key: str, config: Config) -> Value[str]:
 
 
 def _hidden(key: str) -> Reason:
-    return as_reason(f"Kafka does not show {key}")
+    return phrase("live.hidden-setting", key=key)
 
 
 class Defaults(Mapping[str, Value[str]]):

@@ -109,7 +109,7 @@ def _unread_settings_reason(snapshot: Snapshot, owner: str) -> Reason:
 
 def _unseen(snapshot: Snapshot, owner: str) -> Value[Never]:
     refusals = (running_state.refusal(snapshot, call, owner) for call in TOPIC_CALLS)
-    reason = next(filter(None, refusals), "its partitions were not read")
+    reason = next(filter(None, refusals), phrase("live.partitions"))
     return unknown(reason, logical_origin(owner))
 
 

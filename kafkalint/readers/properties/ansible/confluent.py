@@ -11,7 +11,7 @@ from posixpath import dirname, join
 from typing import Any
 
 from kafkalint.core.errors import UnreadableError
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Provenance, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.properties.ansible.hosts import Host, Site
@@ -99,7 +99,7 @@ _CLIENT_AUTH = (
 _STORES = [f"ssl.{x}store.{y}" for x in ("key", "trust") for y in ("location", "password")]
 _COPIES = ("", *(f"{x}ansible_collections/confluent/platform" for x in ("", "collections/")))
 _REMOVABLE = frozenset({*_KAFKA, "advertised.listeners", "listener.security.protocol.map"})
-_GENERATED = "cp-ansible generates it during the installation"
+_GENERATED = phrase("ansible.generated")
 _FIRST_CONTROLLER_ID = 9991
 
 
@@ -190,14 +190,14 @@ class _Server(Host):
     def _rendered(self, source: str, local: Locals) -> Value[str]:
         result = self.resolve(source, local)
         if result is None:
-            return unknown("its variables have no value in these files", self._file.anchor)
+            return unknown(phrase("ansible.variables"), self._file.anchor)
         if result.origins:
             return Value(result.data, result.origins, Provenance.SUPPLIED)
         return Value(
             result.data,
             (self._file.anchor,),
             Provenance.PLATFORM,
-            as_reason("cp-ansible's default"),
+            phrase("ansible.default"),
         )
 
     def _set(self, key: str, source: str, **local: Resolved) -> None:
@@ -226,7 +226,7 @@ class _Server(Host):
             ports = ":{{ zookeeper_peer_port | d(2888) }}:{{ zookeeper_leader_port | d(3888) }}"
             self._set(f"server.{number}", f"{{{{ {_ADDRESS} }}}}{ports}", peer=peer)
         self._file.partial, self._file.is_open = (
-            as_reason("cp-ansible may add security settings"),
+            phrase("ansible.adds-security"),
             True,
         )
 
@@ -271,7 +271,7 @@ class _Server(Host):
         if copied := _copied_variables(self.site, "vars").get(f"{self._group}_properties"):
             for key in _REMOVABLE.difference(*map(definitions, copied.all())):
                 if key in self._file.settings:
-                    reason = "the project's copy of cp-ansible omits it, unlike the released one"
+                    reason = phrase("ansible.modified-copy")
                     self._file.settings[key] = unknown(reason, self._file.anchor)
 
     def _quorum(self) -> list[dict[str, Any]]:

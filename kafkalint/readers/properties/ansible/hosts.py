@@ -8,7 +8,7 @@ from posixpath import basename, dirname, join
 
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.limits import Budget
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import unknown
 from kafkalint.readers.properties.ansible.inventory import Inventory, Play, Project
@@ -225,7 +225,7 @@ class Host(Variables):
 
     def _edit(self, step: Step) -> None:
         """Make the settings unknown that a task may change in a rendered file."""
-        reason = as_reason(f"a {step.action} task edits the rendered file")
+        reason = phrase("ansible.task-edits", action=step.action)
         for local, _ in step.passes(self):
             name = basename(self.text(step.argument("path", "dest"), local))
             keys = _SETTING.findall(self.text(step.argument("line", "block", "replace"), local))

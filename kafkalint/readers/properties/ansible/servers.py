@@ -8,7 +8,7 @@ from posixpath import basename, dirname, splitext
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
@@ -139,7 +139,7 @@ def _distinct(servers: Iterable[_Placed]) -> list[_Placed]:
         _, first = distinct.setdefault(identity, (host, file))
         for key, value in (file.settings | first.settings).items():
             if first.text(key) != file.text(key) or key not in first.settings:
-                reason = f"{key} depends on which playbook or task runs"
+                reason = phrase("ansible.depends-on-task", key=key)
                 first.settings[key] = unknown(reason, *value.origins)
         if file.partial and file.partial != first.partial:
             first.partial, first.is_open = file.partial, True
@@ -237,7 +237,5 @@ def _unknown_nodes_reason(files: Sequence[PropertyFile]) -> Reason:
     voters = sum("controller" in role for role in roles)
     voters += sum(_kind(file) == "zookeeper" for file in files)
     if voters < max(1, *(len(BrokerFile(file).peers) for file in files)):
-        return as_reason("the playbooks do not configure all controllers or ZooKeeper servers")
-    return (
-        as_reason("the playbooks configure no broker") if {*roles} == {"controller"} else NO_REASON
-    )
+        return phrase("ansible.some-voters")
+    return phrase("ansible.no-broker") if {*roles} == {"controller"} else NO_REASON

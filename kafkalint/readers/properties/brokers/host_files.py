@@ -14,7 +14,7 @@ from posixpath import basename, dirname, join, normpath
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, all_origins
@@ -199,7 +199,7 @@ class HostFiles:
         may_set_heap = any("-Xmx" in option.or_else("-Xmx") for option in options)
         if started.is_absent or may_set_heap or self._mention(directory, _MAY_SET_HEAP):
             return options
-        reason = as_reason("kafka-server-start.sh starts Java with -Xmx1G")
+        reason = phrase("image.java-options", image="kafka-server-start.sh", options="-Xmx1G")
         return (*options, Value("-Xmx1G", started.origins, Provenance.KAFKA, reason))
 
     def _read_service_files(self, directory: str) -> ServiceFiles:
@@ -385,7 +385,7 @@ def record_script_edits(file: PropertyFile, workspace: Workspace) -> None:
     script = _editing_script(file.path, workspace)
     if script is None:
         return
-    reason = as_reason(f"{script.path} changes the settings before Kafka starts")
+    reason = phrase("container.script-edits", path=script.path)
     edited = frozenset(_EDITED_KEY.findall(script.content))
     hint = as_reason("check the resulting file or use `kafkalint live`")
     file.script = UnreadInput(reason, hint, edited=edited)

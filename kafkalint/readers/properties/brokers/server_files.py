@@ -9,7 +9,7 @@ from posixpath import basename
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import Reason, as_reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
@@ -152,10 +152,10 @@ def cluster(
 def _unknown_nodes_reason(members: Sequence[BrokerFile]) -> Reason:
     """Return why the cluster may have more nodes, which property files never rule out."""
     if len(members) > 1:
-        return as_reason(f"these {len(members)} files may not be all nodes of the cluster")
+        return phrase("quorum.some-files", count=len(members))
     if members[0].file.is_rendered:
-        return as_reason("the template is rendered for an unknown number of nodes")
-    return as_reason("one server.properties describes only one node of the cluster")
+        return phrase("template.node-count")
+    return phrase("quorum.one-file")
 
 
 class NearbyZooKeeper:
@@ -353,7 +353,7 @@ class BrokerFile(Member):
         value = self.file.settings.get(key)
         if self.id or not (self.file.is_rendered or (value and not _is_literal(value))):
             return absent(self.file.anchor)
-        return unknown("this template is rendered for each node", self.file.anchor)
+        return unknown(phrase("template.per-node"), self.file.anchor)
 
     def _host(self) -> Value[str]:
         """Return the node's host from its voter entry or its listeners."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from posixpath import basename, join, normpath
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.phrases import as_reason
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Gaps, RelatedService
 from kafkalint.model.clients import add_connector_protocols, add_worker_defaults
@@ -36,7 +36,7 @@ def _clusters(file: SourceFile, workspace: Workspace) -> Iterator[Cluster]:
             program.anchor,
             id=file.path,
             related_services=(program,),
-            gaps=Gaps(unknown_nodes_reason=as_reason("the brokers are described elsewhere")),
+            gaps=Gaps(unknown_nodes_reason=phrase("unknown.brokers-elsewhere")),
             files=(file.path,),
         )
 

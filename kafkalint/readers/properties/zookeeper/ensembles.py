@@ -8,7 +8,7 @@ from functools import cached_property
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.model import Cluster, Gaps, Node
@@ -67,13 +67,10 @@ def _ensemble(servers: Sequence[Server]) -> Cluster:
 
 def _unknown_nodes_reason(servers: Sequence[Server]) -> Reason:
     if servers[0].file.is_rendered:
-        return as_reason("the template is rendered for an unknown number of servers")
+        return phrase("template.server-count")
     if len(servers[0].peers) <= len(servers):
         return NO_REASON
-    return as_reason(
-        f"these files describe {len(servers)} of the {len(servers[0].peers)} servers of the "
-        f"ensemble"
-    )
+    return phrase("quorum.some-servers", count=len(servers), total=len(servers[0].peers))
 
 
 class Server(Member):
@@ -138,7 +135,7 @@ class Server(Member):
 
     def _replicas(self) -> Value[int]:
         if self.file.is_rendered and not self.id:
-            return unknown("this template is rendered for each server", self.file.anchor)
+            return unknown(phrase("template.per-server"), self.file.anchor)
         return absent(self.file.anchor)
 
     def _host(self) -> Value[str]:
@@ -164,16 +161,14 @@ def read_server(text: Text, workspace: Workspace) -> Server:
     directory = file.path.rpartition("/")[0]
     _read_id(file, directory, workspace)
     if not file.partial and f"{directory}/Dockerfile".lstrip("/") in workspace.list(directory):
-        file.partial = as_reason("the image with this file may set it")
+        file.partial = phrase("image.of-file-may-set")
         file.prefixes += _IMAGE_PREFIXES
     dynamic = file.text("dynamicConfigFile")
     if not dynamic:
         return Server(file)
     beside = read_or_none(workspace, f"{directory}/{_file_name(dynamic)}".lstrip("/"))
     if beside is None:  # it has no other keys (QuorumPeerConfig)
-        file.partial = file.partial or as_reason(
-            f"its dynamicConfigFile {dynamic} is not in these files"
-        )
+        file.partial = file.partial or phrase("quorum.dynamic-file", path=dynamic)
         file.prefixes += _MEMBERSHIP
         return Server(file)
     members = read_settings(beside, workspace)

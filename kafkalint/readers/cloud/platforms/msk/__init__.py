@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.phrases import as_reason as as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms, versions
@@ -38,7 +39,7 @@ _MAX_NODES = 30
 """Above this number, one node represents all brokers of a zone."""
 
 _SERVERLESS: PlatformName = "msk-serverless"
-_SERVERLESS_REASON = "MSK Serverless has no other"
+_SERVERLESS_REASON = phrase("msk.serverless")
 
 
 def clusters(stack: Stack) -> Iterable[Cluster]:
@@ -136,7 +137,7 @@ def _provisioned_cluster(stack: Stack, resource: Resource, alone: bool) -> Clust
 
 
 def _unknown_reason(value: Value[Any]) -> Reason:
-    return value.reason or as_reason("the number of brokers is not known")
+    return value.reason or phrase("quorum.broker-count")
 
 
 def _nodes(
@@ -152,7 +153,7 @@ def _nodes(
     written = text(resource.value("kafka_version"))  # "3.7.x.kraft"
     version = written.map(versions.minor)
     if written.is_known and not version.data:
-        version = unknown(f"{written.data} is not a Kafka version", *written.origins)
+        version = unknown(phrase("version.invalid", text=written.data), *written.origins)
     shared = {**broker_settings.listener_settings(allowed), **chosen.settings}
     supplied = frozenset((*shared, "broker.rack")) - chosen.written.keys()
     for index, copies in enumerate(_copies(brokers, number, len(names))):
@@ -184,7 +185,7 @@ def _copies(brokers: Value[int], number: int, zones: int) -> list[Value[int]]:
     if not brokers.is_known:
         return [unknown(_unknown_reason(brokers), *brokers.origins)] * max(zones, 1)
     if number < 1:
-        return [unknown("MSK runs no cluster without brokers", *brokers.origins)] * max(zones, 1)
+        return [unknown(phrase("msk.no-brokers"), *brokers.origins)] * max(zones, 1)
     if number <= _MAX_NODES or not zones:
         return [known(1, *brokers.origins)] * min(number, _MAX_NODES)
     spread = [number // zones + (index < number % zones) for index in range(zones)]

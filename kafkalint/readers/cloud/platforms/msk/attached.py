@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from typing import Any, NamedTuple
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, any_of, known, unknown
 from kafkalint.model import Alert, Cluster, Gaps, Monitoring, RelatedService, Topic
@@ -329,7 +329,7 @@ def external_cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Clu
     configurations = () if described else [*stack.of_type("aws_msk_configuration")]
     nodes = tuple(broker_settings.rejected_configuration_nodes(configurations))
     if any((nodes, parts.topics, parts.users, parts.grants, parts.credentials, parts.connectors)):
-        reason = parts.unknown_credentials_reason or as_reason("the cluster is elsewhere")
+        reason = parts.unknown_credentials_reason or phrase("unknown.cluster-elsewhere")
         parts = parts._replace(unknown_credentials_reason=reason)
         yield Cluster(
             **_kafka.external_cluster_fields(
@@ -466,7 +466,7 @@ def alarms(stack: Stack, named: Value[str], cluster: Resource, alone: bool) -> M
         for part in _metrics(resource)
         if _watches(part, named, cluster, alone)
     )
-    reason = stack.partial or (NO_REASON if alerts else as_reason("these files define no alarms"))
+    reason = stack.partial or (NO_REASON if alerts else phrase("unknown.alarms-missing"))
     return Monitoring(alerts, reason)
 
 
@@ -523,7 +523,7 @@ def _alert(resource: Resource, part: dict[str, Value[Any]], composite: str) -> A
         metric=text(argument_of("metric_name")),
         namespace=text(argument_of("namespace")),
         dimensions={key: name(value) for key, value in held.items()},
-        unknown_dimensions_reason=(dimensions.reason or as_reason("filled in elsewhere"))
+        unknown_dimensions_reason=(dimensions.reason or phrase("monitoring.filled-elsewhere"))
         if dimensions.is_unknown
         else NO_REASON,
         statistic=text(

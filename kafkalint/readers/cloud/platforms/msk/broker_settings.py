@@ -10,7 +10,7 @@ import base64
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms
@@ -65,9 +65,11 @@ def read_configuration(
     own = known(True, *blocks.origins) if blocks.is_known else blocks
     resource = stack.find(arn, "aws_msk_configuration")
     if resource is None:
-        state = f"unknown ({arn.reason})" if arn.is_unknown and arn.reason else "not in these files"
+        reason = phrase("msk.configuration-missing")
+        if arn.is_unknown and arn.reason:
+            reason = phrase("msk.configuration-unknown", reason=arn.reason)
         fixed = platforms.fixed_settings(platform, *arn.origins[:1])
-        return Configuration(fixed, as_reason(f"the MSK configuration is {state}"), own)
+        return Configuration(fixed, reason, own)
     text = resource.value("server_properties")
     written, partial = _parse_properties(text)
     places = dict.fromkeys((*(text.origins[:1] or (resource.anchor,)), *resource.related))
@@ -92,7 +94,7 @@ def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator
         if any(key not in accepted for key in settings):
             name, reason = (
                 f"configuration {resource.address}",
-                as_reason("the cluster is elsewhere"),
+                phrase("unknown.cluster-elsewhere"),
             )
             yield Node(
                 name=name,
@@ -111,7 +113,7 @@ def _parse_properties(text: Value[str]) -> Settings:
     if text.is_known and _is_base64(str(text.data)):
         origins = tuple(origin._replace(logical=platforms.ENCODED) for origin in text.origins)
         rejected = {platforms.ENCODED: Value("", origins)}
-        return Settings(rejected, as_reason("MSK rejects a configuration in Base64"))
+        return Settings(rejected, phrase("msk.base64"))
     return read_settings(text, "server_properties")
 
 
@@ -185,10 +187,10 @@ def _authentication_methods(cluster: Resource) -> dict[str, Value[bool]]:
         anonymous = others.map(lambda _: False)
         if others.is_known and not others.data:
             place = cluster.value("client_authentication").origins or cluster.places
-            reason = "without client_authentication, MSK accepts all clients"
+            reason = phrase("msk.accepts-all")
             anonymous = _kafka.by_platform(True, reason, *place)
     elif not anonymous.or_else(True) and not others.or_else(True):
-        reason = "no authentication method is enabled, and neither is unauthenticated access"
+        reason = phrase("msk.no-access")
         anonymous = unknown(reason, *anonymous.origins)
     return {**kinds, "unauthenticated": anonymous}
 
@@ -237,10 +239,10 @@ def listener_settings(allowed: Access) -> dict[str, Value[str]]:
         result[f"listener.name.client_secure{suffix}.ssl.client.auth"] = client_auth
         for name, mechanism in _MECHANISMS.items():
             key = f"listener.name.{name}{suffix}.sasl.enabled.mechanisms"
-            result[key] = _kafka.by_platform(mechanism, "MSK sets it")
+            result[key] = _kafka.by_platform(mechanism, phrase("platform.sets", source="MSK"))
     for name in ("replication", "replication_secure"):
         key = f"listener.name.{name}.ssl.client.auth"
-        result[key] = _kafka.by_platform("required", "MSK sets it")
+        result[key] = _kafka.by_platform("required", phrase("platform.sets", source="MSK"))
     return result
 
 

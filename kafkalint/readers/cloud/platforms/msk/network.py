@@ -41,9 +41,9 @@ def _from_broker_count(brokers: Value[int], listed: Value[Any]) -> Value[tuple[s
     number = brokers.or_else(0)
     counts = [count for count in (2, 3) if number and number % count == 0]
     if len(counts) != 1:
-        return unknown(listed.reason or "the subnets are not known", *listed.origins)
+        return unknown(listed.reason or phrase("placement.subnets"), *listed.origins)
     names = tuple(f"zone {index + 1}" for index in range(counts[0]))
-    reason = f"MSK supports {number} brokers only in {counts[0]} zones"
+    reason = phrase("msk.zones-for-brokers", brokers=number, zones=counts[0])
     return known(names, *brokers.origins, reason=reason)
 
 

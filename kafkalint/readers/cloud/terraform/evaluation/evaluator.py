@@ -13,6 +13,7 @@ from typing import Any
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import (
     Reference,
@@ -166,7 +167,7 @@ def _splat(expression: tree.Splat, scope: Scope) -> Value[Any]:
     if of.is_unknown:
         return of
     if isinstance(of.data, Reference) and tf.is_any_instance(of.data):
-        return tf.unknown_from(f"the number of instances of {of.data} is unknown", of)
+        return tf.unknown_from(phrase("terraform.instances", name=str(of.data)), of)
     items = of.data if isinstance(of.data, tuple) else (of,) if of.data is not None else ()
     scope.world.budget.spend(len(items))
     return tf.known_from(
@@ -253,7 +254,7 @@ def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
         same = tf.equal(left, right)
         if same is None:
             undecided = tf.find_unknown(left, right)
-            reason = undecided.reason if undecided else "a compared value is unknown"
+            reason = undecided.reason if undecided else phrase("terraform.comparison")
             return tf.unknown_from(reason, left, right)
         return tf.known_from(same is (sign == "=="), left, right)
     tf.require_known(left, right)
@@ -354,7 +355,7 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
     budget.spend(1 + sum(budget.weigh(argument) for argument in arguments) // 4)
     if name not in FUNCTIONS:
         custom = scope.world.function(name, arguments)
-        return custom or tf.unknown_from(f"{name}() is not evaluated", *arguments)
+        return custom or tf.unknown_from(phrase("terraform.function", name=name), *arguments)
     try:
         result = _apply(*FUNCTIONS[name], arguments, scope)
     except tf.NotKnown as stopped:
@@ -369,7 +370,7 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
         secrets = scope.world.secrets_in(_texts(arguments))
         if any(secret not in text for secret in secrets for text in _texts([value]) or [""]):
             if name in _DEFEATS_REDACTION:
-                return tf.unknown_from("made of a secret", *arguments)
+                return tf.unknown_from(phrase("terraform.secret"), *arguments)
             scope.world.conceal(value)
     budget.spend(budget.weigh(value) // 4)
     budget.write(len(value.data) if isinstance(value.data, str) else 0)

@@ -20,6 +20,7 @@ from typing import Any
 
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.errors import InputError
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText, concatenate
@@ -168,7 +169,7 @@ def _contains(scope: Scope, of: Value[Any], wanted: Value[Any]) -> Any:
     tf.require_known(of)
     answers = [tf.equal(item, wanted) for item in tf.to_list(of.data)]
     if None in answers and True not in answers:
-        return tf.unknown_from("the list is unknown", of, wanted)
+        return tf.unknown_from(phrase("terraform.list"), of, wanted)
     return True in answers
 
 

@@ -89,10 +89,12 @@ def unknown_inside(value: Value[Any]) -> Value[Any] | None:
     )
 
 
-def deferred_reason(reference: Reference) -> str:
+def deferred_reason(reference: Reference) -> Reason:
     """Return the reason why a resource or data source attribute is not known yet."""
     is_data = reference.address.startswith("data.") or ".data." in reference.address
-    return f"{reference} is {'read when Terraform runs' if is_data else 'known after apply'}"
+    return phrase(
+        "terraform.data-source" if is_data else "terraform.attribute", name=str(reference)
+    )
 
 
 def is_any_instance(reference: Reference) -> bool:

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from kafkalint.core import render_commands
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.package_data import json_table
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
 from kafkalint.knowledge.platforms import all_platforms
@@ -49,13 +49,11 @@ Path = tuple[str | int, ...]
 """An attribute path of names and block indexes."""
 Place = Callable[[Path], tuple[Origin, ...]]
 """A function that returns the Terraform source locations of an attribute path."""
-_HIDDEN = as_reason("sensitive: Terraform does not show it")
+_HIDDEN = phrase("terraform.sensitive")
 _ZERO_IS_UNSET = frozenset({"datapoints_to_alarm", "period", "volume_throughput"})
 
-_AFTER_APPLY = "known after apply"
-_LIST_AFTER_APPLY = as_reason(
-    "the plan does not show the items of this list; check its Terraform files"
-)
+_AFTER_APPLY = phrase("terraform.after-apply")
+_LIST_AFTER_APPLY = phrase("terraform.list-after-apply")
 _OWN_KEY = frozenset({"count.index", "each.key"})
 _RESOURCE = regex(r"((?:data\.)?[a-z][\w-]*\.[\w-]+)(?:\[\"?([^\]]*?)\"?\])?(?:\.(\w+))?")
 _NO_RESOURCE = frozenset({"local", "each", "count", "path", "terraform", "self"})
@@ -155,9 +153,7 @@ def _parse_show_output(top: dict[str, Any]) -> Document:
         "state" if "values" in top else "plan",
         resources,
         get_path(top, "configuration", "root_module"),
-        as_reason("Terraform could not finish the plan")
-        if top.get("errored") is True
-        else NO_REASON,
+        phrase("terraform.plan-unfinished") if top.get("errored") is True else NO_REASON,
         prior if any(instance.actions != ("no-op",) for instance in prior) else (),
     )
 
