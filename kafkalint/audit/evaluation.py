@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable, Iterable, Sequence
 from functools import cache, partial
 
 from kafkalint.audit.addresses import with_addresses
+from kafkalint.audit.log_messages import log_report
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import files_of
 from kafkalint.audit.solutions import with_assignments, with_outlines
-from kafkalint.core import crashes
+from kafkalint.core import crashes, log
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import HIDDEN, Origin
@@ -23,6 +25,8 @@ from kafkalint.readers.assembly.report_scope import context_file_filter
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace import git
 from kafkalint.workspace.workspace import Files, report_path
+
+_logger = logging.getLogger(__name__)
 
 
 def load_rules(options: Options) -> Sequence[Rule]:
@@ -77,6 +81,19 @@ def evaluate(
         notice of that crash, so that no secret is printed.
     """
     options.progress("checking the clusters")
+    with log.timed(_logger, "stage evaluate"):
+        report = _redacted_report(rules, clusters, notices, options, files)
+    log_report(report)
+    return report
+
+
+def _redacted_report(
+    rules: Sequence[Rule],
+    clusters: tuple[Cluster, ...],
+    notices: Iterable[Notice],
+    options: Options,
+    files: Files,
+) -> Report:
     crash_report = Report(options.environment, options.environment_chosen_by)
     redaction = None
     with crashes.contained(crash_report.notices, "looking for secrets"):

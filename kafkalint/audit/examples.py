@@ -12,6 +12,7 @@ from typing import NamedTuple
 import yaml
 
 from kafkalint import audit
+from kafkalint.core import log
 from kafkalint.core.regex import regex
 from kafkalint.engine import effects
 from kafkalint.engine.comparison import Comparison
@@ -89,7 +90,7 @@ def demonstrate(rule: Rule, code: str) -> Report | None:
     example = failing_example(rule, code)
     if example is None:
         return None
-    with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory):
+    with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory), log.muted():
         return audit_example(example, [rule])
 
 

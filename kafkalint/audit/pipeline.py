@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import gc
+import logging
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cache, partial
 
 from kafkalint.audit.evaluation import evaluate, load_rules
 from kafkalint.audit.linking import Linked, link
+from kafkalint.audit.log_messages import log_files, log_unit
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import Parts, read
 from kafkalint.audit.units import STANDARD_INPUT, discover
-from kafkalint.core import crashes
+from kafkalint.core import crashes, log
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.engine import effects
@@ -22,6 +24,8 @@ from kafkalint.fixes.solver import Audit, Sources
 from kafkalint.model import Cluster
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files
+
+_logger = logging.getLogger(__name__)
 
 
 def audit_paths(
@@ -54,7 +58,7 @@ def audit_with_sources(
         rules = rules or load_rules(options)
         options.progress("reading files")
         parts = _read_units(paths, options)
-        linked = link(parts, options)
+        linked = _link_units(parts, options)
         report = evaluate(rules, linked.clusters, linked.notices, options, linked.files)
 
         planned = list(effects.planned_transitions(report))
@@ -106,14 +110,29 @@ def read_clusters(paths: Sequence[str], options: Options) -> Linked:
     Raises:
         UsageError: A path does not exist.
     """
-    return link(_read_units(paths, options), options)
+    return _link_units(_read_units(paths, options), options)
 
 
 def _read_units(paths: Sequence[str], options: Options) -> list[Parts]:
     if STANDARD_INPUT not in paths:
         options = replace(options, stdin=None)
+    with log.timed(_logger, "stage discover"):
+        units = discover(paths, options)
+
     tracked = TrackedFiles()
-    return [read(unit, options, tracked) for unit in discover(paths, options)]
+    parts = []
+    for unit in units:
+        log_unit(unit)
+        with log.timed(_logger, f"stage read, unit {unit.name}"):
+            parts.append(read(unit, options, tracked))
+    return parts
+
+
+def _link_units(units: Sequence[Parts], options: Options) -> Linked:
+    with log.timed(_logger, "stage link"):
+        linked = link(units, options)
+    log_files(units, linked.clusters)
+    return linked
 
 
 def _read_edited(

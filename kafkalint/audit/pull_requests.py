@@ -6,6 +6,7 @@ changed file can affect the audit, the report of the head is also that of the ba
 
 from __future__ import annotations
 
+import logging
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import chdir, suppress
@@ -18,6 +19,7 @@ from kafkalint.audit import Options, audit_paths, load_rules
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.units import STANDARD_INPUT
+from kafkalint.core import log
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
@@ -35,6 +37,8 @@ from kafkalint.model import Cluster
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.exclusion import is_packed_chart
 from kafkalint.workspace.workspace import as_utf8, report_path
+
+_logger = logging.getLogger(__name__)
 
 _COMMIT_ID = regex(r"[0-9a-f]{40}")
 _SHORT_COMMIT_LENGTH = 10
@@ -96,6 +100,7 @@ class PullRequest:
         if not base.kafka_clusters or before is None or after is None or before == after:
             return head
 
+        _logger.debug("head: auditing it again, with the base's environment for Compose")
         report = audit_paths(self._paths, replace(self._options, compose_default=before))
         for cluster in report.kafka_clusters:
             if report.environment_of(cluster).is_compose_default:
@@ -253,8 +258,10 @@ class PullRequest:
 
     def _audit_commit(self, commit: str) -> Report | None:
         if self._is_unaffected(commit):
+            _logger.debug("base %s: not audited, because no relevant file changed", commit)
             return self._head
-        with git.temporary_checkout(commit) as root:
+        _logger.debug("base %s: auditing it in a temporary checkout", commit)
+        with log.timed(_logger, "stage audit base"), git.temporary_checkout(commit) as root:
             if not root:
                 return None
             return self._audit_checkout(root, commit)

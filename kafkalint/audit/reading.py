@@ -109,6 +109,7 @@ class Parts:
         files: The workspace, which records the files that were used.
         named_files: The single files among the unit's paths.
         seen_files: The files on disk that were offered to the readers.
+        skipped: The reason why no reader got a file or directory, by path.
         boundary: The files that may be read.
         excluded: The user's exclusions.
         reading: The results of all readers, including those for context files.
@@ -126,6 +127,7 @@ class Parts:
         self.files = files
         self.named_files: frozenset[str] = frozenset()
         self.seen_files: tuple[str, ...] = ()
+        self.skipped: dict[str, str] = {}
         self.reading = Reading()
         self.boundary = boundary
         self.excluded = excluded
@@ -144,6 +146,7 @@ class Parts:
         self._notices += discovered.notices
         self.named_files = discovered.named_files
         self.seen_files = discovered.seen_files
+        self.skipped.update(discovered.skipped)
         self.files.named_files = discovered.named_files
         unrendered = self._render(discovered)
         self._decode(unrendered.files)
@@ -158,6 +161,14 @@ class Parts:
             for rendering in self._renderings.values():
                 clusters = list(map(rendering.completed, clusters))
             self.reading.add(replace(reading, clusters=clusters))
+
+    def readers_by_path(self) -> dict[str, set[str]]:
+        """Return the names of the readers that claimed each file, as it is or rendered."""
+        names: dict[str, set[str]] = {}
+        for name, files in self._claimed.items():
+            for file in files:
+                names.setdefault(file.path, set()).add(name)
+        return names
 
     def selects(self, cluster: Cluster) -> bool:
         """Return whether a cluster uses a file at the unit's paths, rather than only context."""
@@ -242,6 +253,7 @@ class Parts:
                     text = self.files.take(file.path, file.written)
                 except InputError as problem:
                     self._notices.append(self._undecodable(file, problem))
+                    self.skipped[file.path] = "cannot be decoded as text"
                     continue
                 if not file.named and not self.unit.declaration:
                     self.files.beside |= {file.path}

@@ -48,6 +48,15 @@ class AuditUnit(Record):
     notices: tuple[Notice, ...] = ()
 
     @property
+    def name(self) -> str:
+        """The name of its declared cluster, or else its kind in parentheses."""
+        if self.declaration is not None:
+            return self.declaration.name
+        if self.is_piped:
+            return "(standard input)"
+        return "(discovered)"
+
+    @property
     def is_piped(self) -> bool:
         """Whether it is standard input without a file name."""
         return not self.areas and self.declaration is None

@@ -15,6 +15,7 @@ from kafkalint.cli import options, outcome
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.outcome import apply_baseline, baseline_options
 from kafkalint.cli.progress import progress
+from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import UsageError
 from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report
@@ -38,6 +39,7 @@ from kafkalint.workspace.workspace import report_path
 @options.rules_option
 @options.cluster_option
 @config_options
+@verbose_option
 @options.display_options
 @click.option(
     "--var-file",

@@ -5,14 +5,17 @@ The command line takes precedence over the environment, and that over the file.
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 import click
 from click.core import ParameterSource
 
-from kafkalint.audit.configuration import OPTIONS, Configuration, find, read
+from kafkalint.audit.configuration import NAME, OPTIONS, Configuration, find, read
 from kafkalint.cli.options import combine_options
+
+_logger = logging.getLogger(__name__)
 
 _GROUPS = {
     "Connection": (
@@ -25,7 +28,7 @@ _GROUPS = {
     ),
     "Rule selection": "--env --select --ignore --pedantic --rules",
     "Known findings": "--baseline --write-baseline --since --no-suppressions --suppressions-from",
-    "Output": "--format --edits --full --show --color --lang",
+    "Output": "--format --edits --full --show --color --lang --verbose",
     "Exit status": "--fail-on --require-ready --allow-incomplete",
 }
 """The options by heading. All others are specific to their command, and come first."""
@@ -94,9 +97,21 @@ def configuration_of(ctx: click.Context) -> Configuration:
         else:
             configuration = find(paths or ["."], revision)
         ctx.meta[_LOADED] = configuration
+        _log_configuration(configuration, revision, is_disabled=bool(ctx.meta.get(_NONE)))
     configuration = ctx.meta[_LOADED]
     assert isinstance(configuration, Configuration)
     return configuration
+
+
+def _log_configuration(configuration: Configuration, revision: str, is_disabled: bool) -> None:
+    if is_disabled:
+        _logger.debug("configuration: none (--no-config)")
+    elif not configuration.path:
+        _logger.debug("configuration: none (no %s found)", NAME)
+    elif revision:
+        _logger.debug("configuration: %s, with the policy of %s", configuration.path, revision)
+    else:
+        _logger.debug("configuration: %s", configuration.path)
 
 
 class Command(GroupedCommand):

@@ -12,6 +12,7 @@ from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.outcome import audit_options, next_steps
 from kafkalint.cli.pages import rule_page, setting_page
 from kafkalint.cli.terminal import show, stdout_style
+from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import UsageError, did_you_mean
 from kafkalint.engine import catalogue, requirements
 from kafkalint.engine.findings import Report
@@ -37,6 +38,7 @@ from kafkalint.reporters.text.paint import Paint
 @options.rules_option
 @options.cluster_option
 @config_options
+@verbose_option
 @options.color_option
 @options.language_option
 def command(

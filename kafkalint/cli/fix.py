@@ -14,6 +14,7 @@ from kafkalint.audit.configuration import Configuration
 from kafkalint.cli import fixing, options, outcome
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.progress import progress
+from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import UsageError
 from kafkalint.core.problems import Effect
 from kafkalint.core.visible import visible, visible_name
@@ -53,6 +54,7 @@ from kafkalint.workspace import disk
 @options.rules_option
 @options.cluster_option
 @config_options
+@verbose_option
 @options.exclude_options
 @options.allow_incomplete_option
 @click.pass_context

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+import logging
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import nullcontext
 
-from kafkalint.audit import Options, audit_with_sources
+from kafkalint.audit import Audit, Options, audit_with_sources
+from kafkalint.core import log
 from kafkalint.core.record import replace
 from kafkalint.fixes.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
@@ -12,6 +15,8 @@ from kafkalint.fixes.source_text import Patch, unified_diff
 from kafkalint.fixes.targets.apply import reach_targets
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace import disk
+
+_logger = logging.getLogger(__name__)
 
 
 def fix_paths(
@@ -27,14 +32,23 @@ def fix_paths(
     if options.is_new:
         options = replace(options, environment="production", environment_chosen_by="--env")
     unfiltered = replace(options, select=(), ignore=())
-    fixed = reach_targets(
-        lambda contents: audit_with_sources(paths, replace(options, contents=contents)),
-        lambda contents: audit_with_sources(paths, replace(unfiltered, contents=contents)),
-        consent,
-        requirements,
-        options.is_new,
-        is_preview,
-    )
+    is_repetition = is_preview
+
+    def audit_selected(contents: Mapping[str, bytes]) -> Audit:
+        # Only the first audit is logged: each edit is followed by another.
+        nonlocal is_repetition
+        with log.muted() if is_repetition else nullcontext():
+            is_repetition = True
+            return audit_with_sources(paths, replace(options, contents=contents))
+
+    def audit_unfiltered(contents: Mapping[str, bytes]) -> Audit:
+        with log.muted():
+            return audit_with_sources(paths, replace(unfiltered, contents=contents))
+
+    with log.timed(_logger, "stage fix, with its audits"):
+        fixed = reach_targets(
+            audit_selected, audit_unfiltered, consent, requirements, options.is_new, is_preview
+        )
     aligned = {
         path: keep_alignment(path, disk.content(path) if disk.exists(path) else b"", content)
         for path, content in fixed.contents.items()

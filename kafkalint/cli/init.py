@@ -14,6 +14,8 @@ from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.audit.configuration import NAME
 from kafkalint.cli import options
 from kafkalint.cli.outcome import next_steps
+from kafkalint.cli.verbose import verbose_option
+from kafkalint.core import log
 from kafkalint.core.errors import UsageError
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
@@ -36,6 +38,7 @@ _GENERIC = frozenset(
 
 
 @click.command(context_settings=options.SETTINGS)
+@verbose_option
 def command() -> int:
     """Write a .kafkalint.yaml for this directory.
 
@@ -131,7 +134,8 @@ def _changed(entries: Mapping[str, _Entry], report: Report) -> list[str]:
     """Return the names of the entries whose clusters differ from the discovered ones."""
     content = _render(entries, report).encode()
     parsed = configuration.parse(configuration.NAME, str(Path.cwd()), content)
-    after = audit_paths(["."], Options(AUTO, configuration=parsed))
+    with log.muted():
+        after = audit_paths(["."], Options(AUTO, configuration=parsed))
 
     def differs(name: str, before: Sequence[Cluster]) -> bool:
         ids = {cluster.id for cluster in before}

@@ -23,6 +23,7 @@ from kafkalint.cli.configured import Command, config_options, configuration_of
 from kafkalint.cli.options import Output
 from kafkalint.cli.outcome import Arguments, apply_baseline, baseline_options
 from kafkalint.cli.progress import progress
+from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import crashes
 from kafkalint.core.errors import InputError, KafkalintError, UsageError
 from kafkalint.core.limits import limited_memory
@@ -128,6 +129,7 @@ class _LiveCommand(Command):
 @options.pedantic_option
 @options.rules_option
 @config_options
+@verbose_option
 @baseline_options
 @options.display_options
 @options.allow_incomplete_option

@@ -19,6 +19,7 @@ from kafkalint import __version__
 from kafkalint.audit import Audit, audit_with_sources, with_edits
 from kafkalint.cli import check, explain, options, outcome
 from kafkalint.cli.outcome import apply_baseline
+from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import KafkalintError, UsageError
 from kafkalint.engine import catalogue
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
@@ -44,6 +45,7 @@ _AFTER = re.compile(r"^[\w.-]*")
 
 @click.command(context_settings=options.SETTINGS)
 @options.language_option
+@verbose_option
 def command() -> None:
     """Show findings and fixes in an editor.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import logging
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
@@ -14,10 +15,12 @@ from click.core import ParameterSource
 
 from kafkalint import reporters
 from kafkalint.audit import Options, Sources, with_edits
+from kafkalint.audit.log_messages import log_options
 from kafkalint.cli import BUG
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.options import NEVER, Output, combine_options
 from kafkalint.cli.terminal import prepare_stdout, stdout_style, write_stdout
+from kafkalint.core import log
 from kafkalint.core.crashes import contained
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
@@ -29,6 +32,8 @@ from kafkalint.engine.requirements import Verdict
 from kafkalint.reporters import Style, _changes, _language, _readiness
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.workspace import disk
+
+_logger = logging.getLogger(__name__)
 
 TERMINAL_OUTPUT = Output("text", "")
 _AUDIT_OPTIONS = (
@@ -65,7 +70,7 @@ baseline_options = combine_options(
 
 def audit_options(ctx: click.Context, **others: Any) -> Options:
     """Build the audit options from the command line and the configuration."""
-    return Options(
+    options = Options(
         **{name: ctx.params[name] for name in _AUDIT_OPTIONS if name in ctx.params},
         environment_chosen_by=chosen_by(ctx),
         cluster=ctx.params.get("declared_cluster", ""),
@@ -73,6 +78,8 @@ def audit_options(ctx: click.Context, **others: Any) -> Options:
         configuration=configuration_of(ctx),
         **others,
     )
+    log_options(options)
+    return options
 
 
 def deliver(
@@ -90,7 +97,8 @@ def deliver(
     if sources is not None and showing_edits:
         progress("verifying the edits")
         shows_all = args.edits or args.show
-        solved = with_edits(report, sources, report.findings if shows_all else report.active)
+        with log.timed(_logger, "stage verify edits"):
+            solved = with_edits(report, sources, report.findings if shows_all else report.active)
         reports.update(dict.fromkeys(showing_edits, solved))
     _write_each(reports, report, args, progress)
     result = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
@@ -182,7 +190,7 @@ def _write_each(
     for output, variant in variants.items():
         text, step = None, f"writing the {output.format} report"
         progress(step)
-        with contained(report.notices, step):
+        with contained(report.notices, step), log.timed(_logger, f"stage write {output.format}"):
             text = _text(variant, output, args)
         progress("")
         if text is not None:

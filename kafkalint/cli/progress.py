@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
+from kafkalint.core import log
 from kafkalint.core.visible import visible
 from kafkalint.reporters.text.paint import columns, fitted
 
@@ -22,10 +23,12 @@ QUIET_SECONDS = 1.0
 def progress(subject: str = "") -> Iterator[Callable[[str], None]]:
     """Yield a function that shows the current step on standard error, if that is a terminal.
 
-    An empty step clears the line, which must precede any other output.
+    An empty step clears the line, which must precede any other output. The log of `--verbose`
+    replaces the line.
     """
     stream = sys.stderr
-    if not (stream and stream.isatty() and threading.current_thread() is threading.main_thread()):
+    is_main_thread = threading.current_thread() is threading.main_thread()
+    if log.is_enabled() or not (stream and stream.isatty() and is_main_thread):
         yield lambda step: None
         return
     due, current, shown, width = time.monotonic() + QUIET_SECONDS, "", 0, WIDTH

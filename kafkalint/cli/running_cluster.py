@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from pathlib import Path
 from types import SimpleNamespace
 from typing import NamedTuple
@@ -13,6 +14,8 @@ from kafkalint.audit.configuration import Configuration
 from kafkalint.cli import options
 from kafkalint.cli.configured import config_options, configuration_of
 from kafkalint.cli.progress import progress
+from kafkalint.cli.verbose import verbose_option
+from kafkalint.core import log
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.notices import Notice
 from kafkalint.model import Cluster
@@ -23,6 +26,8 @@ from kafkalint.readers.live.client import properties as client_properties
 from kafkalint.readers.live.client import settings as client_settings
 from kafkalint.readers.live.client.connection_settings import Settings
 from kafkalint.readers.live.snapshot import Snapshot, from_json
+
+_logger = logging.getLogger(__name__)
 
 _CALL_SECONDS = 10.0
 DEFAULT_TIMEOUT_SECONDS = 60.0
@@ -99,6 +104,7 @@ cluster_options = options.combine_options(
     ),
     source_options,
     config_options,
+    verbose_option,
 )
 """The options that `load_cluster` needs."""
 
@@ -139,7 +145,10 @@ class ConnectionOptions(NamedTuple):
         """Read the cluster that `settings` lead to. Raises UnreachableCluster."""
         from kafkalint.readers.live import cluster_reading, connection
 
-        with progress(", ".join(settings.bootstrap)) as tell:
+        with (
+            progress(", ".join(settings.bootstrap)) as tell,
+            log.timed(_logger, "stage read cluster"),
+        ):
             return cluster_reading.take(
                 settings,
                 self.seconds,
@@ -195,6 +204,7 @@ def load_snapshot(path: str) -> Snapshot:
         data = Path(path).read_bytes()
     except OSError as problem:
         raise UnreadableError(f"cannot be read: {problem.strerror}", path=path) from None
+    _logger.debug("read %s: as a snapshot", path)
     return from_json(data, path)
 
 

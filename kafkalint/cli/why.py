@@ -14,6 +14,7 @@ from kafkalint.cli.live import audit_snapshot
 from kafkalint.cli.outcome import Arguments, audit_options
 from kafkalint.cli.pages import error_page
 from kafkalint.cli.terminal import show, stdout_style
+from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import UsageError
 from kafkalint.engine import known_errors
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
@@ -31,6 +32,7 @@ _MOST_TEXT = 300_000  # characters of a pasted log
 @running_cluster.client_options
 @options.cluster_option
 @config_options
+@verbose_option
 @options.color_option
 @options.language_option
 def command(**params: Any) -> None:

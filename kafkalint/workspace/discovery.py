@@ -8,7 +8,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError, LimitExceeded, UsageError
@@ -22,7 +21,7 @@ from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.disk import error_message, is_binary
 from kafkalint.workspace.exclusion import Excluded
-from kafkalint.workspace.walk import Purpose, Walk, no_purpose
+from kafkalint.workspace.walk import EXCLUDED, IGNORED, Purpose, Walk, no_purpose
 from kafkalint.workspace.workspace import as_utf8, report_path
 
 Claims = Callable[[str, bytes], tuple[str, ...]]
@@ -46,7 +45,8 @@ _LFS_MESSAGE = "is a pointer of Git LFS, and its content is not here: fetch it w
 _COMMON_FORMATS = (".yaml", ".yml", ".properties")
 
 _RENAME = "reports cannot show its name as it is: rename it"
-_IGNORED = "ignored by Git; pass the file itself as PATH to check it"
+_UNCLAIMED = "no reader recognizes it as part of a Kafka deployment"
+_IGNORED_NOTICE = "ignored by Git; pass the file itself as PATH to check it"
 _MAX_IGNORED = 10
 _MOST_BYTES = 200_000_000
 """The limit on the total size of claimed files: a small repository can hold many copies."""
@@ -78,6 +78,7 @@ class Discovery(NamedTuple):
             claimed file may refer.
         packed_charts: Archives of Helm subcharts.
         seen_files: The files on disk that were offered to the readers, claimed or not.
+        skipped: The reason why a file or directory is not among `files`, by path.
     """
 
     files: list[ClaimedFile]
@@ -85,6 +86,7 @@ class Discovery(NamedTuple):
     named_files: frozenset[str] = frozenset()
     packed_charts: tuple[str, ...] = ()
     seen_files: tuple[str, ...] = ()
+    skipped: Mapping[str, str] = {}
 
 
 def discover(
@@ -139,6 +141,7 @@ def discover(
         frozenset(search.named_files),
         tuple(search.packed_charts),
         tuple(search.seen_files),
+        search.skipped,
     )
 
 
@@ -179,6 +182,7 @@ class _Search:
         self.ignored: list[str] = []
         self.packed_charts: list[str] = []
         self.seen_files: list[str] = []
+        self.skipped: dict[str, str] = {}
         self.size = 0
 
     def add_contents(self) -> None:
@@ -230,6 +234,9 @@ class _Search:
             return False
         if sources:
             self.claimed[path] = ClaimedFile(path, written, content, sources, named)
+            self.skipped.pop(path, None)
+        else:
+            self.skipped.setdefault(path, _UNCLAIMED)
         return bool(sources)
 
     def add_siblings(self) -> None:
@@ -294,6 +301,7 @@ class _Search:
             identity = self._identity(path)
             if identity in own:
                 del self.claimed[path]
+                self.skipped[path] = "links to a file that is read under another name"
             own.add(identity)
 
     def _identity(self, path: str) -> tuple[str, str, str]:
@@ -307,42 +315,68 @@ class _Search:
     def report_ignored(self) -> None:
         """Add notices for claimed files that Git ignores."""
         for path in sorted(self.ignored)[:_MAX_IGNORED]:
-            self._notify("skipped", path, _IGNORED)
+            self._notify("skipped", path, _IGNORED_NOTICE)
 
     def _add_directory(self, directory: str) -> None:
         walk = Walk(directory, self.excluded, self.boundary, self.gitignore, self.purpose)
         for path, through_link in walk:
-            if path in self.claimed or self.excluded.ignores(path):
-                continue
-            if through_link and self.boundary.objection(path) and walk.ignores(path):
-                continue
-            if not self._read(path):
-                continue
-            if walk.ignores(path):
-                del self.claimed[path]
-                if looks_like_kafka(path):
-                    self._notify("skipped", path, _IGNORED)
-                else:
-                    self.ignored.append(path)
-            elif through_link:
-                self.links.append(path)
+            if path not in self.claimed:
+                self._add_walked_file(path, through_link, walk)
+        self.skipped |= walk.skipped
         self._add_programs(walk)
-        packed = (path for path in walk.packed_charts if not self.excluded.ignores(path))
-        self.packed_charts += map(visible, packed)
+        for path in walk.packed_charts:
+            if self.excluded.ignores(path):
+                self.skipped[path] = EXCLUDED
+            else:
+                self.packed_charts.append(visible(path))
+                self.skipped[path] = "a chart archive that no rendered chart uses"
         for path, error in walk.closed:
             is_needed = path == directory or looks_like_kafka(path)
             kind: NoticeKind = "unreadable" if is_needed else "skipped"
             self._notify(kind, path, f"directory cannot be read: {error_message(error)}")
 
+    def _add_walked_file(self, path: str, through_link: bool, walk: Walk) -> None:
+        if self.excluded.ignores(path):
+            self.skipped[path] = EXCLUDED
+            return
+        if through_link and self.boundary.objection(path) and walk.ignores(path):
+            self.skipped[path] = IGNORED
+            return
+        if not self._read(path):
+            return
+        if walk.ignores(path):
+            del self.claimed[path]
+            if looks_like_kafka(path):
+                self._notify("skipped", path, _IGNORED_NOTICE)
+            else:
+                self.ignored.append(path)
+            self.skipped[path] = IGNORED
+        elif through_link:
+            self.links.append(path)
+
     def _add_programs(self, walk: Walk) -> None:
         """Add the claimed programs. Those that are too large to read are bundles, not sources."""
         for path in walk.programs:
-            if self.size > _MOST_BYTES or self.excluded.ignores(path) or walk.ignores(path):
-                continue
-            with suppress(InputError, OSError):
-                content = self.boundary.content(path)
-                if path not in self.contents and self.take(path, content):
-                    self.size += len(content)
+            if self.size > _MOST_BYTES:
+                self.skipped[path] = _TOO_MUCH
+            elif self.excluded.ignores(path):
+                self.skipped[path] = EXCLUDED
+            elif walk.ignores(path):
+                self.skipped[path] = IGNORED
+            else:
+                self._add_program(path)
+
+    def _add_program(self, path: str) -> None:
+        try:
+            content = self.boundary.content(path)
+        except InputError as problem:
+            self.skipped[path] = problem.message
+            return
+        except OSError as error:
+            self.skipped[path] = error_message(error)
+            return
+        if path not in self.contents and self.take(path, content):
+            self.size += len(content)
 
     def _read(self, path: str, is_named: bool = False) -> bool:
         """Read a file and return whether it was claimed; add a notice if it is unreadable."""
@@ -351,6 +385,7 @@ class _Search:
         try:
             if self.size > _MOST_BYTES:
                 self.notices.append(Notice("unreadable", "", 0, _TOO_MUCH))
+                self.skipped[path] = _TOO_MUCH
                 return False
             content = self.boundary.content(path)
             if content.startswith(_LFS_POINTER):
@@ -360,12 +395,13 @@ class _Search:
             self.size += min(len(content), MAX_BYTES) if is_taken else 0  # a plan may be larger
             return is_taken
         except InputError as problem:
+            self.skipped[path] = problem.message
             is_large = isinstance(problem, LimitExceeded)
             is_kafka = is_named or looks_like_kafka(path) or (is_large and self._is_broker(path))
             if is_kafka or not is_large or disk.file_matches(path, _KAFKA):
                 self._notify("unreadable" if is_kafka else "skipped", path, problem.text)
-        except OSError:
-            pass  # gone since its directory was listed
+        except OSError as error:  # gone since its directory was listed
+            self.skipped[path] = error_message(error)
         return False
 
     def _report_lfs_pointer(self, path: str) -> None:
@@ -383,3 +419,4 @@ class _Search:
 
     def _notify(self, kind: NoticeKind, path: str, message: Reason | str) -> None:
         self.notices.append(Notice(kind, visible(path), 0, message))
+        self.skipped[path] = str(message)

@@ -15,6 +15,9 @@ from kafkalint.workspace.exclusion import Excluded
 Purpose = Callable[[str], str]
 """Returns the environment of a path, or ""."""
 
+EXCLUDED = "matches a pattern of --exclude, or of `exclude` in the configuration"
+IGNORED = "ignored by Git (--no-gitignore includes it)"
+
 
 def no_purpose(path: str) -> str:
     """Assign no environment to any path."""
@@ -32,7 +35,8 @@ class Walk:
     """An iterable of the files below the report path `root`.
 
     Iteration collects unreadable directories in `closed` and chart archives in `packed_charts`.
-    The source code of infrastructure projects is collected in `programs`.
+    The source code of infrastructure projects is collected in `programs`, and the reason for each
+    other file or directory that is left out in `skipped`.
     A directory is entered again through a link only if the link has another `purpose`.
     """
 
@@ -50,6 +54,7 @@ class Walk:
         self.closed: list[tuple[str, OSError]] = []
         self.packed_charts: list[str] = []
         self.programs: list[str] = []
+        self.skipped: dict[str, str] = {}
         self._root = "" if root == "." else root.rstrip("/") + "/"
         self._gitignore = gitignore and not boundary.tracked.ignores(root)
         self._links: list[str] = []
@@ -73,10 +78,12 @@ class Walk:
         while pending:
             prefix, in_project = pending.pop()
             if not self._enters(prefix):
+                self.skipped[prefix] = "links to a directory that was already searched"
                 continue
             entries = self._list(prefix)
             names = {entry.name for entry in entries}
             if self._is_cache(prefix, names):
+                self.skipped[prefix] = "a cache or a virtual environment"
                 continue
             in_project = in_project or exclusion.is_infrastructure_project(prefix, names)
             directories: list[str] = []
@@ -84,9 +91,9 @@ class Walk:
                 name = entry.name
                 if entry.is_directory:
                     directory = f"{prefix}{name}/"
-                    if self._skips(directory, name, names) or self._excluded.ignores(directory):
-                        continue
-                    if not self.ignores(directory):
+                    if reason := self._reason_to_skip(directory, name, names):
+                        self.skipped[directory] = reason
+                    else:
                         (self._links if entry.is_link else directories).append(directory)
                 elif not exclusion.skips_file(name) and entry.is_file:
                     yield Step(prefix + name, through_link or entry.is_link)
@@ -94,6 +101,10 @@ class Walk:
                     self.packed_charts.append(prefix + name)
                 elif in_project and entry.is_file and exclusion.is_program(name):
                     self.programs.append(prefix + name)
+                elif entry.is_file:
+                    self.skipped[prefix + name] = "not a configuration file, by its extension"
+                else:
+                    self.skipped[prefix + name] = "not a regular file"
             pending += [(directory, in_project) for directory in reversed(directories)]
 
     def _enters(self, prefix: str) -> bool:
@@ -108,6 +119,15 @@ class Walk:
 
     def _identity(self, prefix: str) -> tuple[str, str]:
         return disk.real_path(prefix or "."), self._purpose(prefix)
+
+    def _reason_to_skip(self, directory: str, name: str, beside: set[str]) -> str:
+        if self._skips(directory, name, beside):
+            return "a directory of version control, dependencies or build output"
+        if self._excluded.ignores(directory):
+            return EXCLUDED
+        if self.ignores(directory):
+            return IGNORED
+        return ""
 
     def _skips(self, directory: str, name: str, beside: set[str]) -> bool:
         if not exclusion.skips_directory(name, beside):

@@ -96,3 +96,14 @@ def test_command_clears_its_progress_before_the_output(
     assert not any("\n" in step for step in steps)
     assert cleared.isspace()
     assert output.endswith("\n")
+
+
+def test_verbose_log_replaces_the_progress_line(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    terminal = watch(monkeypatch)
+
+    run(["check", str(tmp_path), "--verbose"])
+
+    assert "stage read" in terminal.getvalue()
+    assert "\r" not in terminal.getvalue()

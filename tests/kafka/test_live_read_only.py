@@ -145,10 +145,11 @@ def test_no_secret_leaves_an_audit(logged: Secured, tmp_path: Path, who: str) ->
     files = [tmp_path / f"report.{form}" for form in forms]
     outputs = [f"--format={form}={path}" for form, path in zip(forms, files, strict=True)]
 
-    done = audit(given, tmp_path, *outputs, "--snapshot", str(tmp_path / "taken.json"))
+    done = audit(given, tmp_path, *outputs, "--verbose", "--snapshot", str(tmp_path / "taken.json"))
 
     assert done.returncode in (1, 3), done.stderr
     assert "Traceback" not in done.stderr
+    assert "request Metadata " in done.stderr
     written = [path.read_text() for path in (*files, tmp_path / "taken.json")]
     everything = "".join([done.stdout, done.stderr, *written])
     assert PASSWORD not in everything
@@ -170,10 +171,11 @@ def test_a_refused_audit_is_a_true_report(logged: Secured, tmp_path: Path) -> No
 def test_a_wrong_password_is_not_repeated(logged: Secured, tmp_path: Path) -> None:
     planted = "Zq9-planted-wrong-password"
 
-    done = audit({**logged.admin, "sasl.password": planted}, tmp_path)
+    done = audit({**logged.admin, "sasl.password": planted}, tmp_path, "--verbose")
 
     assert done.returncode == 3
     assert "rejects the login" in done.stderr
+    assert "request SaslAuthenticate " in done.stderr
     assert planted not in done.stdout + done.stderr
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import logging
 import time
 from collections.abc import Sequence
 from contextlib import closing
@@ -13,6 +14,7 @@ from uuid import uuid4
 from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
 from msgspec.structs import replace
 
+from kafkalint.core import log
 from kafkalint.core.errors import UsageError
 from kafkalint.core.visible import visible
 from kafkalint.readers.live.client.address_policy import is_link_local
@@ -22,6 +24,8 @@ from kafkalint.readers.live.client.single_connection import Address
 from kafkalint.readers.live.credential_redaction import redact_error
 from kafkalint.readers.live.model.running_state import unreachable_brokers
 from kafkalint.readers.live.snapshot import Canary, CanaryRecord, Refusal, Snapshot, Topic
+
+_logger = logging.getLogger(__name__)
 
 _OFFSETS = "__consumer_offsets"
 
@@ -61,9 +65,11 @@ def with_canary(snapshot: Snapshot, settings: Settings, name: str, seconds: floa
     try:
         _check_groups_complete(snapshot, topics.get(_OFFSETS))
         client = Client(settings, name, seconds)
-        records = client.write(records, snapshot.cluster_id)
+        with log.timed(_logger, "request Produce of the canary records"):
+            records = client.write(records, snapshot.cluster_id)
         if _OFFSETS in topics or snapshot.groups:
-            records = client.read(records)
+            with log.timed(_logger, "request Fetch of the canary records"):
+                records = client.read(records)
         else:  # librdkafka looks for a group coordinator even without a subscription
             skipped = f"nothing was read back, because the first consumer would create {_OFFSETS}"
     except NotStarted as reason:

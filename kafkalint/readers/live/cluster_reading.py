@@ -60,6 +60,7 @@ def take(
     Raises:
         UnreachableCluster: No broker responds.
     """
+    credential_redaction.redact_log(settings)
     begun = Snapshot(
         tool=f"kafkalint {__version__}",
         taken_at=datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Iterable
 from functools import cache, partial
 from typing import Any
@@ -9,13 +10,16 @@ from typing import Any
 import msgspec
 from msgspec.structs import asdict, replace
 
+from kafkalint.core import log
 from kafkalint.core.values import HIDDEN
 from kafkalint.core.visible import visible
 from kafkalint.knowledge.secrets.detection import is_distinct
-from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.client import single_connection
+from kafkalint.readers.live.client.connection_settings import SENT_CREDENTIALS, Settings
 from kafkalint.readers.live.snapshot import Plain, Snapshot
 
 _SHORTEST_IN_NAMES = 8  # characters: shorter passwords occur in legitimate names
+_LOG_SECRETS: set[str] = set()
 
 
 def redact_error(text: str, settings: Settings) -> str:
@@ -33,14 +37,36 @@ def redact_snapshot(snapshot: Snapshot, settings: Settings) -> Snapshot:
     refusals = (replace(failure, error=hidden(failure.error)) for failure in snapshot.refusals)
     snapshot = replace(snapshot, refusals=tuple(refusals))
     encoded = msgspec.json.encode(snapshot)
-    repeated = [
-        form
-        for secret in {*settings.secrets()}  # a broker can ask for the same login again and again
-        for form in {secret, secret.upper()}  # as the name of a listener
-        if len(form) >= _SHORTEST_IN_NAMES and is_distinct(form)
-        if msgspec.json.encode(form)[1:-1] in encoded
-    ]
+    distinctive = _distinctive_forms(settings.secrets())
+    repeated = [form for form in distinctive if msgspec.json.encode(form)[1:-1] in encoded]
     return _everywhere(snapshot, repeated) if repeated else snapshot
+
+
+def redact_log(settings: Settings) -> None:
+    """Redact the client's secrets from logged addresses, which brokers choose.
+
+    This lasts until the process ends, because a request may end after its audit.
+    """
+    if log.is_enabled():
+        _LOG_SECRETS.update(settings.secrets())
+        logging.getLogger(single_connection.__name__).addFilter(_redact_record)
+
+
+def _redact_record(record: logging.LogRecord) -> bool:
+    secrets = _distinctive_forms([*_LOG_SECRETS, *SENT_CREDENTIALS])
+    record.msg = _without(record.getMessage(), secrets)
+    record.args = ()
+    return True
+
+
+def _distinctive_forms(secrets: Iterable[str]) -> list[str]:
+    """Return the forms of secrets that are no part of a legitimate name."""
+    forms = []
+    for secret in set(secrets):  # a broker can ask for the same login again and again
+        for form in {secret, secret.upper()}:  # as the name of a listener
+            if len(form) >= _SHORTEST_IN_NAMES and is_distinct(form):
+                forms.append(form)
+    return forms
 
 
 def _everywhere(data: Any, secrets: list[str]) -> Any:

@@ -228,3 +228,13 @@ def test_accounts_share_a_report_and_one_denies_access(
         assert {x["cluster"] for x in result["findings"] if x["rule"] == rule} == {name}
     assert callers == {"hub"}
     assert [b"X-Amz-Credential=ASIA" in url for url in tokens] == [True, True]
+
+
+def test_requests_are_logged_without_credentials(caplog: pytest.LogCaptureFixture) -> None:
+    make("abc", "10.0.0.0/16")
+
+    with caplog.at_level("DEBUG", "kafkalint"):
+        report()
+
+    assert f"request ec2:DescribeSubnets to AWS {REGION}: " in caplog.text
+    assert "testing" not in caplog.text

@@ -101,6 +101,17 @@ class TestEndpoint:
         )  # so that no error repeats it
         assert parse_qs(body) == {"grant_type": ["client_credentials"], "scope": ["kafka"]}
 
+    def test_request_is_logged_without_url_or_token(
+        self, endpoint: Endpoint, caplog: pytest.LogCaptureFixture
+    ) -> None:
+        url = endpoint(200, json.dumps({"access_token": f"{PLANTED}-token"}))
+
+        with caplog.at_level("DEBUG", "kafkalint"):
+            bearer_token(Tokens("endpoint", f"{url}?key={PLANTED}", "me", PLANTED))
+
+        assert "request POST to the OAuth token endpoint" in caplog.text
+        assert PLANTED not in caplog.text
+
     def test_credentials_require_trusted_certificate(
         self, endpoint: Endpoint, asked: list[tuple[str, str]], tmp_path: Path
     ) -> None:

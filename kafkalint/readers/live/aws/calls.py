@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import json
+import logging
 import time
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
+from kafkalint.core import log
 from kafkalint.core.errors import InputError
+
+_logger = logging.getLogger(__name__)
 
 _CONNECT_SECONDS, _READ_SECONDS, _CALL_SECONDS, _ATTEMPTS = 3, 15, 60, 8
 _DENIED = ("AccessDenied", "UnauthorizedOperation", "NotAuthorized", "Forbidden")
@@ -97,7 +101,7 @@ class Region:
         call = CALLS[name]
         client = self._client(call.service)
         answer: dict[str, Any] = _checked_call(
-            call, lambda: getattr(client, call.operation)(**arguments)
+            call, self.name, lambda: getattr(client, call.operation)(**arguments)
         )
         return answer
 
@@ -112,7 +116,7 @@ class Region:
             pages = client.get_paginator(call.operation).paginate(**arguments)
             return [item for page in pages for item in page.get(call.member, ())]
 
-        items: list[Any] = _checked_call(call, read)
+        items: list[Any] = _checked_call(call, self.name, read)
         return items
 
     def _client(self, service: str) -> Any:
@@ -121,12 +125,13 @@ class Region:
         return self._clients[service]
 
 
-def _checked_call(call: Call, fetch: Callable[[], Any]) -> Any:
+def _checked_call(call: Call, region: str, fetch: Callable[[], Any]) -> Any:
     """Return the result of `fetch`. Raises Refused or AwsProblem."""
     from botocore import exceptions
 
     try:
-        return fetch()
+        with log.timed(_logger, f"request {call.action} to AWS {region}".rstrip()):
+            return fetch()
     except exceptions.ClientError as problem:
         raise _classify_error(call, problem) from None
     except (exceptions.NoCredentialsError, exceptions.PartialCredentialsError):
@@ -223,7 +228,7 @@ class Session:
             return self.client_of("sts", region).assume_role(RoleArn=role, RoleSessionName=name)
 
         try:
-            return _checked_call(Call("sts", "assume_role"), request)["Credentials"]
+            return _checked_call(Call("sts", "assume_role"), region, request)["Credentials"]
         except Refused as refused:
             raise AwsProblem(
                 f"cannot assume {role}: {refused}",

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import http.client
 import json
+import logging
 import ssl
 import time
 import urllib.error
@@ -20,9 +21,12 @@ from kafka.errors import SaslAuthenticationFailedError
 from kafka.net.sasl.oauth import AbstractTokenProvider
 from kafka.net.sasl.scram import SaslMechanismScram
 
+from kafkalint.core import log
 from kafkalint.readers.live.aws.calls import AwsProblem, Session
 from kafkalint.readers.live.client import properties
 from kafkalint.readers.live.client.connection_settings import SENT_CREDENTIALS, Kerberos, Tokens
+
+_logger = logging.getLogger(__name__)
 
 MIN_ITERATIONS = 4096  # the least that Kafka's ScramSaslClient accepts, for either mechanism
 MAX_ITERATIONS = 1_000_000  # about a second of computing
@@ -191,7 +195,11 @@ def _endpoint_token(tokens: Tokens) -> str:
         opener = urllib.request.build_opener(
             Redirects, urllib.request.HTTPSHandler(context=context)
         )
-        with opener.open(request, timeout=TOKEN_REQUEST_SECONDS) as response:
+        # The URL is not logged: it may hold credentials.
+        with (
+            log.timed(_logger, "request POST to the OAuth token endpoint"),
+            opener.open(request, timeout=TOKEN_REQUEST_SECONDS) as response,
+        ):
             answer = json.loads(response.read(MAX_TOKEN_RESPONSE))
         text = str(answer["access_token"])
     except urllib.error.HTTPError as problem:

@@ -6,6 +6,7 @@ Unlike a full client, it raises a distinct exception for each cause of failure.
 from __future__ import annotations
 
 import base64
+import logging
 import os
 import socket
 import ssl
@@ -23,6 +24,7 @@ from kafka.protocol.metadata import ApiVersionsRequest, MetadataRequest
 from kafka.protocol.parser import KafkaProtocol
 from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
+from kafkalint.core import log
 from kafkalint.readers.live.client.connection_settings import (
     SENT_CREDENTIALS,
     Settings,
@@ -33,6 +35,8 @@ from kafkalint.readers.live.client.sasl import (
     kerberos_log_in,
     token_provider,
 )
+
+_logger = logging.getLogger(__name__)
 
 MAX_ANSWER = 100_000_000
 _DNS_CACHE: dict[tuple[str, int], list[Any]] = {}
@@ -94,6 +98,14 @@ class Address(NamedTuple):
 
 def open_socket(address: Address, seconds: float) -> socket.socket:
     """Open a TCP connection. Raises UnresolvedError, TimeoutError or another OSError."""
+    activity = f"connection to {address}"
+    if address.via:
+        activity += f" through {address.via}"
+    with log.timed(_logger, activity):
+        return _connect(address, seconds)
+
+
+def _connect(address: Address, seconds: float) -> socket.socket:
     deadline = time.monotonic() + seconds
     last: OSError = TimeoutError("no answer")
     for family, kind, protocol, _, place in resolve(address, seconds):
@@ -166,7 +178,8 @@ class BrokerConnection:
             plain = self._socket
             try:
                 plain.settimeout(self._left())
-                self._socket = context.wrap_socket(plain, server_hostname=address.host)
+                with log.timed(_logger, f"TLS handshake with {address}"):
+                    self._socket = context.wrap_socket(plain, server_hostname=address.host)
             except BaseException:
                 plain.close()
                 raise
@@ -222,6 +235,11 @@ class BrokerConnection:
         if request.API_VERSION is None:
             newest = self.versions.get(request.API_KEY, (0, 0))[1]
             request.API_VERSION = min(newest, request.max_version)
+        name = type(request).__name__.partition("Request")[0]
+        with log.timed(_logger, f"request {name} v{request.API_VERSION} to {self.address}"):
+            return self._exchange(request)
+
+    def _exchange(self, request: Any) -> Any:
         self._protocol.send_request(request)
         self._socket.settimeout(self._left())
         self._socket.sendall(self._protocol.send_bytes())
