@@ -142,6 +142,6 @@ class TestIsSet:
         assert self.asked(self.node(), "num.partitions").data is False
 
     def test_value_omitted_by_partial_source_may_be_set(self) -> None:
-        found = self.asked(self.node("an overlay without its base"), "num.partitions")
+        found = self.asked(self.node(as_reason("an overlay without its base")), "num.partitions")
         assert found.is_unknown
         assert str(found.reason) == "num.partitions is not set here: an overlay without its base"

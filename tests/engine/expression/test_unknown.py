@@ -24,7 +24,7 @@ THINGS: dict[str, Any] = {
 
 def verdict(text: str) -> Any:
     result = Expression(text).evaluate(THINGS)
-    return result.data if result.is_known else result.reason
+    return result.data if result.is_known else str(result.reason)
 
 
 UNRESOLVED = "${VAR} is not resolved"

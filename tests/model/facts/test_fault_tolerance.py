@@ -37,7 +37,7 @@ def outcome(of: Cluster, failed: str, subject: str) -> failure_outcomes.Outcome:
     (found,) = (
         each
         for each in failure_outcomes.outcomes(of)
-        if each.failure == failed and each.subject == subject
+        if each.failure == failed and str(each.subject) == subject
     )
     return found
 
@@ -54,7 +54,7 @@ def test_three_zones_three_replicas_two_in_sync_survive_everything() -> None:
 
 
 def test_topic_that_cannot_be_created_survives_nothing() -> None:
-    named = {each.subject for each in failure_outcomes.outcomes(three("4", "2"))}
+    named = {str(each.subject) for each in failure_outcomes.outcomes(three("4", "2"))}
     assert "topics using broker defaults" not in named
     assert "topic __consumer_offsets" in named
 
@@ -62,13 +62,13 @@ def test_topic_that_cannot_be_created_survives_nothing() -> None:
 def test_two_replicas_that_must_both_be_in_sync_stop_with_any_broker() -> None:
     bad = outcome(three("2", "2"), "any broker", NOTHING_SET)
     assert bad.writes.data is False
-    assert bad.cause == "replication factor 2 with min.insync.replicas 2 stops acks=all writes"
+    assert str(bad.cause) == "replication factor 2 with min.insync.replicas 2 stops acks=all writes"
 
 
 def test_two_replicas_over_three_zones_stop_with_any_zone() -> None:
     bad = outcome(three("2", "2"), "any zone", NOTHING_SET)
     assert bad.writes.data is False
-    assert bad.cause.startswith("replication factor 2 over 3 zones")
+    assert str(bad.cause).startswith("replication factor 2 over 3 zones")
 
 
 def test_two_zones_lose_the_quorum_however_it_is_split() -> None:

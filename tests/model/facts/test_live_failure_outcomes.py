@@ -230,7 +230,7 @@ class TestRemedies:
             4,
             ("broker", "rack"),
         )
-        assert remedy.text == (
+        assert str(remedy.text) == (
             "raise the replication factor of topic one to 3, with min.insync.replicas at 2"
         )
 
@@ -258,14 +258,17 @@ class TestRemedies:
     def test_single_voter_proposes_two_more(self) -> None:
         found = remedies(cluster({"safe": (2, [(1, 2, 3)])}, voters=1))
 
-        assert [each.text for each in found] == [
+        assert [str(each.text) for each in found] == [
             "add 2 controllers: three voters survive the loss of one"
         ]
 
     def test_too_few_brokers_proposes_more(self) -> None:
         remedy = self.only(cluster({"one": (1, [(1,)])}, {1: "a", 2: "a"}))
 
-        assert (remedy.kind, remedy.text) == ("add-brokers", "add one more broker for topic one")
+        assert (remedy.kind, str(remedy.text)) == (
+            "add-brokers",
+            "add one more broker for topic one",
+        )
 
     def test_topics_that_need_the_same_are_one_change(self) -> None:
         remedy = self.only(cluster({"a": (1, [(1,)]), "b": (1, [(2,), (3,)])}))
@@ -296,7 +299,9 @@ class TestRemedies:
 
 def changed(remedy: Recommendation, rf: int, m: int) -> Iterator[tuple[int, int]]:
     """Replicas and what is enforced after the change, as its text says."""
-    numbers = [int(word.strip(",")) for word in remedy.text.split() if word.strip(",").isdigit()]
+    numbers = [
+        int(word.strip(",")) for word in str(remedy.text).split() if word.strip(",").isdigit()
+    ]
     if remedy.kind == "lower-min-isr":
         yield rf, numbers[-1]
     elif remedy.kind == "raise-replication":
