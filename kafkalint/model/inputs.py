@@ -81,10 +81,6 @@ class UnreadInput:
     edited: frozenset[str] = frozenset()
     default_files: frozenset[str] = frozenset()
 
-    def __str__(self) -> str:
-        """Return the reason and the hint."""
-        return f"{self.reason}; {self.hint}"
-
     def applied_to(self, settings: Mapping[str, Value[str]]) -> dict[str, Value[str]]:
         """Return a node's settings without defaults, and with the edited ones unknown.
 

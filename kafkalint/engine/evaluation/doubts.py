@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cached_property
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Origin, Value
 from kafkalint.engine.rule import Rule
@@ -79,7 +79,7 @@ class Doubts:
 
 
 def _with_hint(unread: UnreadInput) -> Reason:
-    return as_reason(str(unread))
+    return joined("; ", (unread.reason, unread.hint))
 
 
 def _overridable_locations(node: Node, unread: UnreadInput) -> list[Origin]:

@@ -266,3 +266,27 @@ def identities(arguments: Mapping[str, Value[Any]]) -> tuple[str, ...]:
     values = (arguments.get(name) for name in _NAMES)
     texts = (value.data for value in values if value is not None and value.is_known)
     return tuple(dict.fromkeys(text for text in texts if isinstance(text, str) and text))
+
+
+def referenced_name(value: Value[object]) -> str:
+    """Return what a value refers to, or is unknown because of: "aws_msk_cluster.main.arn".
+
+    Returns "" if no attribute, variable or other named object is the cause.
+    """
+    if isinstance(value.data, Reference):
+        return str(value.data)
+    reason = value.reason.parts[0]
+    match reason.key:
+        case "terraform.variable":
+            return f"var.{reason.value('name')}"
+        case "terraform.reference" | "terraform.terragrunt-reference":
+            return f"{reason.value('root')}.{reason.value('name')}"
+        case (
+            "terraform.attribute"
+            | "terraform.data-source"
+            | "terraform.unknown"
+            | "terraform.undeclared"
+            | "stack.after-creation"
+        ):
+            return str(reason.value("name"))
+    return ""

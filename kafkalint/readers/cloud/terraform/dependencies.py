@@ -10,7 +10,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster
-from kafkalint.readers.cloud.resource import Reference, Stack, walk_values
+from kafkalint.readers.cloud.resource import Stack, referenced_name, walk_values
 from kafkalint.readers.cloud.terraform.terragrunt import Dependency, Unit
 
 _ANY_PLATFORM = "kafka"
@@ -148,7 +148,7 @@ def _used_outputs(dependency: Dependency, stack: Stack) -> list[Value[object]]:
 def _is_exported(cluster: Cluster, outputs: Iterable[Value[object]]) -> bool:
     """Return whether an output is an attribute of the cluster, or is computed from one."""
     for value in outputs:
-        attribute = str(value.data) if isinstance(value.data, Reference) else str(value.reason)
+        attribute = referenced_name(value)
         if attribute.startswith(f"{_local_id(cluster)}."):
             return True
     return False

@@ -13,7 +13,13 @@ from kafkalint.model import Alert, Cluster, Gaps, Monitoring, RelatedService, To
 from kafkalint.model.managed import Connector, Credential, Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
 from kafkalint.readers.cloud.platforms.msk import broker_settings
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, walk_values
+from kafkalint.readers.cloud.resource import (
+    Reference,
+    Resource,
+    Stack,
+    referenced_name,
+    walk_values,
+)
 from kafkalint.readers.cloud.typed_arguments import (
     belongs_to,
     boolean,
@@ -249,10 +255,10 @@ def bootstrap_references(stack: Stack, cluster: Resource) -> dict[str, tuple[Ori
     places: dict[str, list[Origin]] = {}
     for reader in (*stack.resources, *stack.outputs):
         for value in walk_values(Value(reader.arguments, (reader.anchor,))):
-            read = str(value.data) if isinstance(value.data, Reference) else str(value.reason)
+            read = referenced_name(value)
             if not read.startswith(cluster.address):
                 continue
-            suffix = read.removeprefix(cluster.address).partition(" ")[0]
+            suffix = read.removeprefix(cluster.address)
             if suffix and not suffix.startswith(f".{_ADDRESSES}"):
                 continue
             for attribute in suffix.removeprefix(".").split("|"):

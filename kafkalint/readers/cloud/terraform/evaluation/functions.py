@@ -28,6 +28,7 @@ from kafkalint.readers.cloud.resource import (
     Reference,
     map_values,
     plain,
+    referenced_name,
 )
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
@@ -219,8 +220,10 @@ def text_part(value: Value[Any], placeholder: str = "") -> TextPart:
 
 
 def _placeholder_of(value: Value[Any]) -> str:
-    """Return a `${...}` placeholder from the first word of an unknown value's reason."""
-    words = "".join(c if c.isalnum() or c in "._-" else " " for c in str(value.reason)).split()
+    """Return a `${...}` placeholder with the name of what is unknown."""
+    # Without a name, the first word of the reason is a label for messages.
+    name = referenced_name(value) or str(value.reason)
+    words = "".join(c if c.isalnum() or c in "._-" else " " for c in name).split()
     return "${" + (words[0] if words else "unknown") + "}"
 
 
