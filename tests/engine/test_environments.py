@@ -66,7 +66,7 @@ def test_local_address_is_no_evidence(tmp_path: Path, host: str) -> None:
 @pytest.mark.parametrize("host", ["kafka.example.com", "10.4.0.7"])
 def test_address_of_a_machine_is_production(tmp_path: Path, path: str, host: str) -> None:
     environment = chosen(tmp_path, path, f"INTERNAL://${{ADDRESS}}:29092,EXTERNAL://{host}:9092")
-    assert environment[:2] == ("production", f"it advertises {host}")
+    assert (environment.name, str(environment.reason)) == ("production", f"it advertises {host}")
 
 
 @pytest.mark.parametrize("platform", ["swarm", "vm"])
