@@ -67,6 +67,9 @@ def check(function: Callable[[E], Problems]) -> Check[E]:
 def find(path: str) -> Check[Any] | None:
     """Return the check at `group.function` or `group.module.function`, or None."""
     module, _, name = path.rpartition(".")
+    for part in module.split("."):
+        if not part.isidentifier() or part.startswith("_"):
+            return None  # The path comes from a rule file that may not fit its schema.
     try:
         member = getattr(importlib.import_module(f"{__name__}.{module}"), name, None)
     except ModuleNotFoundError:

@@ -143,7 +143,7 @@ def _finding_steps(report: Report) -> Iterator[str]:
             key = finding.severity, _rule_name(finding), finding.short_fix
             groups.setdefault(key, []).append(finding)
     for (severity, rule, fix), findings in groups.items():
-        heading = f"A fix for {severity.name.lower()}[{rule}]: {fix}"
+        heading = f"A fix for {severity.name.lower()}[{rule}]: {fix or findings[0].problem.title}"
         messages = (f"{_location(finding)}: {finding.message}" for finding in findings)
         yield "\n\n".join((heading, *messages))
 
@@ -228,7 +228,8 @@ def _summary(fixed: Outcome, consent: Consent, paint: Paint) -> Iterator[str]:
     manual = [finding for finding in left if finding not in withheld]
     others = [f for f in manual if not consent.names(f) and not f.solution.objection]
     yield from paint.titled("Manual (--select RULE shows the steps)", _rule_list(others, paint))
-    steps = [(finding, finding.fix) for finding in manual if consent.names(finding)]
+    selected = [finding for finding in manual if consent.names(finding)]
+    steps = [(finding, finding.fix or finding.message) for finding in selected]
     yield from paint.titled("Manual", _with_locations(steps, paint))
     title = "Required only in production (--select REQUIREMENT includes them)"
     yield from paint.titled(title, _rule_list(skipped, paint))

@@ -9,7 +9,7 @@ import asyncio
 import gc
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
 
@@ -20,7 +20,7 @@ from kafkalint.audit import Audit, audit_with_sources, with_edits
 from kafkalint.cli import check, explain, options, outcome
 from kafkalint.cli.outcome import apply_baseline
 from kafkalint.cli.verbose import verbose_option
-from kafkalint.core.errors import KafkalintError, UsageError
+from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
 from kafkalint.engine import catalogue
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import Edit, Finding, Report
@@ -101,9 +101,9 @@ def _register_diagnostics(server: LanguageServer, answers: dict[str, Answer]) ->
             by_uri[uri] += [
                 _diagnostic(finding, document) for finding in _findings_in(audited.report, document)
             ]
-        except KafkalintError as problem:
+        except KafkalintError as error:
             answers.pop(uri, None)
-            if problem.path:  # the configuration or a rule
+            for problem in _located_errors(error):
                 line = max(0, problem.line - 1)
                 place = types.Range(types.Position(line, 0), types.Position(line + 1, 0))
                 wrong = types.Diagnostic(place, problem.message.split("\n")[0], source="kafkalint")
@@ -187,6 +187,15 @@ def _findings_in(report: Report, document: TextDocument) -> Iterator[Finding]:
     for finding in report.active:
         if finding.locations[0].path == path and not report.is_minor_violation(finding):
             yield finding
+
+
+def _located_errors(error: KafkalintError) -> Sequence[KafkalintError]:
+    """Return the errors that are in the configuration or in a rule file."""
+    if isinstance(error, FileErrors):
+        return error.errors
+    if error.path:
+        return [error]
+    return []
 
 
 def _diagnostic(finding: Finding, document: TextDocument) -> types.Diagnostic:

@@ -3,6 +3,7 @@
     KafkalintError
     ├── UsageError            2   arguments, a client.properties
     │   └── FileError             a rule or .kafkalint.yaml, shown with line, column and caret
+    │       └── FileErrors        several of those, from one run
     └── InputError            3   an input that looks like Kafka and cannot be read
         ├── UnreadableError       permissions, encoding, not text
         ├── SyntaxProblem         invalid syntax
@@ -14,7 +15,7 @@ Any other exception is a bug in kafkalint and exits with 70.
 from __future__ import annotations
 
 import difflib
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from kafkalint.core.phrases import Reason
 from kafkalint.core.visible import visible, visible_name
@@ -65,6 +66,36 @@ class UsageError(KafkalintError):
 
 class FileError(UsageError):
     """A rule or configuration file is invalid; the message shows the location."""
+
+
+class FileErrors(FileError):
+    """Several errors that are reported together.
+
+    Attributes:
+        errors: The single errors, each with its own location.
+    """
+
+    def __init__(self, errors: Sequence[FileError]) -> None:
+        super().__init__(f"found {len(errors)} errors")
+        self.errors = errors
+
+    def __str__(self) -> str:
+        return "\n\n".join([self.message, *map(str, self.errors)])
+
+
+def raise_all(errors: Iterable[FileError]) -> None:
+    """Raise the distinct errors in the order of their files and lines, if there are any.
+
+    Raises:
+        FileError: If there is one.
+        FileErrors: If there are several.
+    """
+    by_text = {str(error): error for error in errors}
+    distinct = sorted(by_text.values(), key=lambda error: (error.path, error.line, error.column))
+    if len(distinct) == 1:
+        raise distinct[0]
+    if distinct:
+        raise FileErrors(distinct)
 
 
 class InputError(KafkalintError):

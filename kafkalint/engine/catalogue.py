@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import cache
 from pathlib import Path
 
-from kafkalint.core.errors import FileError, InputError, UsageError, did_you_mean
+from kafkalint.core.errors import UsageError, did_you_mean
 from kafkalint.core.package_data import data_dir
-from kafkalint.engine import requirements
+from kafkalint.engine import custom_rules, requirements
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.selection import Selection
-from kafkalint.syntax.checked_yaml import validate
-from kafkalint.workspace import disk
-from kafkalint.workspace.boundary import Boundary
 
 
 def load(
@@ -32,12 +29,11 @@ def load(
     Without `pedantic`, a pedantic rule or code has to be in `select` or `requested`.
 
     Raises:
-        FileError: If a rule is invalid.
+        FileError: With the errors of all invalid custom rules.
         UsageError: If a directory or selector does not exist.
     """
     rules = built_in()
-    for directory in directories:
-        rules += custom_rules(directory, {rule.id: rule for rule in rules}, base)
+    rules += custom_rules.load(directories, rules, base)
     configure(rules)
     known = selectors(rules, (*select, *ignore))
     for name in (*select, *ignore):
@@ -94,59 +90,6 @@ def built_in_group(group: str) -> list[Rule]:
 def _built_in_rule(path: Path) -> Rule:
     group = path.parent.name
     return Rule(f"rules/{group}/{path.name}", group, path.read_text(encoding="utf-8"))
-
-
-def custom_rules(directory: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
-    """Load and validate the custom rules below a directory. Raises FileError or UsageError."""
-    root = Path(directory)
-    try:
-        boundary = Boundary([directory], base=base)  # symbolic links must not lead outside
-        paths = sorted(_rule_files(root, boundary))
-    except OSError:
-        raise UsageError(f"rules directory '{directory}' does not exist") from None
-    if not paths:
-        raise UsageError(f"no rules in '{directory}'", remedy="rules are files named <id>.yaml")
-    rules: list[Rule] = []
-    for path in paths:
-        group = path.parent.name if path.parent != root else root.resolve().name
-        rule = _custom_rule(path, group, boundary)
-        if rule.id in taken:
-            raise rule.error(
-                ("id",), f"rule id '{rule.id}' is already used by {taken[rule.id].path}"
-            )
-        taken[rule.id] = rule
-        rules.append(rule)
-    for rule in rules:
-        for index, name in enumerate(rule.yields_to):
-            if name not in taken:
-                raise rule.error(("yields-to", index), f"unknown rule '{name}'")
-    return rules
-
-
-def _rule_files(directory: Path, boundary: Boundary) -> Iterator[Path]:
-    for entry in boundary.entries(str(directory)):
-        if entry.is_directory and not entry.is_link:
-            yield from _rule_files(directory / entry.name, boundary)
-        elif entry.name.endswith((".yaml", ".yml")):
-            yield directory / entry.name
-
-
-def _custom_rule(path: Path, group: str, boundary: Boundary) -> Rule:
-    """Load a custom rule and validate it against the schema and the model. Raises FileError."""
-    try:
-        text = boundary.content(str(path)).decode()
-    except UnicodeDecodeError:
-        raise FileError("cannot be read: not UTF-8 text", path=str(path)) from None
-    except OSError as problem:
-        raise FileError(f"cannot be read: {disk.error_message(problem)}", path=str(path)) from None
-    except InputError as problem:
-        raise FileError(problem.message, path=str(path)) from None
-    validate(str(path), text, "rule")
-    rule = Rule(str(path), group, text, built_in=False)
-    if path.stem != rule.id:
-        raise rule.error(("id",), f"the file of rule '{rule.id}' must be named {rule.id}.yaml")
-    rule.validate()
-    return rule
 
 
 def unknown_selector(name: str, known: Iterable[str]) -> UsageError:

@@ -221,7 +221,9 @@ class FixTemplate:
         return any(stage.subjects(scopes) for stage in self.stages)
 
     def summary(self, scopes: Sequence[Environment]) -> str:
-        """Return the opening sentence for the subjects of a finding."""
+        """Return the opening sentence for the subjects of a finding; "" if there is no fix."""
+        if not self.raw_summary:
+            return ""
         text = _spelled_for_node(self._head.text.render(scopes).strip(), scopes)
         return text if text.endswith((".", ":")) or "\n" in text else f"{text}."
 

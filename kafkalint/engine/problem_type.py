@@ -67,7 +67,15 @@ class Escalation:
 
 
 def severities(field: Field) -> Severities:
-    """Parse a `severity` mapping. `large-scale` defaults to the severity in production."""
+    """Parse `severity`: one word for all environments, or a mapping. It defaults to medium.
+
+    In a mapping, `large-scale` defaults to the severity in production.
+    """
+    if not field:
+        return dict.fromkeys(ENVIRONMENTS, Severity.MEDIUM)
+    if field.text:
+        return dict.fromkeys(ENVIRONMENTS, SEVERITIES.get(field.text))
+
     by_environment: Severities = {}
     for name, word in field.items():
         if environment := find_member(name, ENVIRONMENTS):
@@ -95,12 +103,12 @@ class ProblemType:
 
     @property
     def title(self) -> str:
-        """The problem in one short line, without a subject."""
-        return self._field("title").text
+        """The problem in one short line, without a subject. It defaults to the code in words."""
+        return self._field("title").text or self.code.replace("-", " ").capitalize()
 
     @property
     def why(self) -> str:
-        """The consequence of the problem."""
+        """The consequence of the problem; "" if a custom rule omits it."""
         return self._field("why").text
 
     @cached_property
@@ -175,18 +183,16 @@ class ProblemType:
             if escalation.when.run(scope) is True:
                 yield escalation
 
+    @property
+    def platform_variants(self) -> list[tuple[str, Field]]:
+        """The entries of the fix's `platforms`."""
+        return self._field("fix")["platforms"].items()
+
     @cached_property
     def fixes(self) -> dict[str, FixTemplate]:
         """The variants of the fix by platform selector. The general fix is last, under ""."""
         fix = self._field("fix")
-        for selector, variant in fix["platforms"].items():
-            for tag in (
-                frozenset[str]().union(*fix_template.parse_selector(selector))
-                - fix_template.PLATFORM_TAGS
-            ):
-                choices = ", ".join(sorted(fix_template.PLATFORM_TAGS))
-                raise variant.error(f"unknown platform '{tag}'; choose from: {choices}", -1)
-        variants = (*fix["platforms"].items(), ("", fix))
+        variants = (*self.platform_variants, ("", fix))
         return {name: FixTemplate(variant, fix, self.language) for name, variant in variants}
 
     def fix_for(self, cluster: Cluster, is_production: bool) -> FixTemplate:

@@ -7,7 +7,7 @@ to check, and the rest when it finds a problem. Its check is imported when it ap
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
@@ -19,9 +19,8 @@ from kafkalint.core.environments import (
 )
 from kafkalint.core.errors import FileError
 from kafkalint.core.visible import visible
-from kafkalint.engine import requirements, rule_file, vocabulary
-from kafkalint.engine.expression import Expression, ExpressionError, checker
-from kafkalint.engine.fix_template import ASSIGNMENT
+from kafkalint.engine import requirements, rule_file
+from kafkalint.engine.expression import Expression
 from kafkalint.engine.problem_type import (
     IMPACTS,
     SEVERITIES,
@@ -62,6 +61,7 @@ class Rule:
 
     Attributes:
         group: The name of its directory.
+        text: The content of the file.
         selection: The user's choice of rules, which decides the codes that it reports.
     """
 
@@ -70,7 +70,7 @@ class Rule:
         self.path = path
         self.group = group
         self.built_in = built_in
-        self._text = text
+        self.text = text
         stem = path.rpartition("/")[2].removesuffix(".yaml")
         self.id = stem if built_in else rule_file.text(self._head, "id")
         self.selection = Selection(pedantic=True)
@@ -82,7 +82,7 @@ class Rule:
 
     @cached_property
     def _head(self) -> checked_yaml.Mapping:
-        return rule_file.head(self._text) if self.built_in else self.prose
+        return rule_file.head(self.text) if self.built_in else self.prose
 
     @cached_property
     def kind(self) -> str:
@@ -146,7 +146,7 @@ class Rule:
     def is_pedantic(self) -> bool:
         """Whether the whole rule only runs on request. A default rule can have pedantic codes."""
         # Searching the text first keeps most rules unparsed until there is a cluster to check.
-        return "pedantic" in self._text and "pedantic" in self._head
+        return "pedantic" in self.text and "pedantic" in self._head
 
     @property
     def tier(self) -> Literal["default", "pedantic"]:
@@ -198,19 +198,25 @@ class Rule:
         """
         code = code or self.id
         if (code, language) not in self._problems:
-            translation = None if language == "en" else self.prose.get(language)
-            body = rule_file.translated(self._body, translation)
-            own = {} if code == self.id else body["problems"][code]
-            if word := self.configured_severity(code):
-                own = {**own, "severity": dict.fromkeys(ENVIRONMENTS, word), "escalate": []}
-            root = () if language == "en" else (language,)
-            self._problems[code, language] = ProblemType(
-                code,
-                language,
-                Field(own, self.error, (*root, "problems", code)),
-                Field(body, self.error, root),
-            )
+            self._problems[code, language] = self.parse_problem(code, language)
         return self._problems[code, language]
+
+    def parse_problem(self, code: str, language: str, is_lenient: bool = False) -> ProblemType:
+        """Return a problem type that is not cached. For `is_lenient`, see `Field`."""
+        body = self._body
+        root: checked_yaml.Path = ()
+        if language != "en":
+            body = rule_file.translated(body, self.prose.get(language))
+            root = (language,)
+        own = {} if code == self.id else body["problems"][code]
+        if word := self.configured_severity(code):
+            own = {**own, "severity": word, "escalate": []}
+        return ProblemType(
+            code,
+            language,
+            Field(own, self.error, (*root, "problems", code), is_lenient),
+            Field(body, self.error, root, is_lenient),
+        )
 
     @cached_property
     def variable(self) -> str:
@@ -230,7 +236,7 @@ class Rule:
     @cached_property
     def title(self) -> str:
         """The English title."""
-        return rule_file.text(self._head, "title")
+        return rule_file.text(self._head, "title") or self.problem().title
 
     @cached_property
     def when(self) -> Expression | None:
@@ -253,20 +259,20 @@ class Rule:
 
     @property
     def _body(self) -> checked_yaml.Mapping:
-        return rule_file.body(self._text) if self.built_in else self.prose
+        return rule_file.body(self.text) if self.built_in else self.prose
 
     @cached_property
     def prose(self) -> checked_yaml.Mapping:
         """The whole file as plain mappings, lists and texts."""
         return (
-            rule_file.parse_packaged(self._text)
+            rule_file.parse_packaged(self.text)
             if self.built_in
-            else checked_yaml.load_mapping(self.path, self._text)
+            else checked_yaml.load_mapping(self.path, self.text)
         )
 
     @property
     def why(self) -> str:
-        """The consequence of violating it, in English."""
+        """The consequence of violating it, in English; "" if a custom rule omits it."""
         return self.problem().why
 
     @property
@@ -291,54 +297,14 @@ class Rule:
 
     def mentions(self, setting: str) -> bool:
         """Return whether the rule file contains a setting outside its examples."""
-        text = rule_file.without_keys(self._text, ("examples:",))
+        text = rule_file.without_keys(self.text, ("examples:",))
         return re.search(rf"(?<![A-Za-z\d.]){re.escape(setting)}(?!\.?\w)", text) is not None
-
-    def validate(self) -> None:
-        """Check the names, fields and types of its expressions. Raises FileError.
-
-        The variables of a check's problems are only known when it runs, so their templates are
-        only compiled here: see `validate_problem`.
-        """
-        self._type_check([*self._field("when"), *self._field("require")], (), ())
-        if self.check is None:
-            self.validate_problem(self.id)
-        for code in self.codes:
-            for field in self.problem(code).templates():
-                field.template()
-
-    def validate_problem(self, code: str, variables: Iterable[str] = ()) -> None:
-        """Check all variants and translations of a problem with these values. Raises FileError."""
-        for language in LANGUAGES:
-            problem = self.problem(code, language)
-            self._type_check(problem.conditions(), problem.templates(), variables)
-
-    def _type_check(
-        self, conditions: Iterable[Field], templates: Iterable[Field], variables: Iterable[str]
-    ) -> None:
-        vocabulary.load()
-        scope = checker.scope(self.kind, self.variable)
-        if scope is None:
-            known = ", ".join(checker.kinds())
-            raise self.error(("for",), f"unknown kind '{self.kind}'; choose from: {known}")
-        scope = {**dict.fromkeys(variables, checker.ANY), **scope}
-        expressions = [(field, field.expression(), 0, "bool") for field in conditions]
-        expressions += [(field, field.expression(), 0, "any") for field in self._field("permits")]
-        for field in templates:
-            expressions += [(field, *part, "any") for part in field.template().expressions]
-        for field, expression, offset, expected in expressions:
-            if expression.text == ASSIGNMENT and "short" in field.path:
-                continue
-            try:
-                checker.check(expression.tree, scope, expected)
-            except ExpressionError as error:
-                raise field.error(error.message, error.start + offset, error.end + offset) from None
 
     def error(
         self, path: checked_yaml.Path, message: str, start: int = 0, end: int = 0
     ) -> FileError:
         """Return an error that points at offsets in the value at `path` of the rule file."""
-        return checked_yaml.error(self.path, self._text, path, message, start, end)
+        return checked_yaml.error(self.path, self.text, path, message, start, end)
 
 
 _FILE_NAMES = {

@@ -27,24 +27,27 @@ class Field:
 
     Attributes:
         locate: Builds the error for a path, a message and two offsets into the value.
+        is_lenient: Whether an invalid expression or template compiles to a trivial one instead of
+            raising, so that validation reaches the fields after it.
     """
 
     value: Any
     locate: Callable[[Path, str, int, int], FileError]
     path: Path = ()
+    is_lenient: bool = False
 
     def __bool__(self) -> bool:
         return self.value is not None
 
     def __getitem__(self, key: str) -> Field:
         value = self.value.get(key) if isinstance(self.value, dict) else None
-        return Field(value, self.locate, (*self.path, key))
+        return Field(value, self.locate, (*self.path, key), self.is_lenient)
 
     def __iter__(self) -> Iterator[Field]:
         """Yield the elements of a list; any other value counts as a list of one."""
         if isinstance(self.value, list):
             for index, value in enumerate(self.value):
-                yield Field(value, self.locate, (*self.path, index))
+                yield Field(value, self.locate, (*self.path, index), self.is_lenient)
         elif self:
             yield self
 
@@ -67,14 +70,24 @@ class Field:
         try:
             return _compile(self.text)
         except ExpressionError as error:
-            raise self.error(error.message, error.start, error.end) from None
+            if self.is_lenient:
+                return _compile("true")
+            raise self.expression_error(error) from None
 
     def template(self, is_message: bool = False, language: str = "en") -> Template:
         """Compile the value as a template. Raises FileError."""
         try:
             return Template(self.text, is_message, language)
         except ExpressionError as error:
-            raise self.error(error.message, error.start, error.end) from None
+            if self.is_lenient:
+                return Template("")
+            raise self.expression_error(error) from None
+
+    def expression_error(self, error: ExpressionError) -> FileError:
+        """Return an error of an expression in the value, located in the file."""
+        located = self.error(error.message, error.start, error.end)
+        located.remedy = error.remedy
+        return located
 
     def error(self, message: str, start: int = 0, end: int = 0) -> FileError:
         """Return an error at offsets into the value, or at the key if `start` is negative."""

@@ -66,6 +66,8 @@ SECURITY_SEVERITY = {
 }
 """Within the bands that code scanning calls critical, high, medium and low."""
 
+_DEFAULT_HELP_URI = "https://kafka.apache.org/documentation/"
+"""For a custom rule without `references`: the SARIF multitool expects a link (SARIF2012)."""
 _SECURITY = frozenset({"encryption", "authentication", "authorization", "security", "acl"})
 
 _PROPERTIES: dict[type, list[tuple[str, str, Any]]] = {}
@@ -303,6 +305,7 @@ def _rule_descriptor(
     rule: Rule, worst: Severity | None, environment: EnvironmentName, examples: list[Finding]
 ) -> om.ReportingDescriptor:
     severity = worst or rule.severity.get(environment, rule.severity["production"]) or Severity.LOW
+    examples = [finding for finding in examples if finding.fix]
     properties = {"tags": _rule_tags(rule), "precision": "very-high"}
     if _is_about_security(rule):
         properties["security-severity"] = SECURITY_SEVERITY[severity]
@@ -310,12 +313,12 @@ def _rule_descriptor(
         id=rule.id,
         name=_pascal(rule.id),
         short_description=om.MultiformatMessageString(text=_sentence(_rule_title(rule))),
-        full_description=om.MultiformatMessageString(text=_line(rule.why)),
+        full_description=om.MultiformatMessageString(text=_line(_description(rule))),
         help=om.MultiformatMessageString(
             text=_help_text(rule, examples), markdown=_help_markdown(rule, examples)
         ),
         default_configuration=om.ReportingConfiguration(level=LEVELS[severity]),
-        help_uri=next(iter(rule.references), None),
+        help_uri=next(iter(rule.references), _DEFAULT_HELP_URI),
         properties=properties,
     )
 
@@ -334,9 +337,14 @@ def _rule_title(rule: Rule) -> str:
     return f"{rule.title} ({rule.written_in})" if rule.written_in else rule.title
 
 
+def _description(rule: Rule) -> str:
+    """Return the reason for a rule, or else its title: code scanning requires a description."""
+    return rule.why or _sentence(rule.title)
+
+
 def _help_text(rule: Rule, examples: list[Finding]) -> str:
     fixes = (f"{_fix_heading(finding)} {finding.fix}" for finding in examples)
-    return "\n\n".join([_line(rule.why), *fixes, *rule.references])
+    return "\n\n".join([_line(_description(rule)), *fixes, *rule.references])
 
 
 def _fix_heading(finding: Finding) -> str:
@@ -345,7 +353,9 @@ def _fix_heading(finding: Finding) -> str:
 
 def _help_markdown(rule: Rule, examples: list[Finding]) -> str:
     """Return the reason, the fix of one finding per problem code, and the references."""
-    sections = ["**Why**", markdown(rule.why)]
+    sections = [markdown(_description(rule))]
+    if rule.why:
+        sections.insert(0, "**Why**")
     for finding in examples:
         sections += ["**Fix**", escaped(_fix_heading(finding))]
         # Fixes contain names from the checked files, which must not become links or markup.

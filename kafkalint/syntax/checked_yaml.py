@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from difflib import get_close_matches
 from functools import lru_cache
 from typing import Any
 
@@ -19,15 +20,15 @@ Mapping = dict[str, Any]
 
 Path = tuple[str | int, ...]
 
-_ORDER = ("additionalProperties", "required", "", "oneOf", "anyOf", "contains")
+_ORDER = ("additionalProperties", "required", "", "oneOf", "anyOf")
 """Error priority: a misspelt key, then the missing key it causes, then vaguer errors."""
 _KINDS = {"object": "a mapping", "array": "a list", "string": "a text", "number": "a number"}
-_SHORT = "too short, or empty"
+_EMPTY = "must not be empty"
 _MESSAGES = {
-    "minLength": _SHORT,
-    "minItems": _SHORT,
-    "minProperties": _SHORT,
-    "contains": "a rule needs at least one good and one bad example",
+    "minLength": _EMPTY,
+    "minItems": _EMPTY,
+    "minProperties": _EMPTY,
+    "not": "a rule has either 'require' or 'check'; remove one of them",
     "oneOf": "an example is either 'good', 'bad' or 'undecided'",
     "anyOf": "an example needs 'text' or 'files'",
 }
@@ -54,19 +55,68 @@ def validate(path: str, content: str, schema_name: str) -> Mapping:
 
     `content` is the file's text; `path` is used only in errors.
     """
+    for first_error in schema_errors(path, content, schema_name):
+        raise first_error
+    return load_mapping(path, content)
+
+
+def schema_errors(path: str, content: str, schema_name: str) -> Iterator[FileError]:
+    """Yield the duplicate keys and the schema violations of a file, the most specific first.
+
+    An error shows the first of the `examples` that the schema has for the value.
+
+    Raises:
+        FileError: If `content` is not one YAML mapping.
+    """
     from jsonschema import Draft202012Validator
 
     values = load_mapping(path, content)
     for repeated in _duplicate_keys(_root(path, content)):
         name = str(repeated[-1])
-        raise error(path, content, repeated, f"key '{name}' is set twice", -len(name))
-    validator = Draft202012Validator(schema(schema_name))
-    for violation in sorted(validator.iter_errors(values), key=_vagueness):
-        message, *key = _message_of(violation)
-        where = (*violation.absolute_path, *key)
-        end = len(violation.instance) if isinstance(violation.instance, str) else 0
-        raise error(path, content, where, message, -len("".join(key)), end)
-    return values
+        yield error(path, content, repeated, f"key '{name}' is set twice", -len(name))
+
+    root_schema = schema(schema_name)
+    violations = Draft202012Validator(root_schema).iter_errors(values)
+    for violation in sorted(violations, key=_vagueness):
+        where = tuple(violation.absolute_path)
+        described_by = violation.schema if where else root_schema
+        properties = described_by.get("properties", {})
+        actual = violation.instance
+        if violation.validator == "additionalProperties":
+            for key in _unknown_keys(actual, properties):
+                hint = did_you_mean(key, properties) or f"allowed: {', '.join(properties)}"
+                yield error(path, content, (*where, key), f"unknown key '{key}'; {hint}", -len(key))
+        elif violation.validator == "required":
+            for key in _missing_keys(actual, violation.validator_value, properties):
+                example = _example((key,), properties.get(key, {})) or _example(where, described_by)
+                yield error(path, content, where, f"missing key '{key}'", remedy=example)
+        else:
+            end = len(actual) if isinstance(actual, str) else 0
+            example = _example(where, described_by)
+            yield error(path, content, where, _message_of(violation), 0, end, example)
+
+
+def _unknown_keys(values: Mapping, properties: Mapping) -> list[str]:
+    return [key for key in values if key not in properties]
+
+
+def _missing_keys(values: Mapping, required: Iterable[str], properties: Mapping) -> list[str]:
+    """Return the required keys that are neither present nor misspelt."""
+    present = set(values)
+    for key in _unknown_keys(values, properties):
+        present.update(get_close_matches(key, properties, n=1))
+    return [key for key in required if key not in present]
+
+
+def _example(where: Path, value_schema: Mapping) -> str:
+    """Return the advice that shows a valid value for a key, or "" if the schema has none."""
+    examples = value_schema.get("examples")
+    if not examples or not isinstance(where[-1], str):
+        return ""
+    value = examples[0]
+    if not isinstance(value, str):
+        value = json.dumps(value)
+    return f"For example: `{where[-1]}: {value}`"
 
 
 def _duplicate_keys(node: Node | None, where: Path = ()) -> Iterator[Path]:
@@ -84,31 +134,35 @@ def _vagueness(violation: Any) -> int:
     return _ORDER.index(violation.validator if violation.validator in _ORDER else "")
 
 
-def _message_of(violation: Any) -> tuple[str, ...]:
-    """Return a violation's message, followed by the unknown key if there is one."""
-    rule, wanted, actual = violation.validator, violation.validator_value, violation.instance
-    if rule == "additionalProperties":
-        allowed = violation.schema.get("properties", {})
-        key = next(key for key in actual if key not in allowed)
-        hint = did_you_mean(key, allowed) or f"allowed: {', '.join(allowed)}"
-        return f"unknown key '{key}'; {hint}", key
-    if rule == "required":
-        return (f"missing key '{next(key for key in wanted if key not in actual)}'",)
-    if rule == "pattern":
-        return (f"'{actual}' does not match {wanted}",)
-    if rule == "enum":
-        hint = did_you_mean(str(actual), wanted)
-        return (f"'{actual}' must be one of {', '.join(wanted)}{hint and f'; {hint}'}",)
-    if rule == "maxLength":
-        return (f"longer than {wanted} characters",)
-    if rule == "type":
+def _message_of(violation: Any) -> str:
+    keyword = violation.validator
+    wanted = violation.validator_value
+    actual = violation.instance
+    if keyword == "pattern":
+        return f"'{actual}' does not match {wanted}"
+    if keyword == "enum":
+        # Every scalar is parsed as a text. Booleans are only in the schemas for editors.
+        choices = [choice for choice in wanted if isinstance(choice, str)]
+        message = f"'{actual}' must be one of {', '.join(choices)}"
+        if hint := did_you_mean(str(actual), choices):
+            return f"{message}; {hint}"
+        return message
+    if keyword == "maxLength":
+        return f"longer than {wanted} characters"
+    if keyword == "type":
         kinds = [wanted] if isinstance(wanted, str) else wanted
-        return (f"expected {' or '.join(_KINDS.get(kind, kind) for kind in kinds)}",)
-    return (_MESSAGES.get(rule, str(violation.message)),)
+        return f"expected {' or '.join(_KINDS.get(kind, kind) for kind in kinds)}"
+    return _MESSAGES.get(keyword, str(violation.message))
 
 
 def error(
-    path: str, content: str, where: Path, message: str, start: int = 0, end: int = 0
+    path: str,
+    content: str,
+    where: Path,
+    message: str,
+    start: int = 0,
+    end: int = 0,
+    remedy: str = "",
 ) -> FileError:
     """Build a FileError that quotes the value at `where` and underlines `start` to `end`.
 
@@ -119,7 +173,7 @@ def error(
     shown = lines[line - 1] if 0 < line <= len(lines) else ""
     width = max(1, min(end - start, len(shown) - column + 1))
     caret = f"\n    {shown}\n    {' ' * (column - 1)}{'^' * width}" if shown else ""
-    return FileError(visible(message) + caret, path=path, line=line, column=column)
+    return FileError(visible(message) + caret, path=path, line=line, column=column, remedy=remedy)
 
 
 def line_of(path: str, content: str, where: Path) -> int:
@@ -133,7 +187,11 @@ def _root(path: str, content: str) -> Node | None:
         documents = yaml.read(Text(path, content))
     except InputError as problem:
         raise FileError(
-            problem.message, path=path, line=problem.line, column=problem.column
+            problem.message,
+            path=path,
+            line=problem.line,
+            column=problem.column,
+            remedy=problem.remedy,
         ) from None
     if len(documents) != 1:
         raise FileError("must hold a single YAML document", path=path, line=1, column=1)

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import rule_examples as examples
 
-from kafkalint.engine import catalogue
+from kafkalint.engine import custom_rules
 from kafkalint.engine.rule import Rule
 
 RULE = """\
@@ -53,7 +53,7 @@ def directory(tmp_path: Path) -> str:
 
 @pytest.fixture
 def rule(directory: str) -> Rule:
-    (rule,) = catalogue.custom_rules(directory, {})
+    (rule,) = custom_rules.load([directory])
     return rule
 
 

@@ -11,8 +11,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from jsonschema import Draft202012Validator
 
-from kafkalint.core.errors import FileError, UsageError
-from kafkalint.engine import catalogue
+from kafkalint.core.errors import FileError, FileErrors, UsageError
+from kafkalint.engine import catalogue, custom_rules
 from kafkalint.engine.problem_type import Severity
 from kafkalint.syntax import checked_yaml
 
@@ -85,13 +85,13 @@ class TestUserRules:
         save(tmp_path / "house")
         save(tmp_path / "house" / "names")
         (tmp_path / "house" / "topic-unnamed.yaml").unlink()
-        (rule,) = catalogue.custom_rules(str(tmp_path / "house"), {})
+        (rule,) = custom_rules.load([str(tmp_path / "house")])
         assert rule.group == "names"
 
     def test_key_order_is_irrelevant(self, tmp_path: Path) -> None:
         lines = RULE.replace("severity: {production: low, test: low, development: off}\n", "")
         late = lines + "severity: {production: high, test: low, development: off}\n"
-        (rule,) = catalogue.custom_rules(save(tmp_path / "house", late), {})
+        (rule,) = custom_rules.load([save(tmp_path / "house", late)])
         assert rule.severity["production"] is Severity.HIGH
 
     def test_a_directory_that_is_not_there(self, tmp_path: Path) -> None:
@@ -138,10 +138,8 @@ class TestUserRules:
         ),
         ("test: low, ", "", 3, 1, "missing key 'test'"),
         ("require: topic", "requires: topic", 6, 1, "unknown key 'requires'; did you mean"),
-        ("https://", "http://", 9, 5, "'http://kafka.apache.org/documentation/' does not match"),
+        ("https://", "ftp://", 9, 5, "'ftp://kafka.apache.org/documentation/' does not match"),
         ("title: A", "title: [A", 2, 8, "not valid YAML"),
-        ("  - good: server.properties\n    text: node.id=1\n", "", 14, 1, "too short"),
-        ("  - good", "  - bad", 14, 1, "a rule needs at least one good and one bad example"),
         ("    text: node.id=1", "    name: abc", 15, 5, "an example needs 'text' or 'files'"),
         ("title: A topic has a", "title: [a, b]\n#", 2, 1, "expected a text"),
         ("  - good", "  - fine", 15, 5, "unknown key 'fine'"),
@@ -154,8 +152,8 @@ def test_a_mistake_is_shown_inside_the_rule(
     directory = save(tmp_path / "house", RULE.replace(before, after, 1))
     with pytest.raises(FileError) as raised:
         catalogue.load([directory])
-    mistake = raised.value
-    assert mistake.message.startswith(message)
+    errors = raised.value.errors if isinstance(raised.value, FileErrors) else [raised.value]
+    (mistake,) = [error for error in errors if error.message.startswith(message)]
     assert mistake.path.endswith("topic-unnamed.yaml")
     if "YAML" not in message:
         assert (mistake.line, mistake.column) == (line, column)
@@ -213,6 +211,6 @@ def test_a_mangled_rule_is_a_mistake_and_never_a_crash(data: st.DataObject) -> N
     with tempfile.TemporaryDirectory() as directory:
         (Path(directory) / "topic-unnamed.yaml").write_text(text, encoding="utf-8")
         with contextlib.suppress(FileError):
-            for rule in catalogue.custom_rules(directory, {}):
-                assert rule.examples
+            for rule in custom_rules.load([directory]):
+                assert rule.title
                 assert rule.problem().fixes

@@ -37,6 +37,12 @@ def test_guide_shows_the_real_report(guide: str, checkout: Path, update: bool) -
     assert_current(page, current, update)
 
 
+def test_custom_rules_guide_shows_the_real_finding(checkout: Path, update: bool) -> None:
+    page = checkout / "docs/writing-a-rule.md"
+
+    assert_current(page, replay(page), update)
+
+
 def test_action_guide_shows_the_real_comment(
     checkout: Path, update: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

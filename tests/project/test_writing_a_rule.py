@@ -10,7 +10,7 @@ import rule_examples as examples
 
 from kafkalint import __version__
 from kafkalint.cli import run
-from kafkalint.engine import catalogue
+from kafkalint.engine import custom_rules
 from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS
 from kafkalint.engine.rule import Rule
 from kafkalint.syntax import checked_yaml
@@ -30,7 +30,7 @@ def directory(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def rule(directory: Path) -> Rule:
-    (rule,) = catalogue.custom_rules(str(directory), {})
+    (rule,) = custom_rules.load([str(directory)])
     return rule
 
 

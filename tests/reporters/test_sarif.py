@@ -287,3 +287,23 @@ def test_the_example_deployment_is_valid_and_clean(
     assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
     assert multitool.complaints(path) == []
     assert "winter-2023" not in path.read_text(encoding="utf-8")
+
+
+@pytest.mark.conformance
+def test_a_minimal_custom_rule_is_valid_and_clean(
+    multitool: Multitool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("server.properties").write_text("process.roles=broker,controller\nnode.id=1\n")
+    Path("house").mkdir()
+    Path("house/few-partitions.yaml").write_text(
+        'id: few-partitions\nfor: broker\nrequire: broker["num.partitions"] > 2\nmessage: Few.\n'
+    )
+    path = tmp_path / "custom.sarif"
+
+    run(["check", "--rules", "house", "--select", "house", "--format", f"sarif={path}"])
+
+    data = json.loads(path.read_text(encoding="utf-8"))
+    assert [result["ruleId"] for result in data["runs"][0]["results"]] == ["few-partitions"]
+    assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
+    assert multitool.complaints(path) == []

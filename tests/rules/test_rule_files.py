@@ -8,7 +8,7 @@ import pytest
 import rule_examples as examples
 
 from kafkalint.core.package_data import data_dir
-from kafkalint.engine import catalogue, rule_file, vocabulary
+from kafkalint.engine import catalogue, rule_file, rule_validation
 from kafkalint.engine.rule import Example, Rule
 from kafkalint.syntax import checked_yaml
 
@@ -39,8 +39,7 @@ def test_rule_fits_the_schema(rule: Rule) -> None:
 
 @each_rule()
 def test_expressions_fit_the_model(rule: Rule) -> None:
-    vocabulary.load()
-    rule.validate()
+    rule_validation.validate(rule)
 
 
 @each_rule()

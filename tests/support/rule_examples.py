@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 from kafkalint import audit
 from kafkalint.audit.examples import BEFORE, SNAPSHOT, audit_example, without_markers
-from kafkalint.engine import requirements
+from kafkalint.core.errors import raise_all
+from kafkalint.engine import requirements, rule_validation
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.rule import Example, Rule
@@ -105,7 +106,8 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
     outcome = _outcome(rule, report)
     for finding in _results(report):
         if finding.rule.id == rule.id:
-            rule.validate_problem(finding.code, finding.subjects[0])
+            code = finding.problem.code
+            raise_all(rule_validation.problem_errors(rule, code, finding.subjects[0]))
         elif is_strict and finding.rule.group == rule.group and finding.severity >= Severity.HIGH:
             outcome.problems.append(f"a good example has {finding.name}: {finding.message}")
     return outcome

@@ -33,6 +33,8 @@ def lines(rule: Rule, paint: Paint, code: str = "") -> Iterator[str]:
     yield from paint.wrap(problem.title, 0)
     yield ""
     yield from _facts(rule, problem, paint)
+    if not problem.why and rule.check is None:
+        yield from _condition(rule, problem, paint)
     yield from paint.titled(say("heading.why"), paint.prose(problem.why, 2))
     if code:
         message, fix = example_texts(rule, code)
@@ -92,6 +94,15 @@ def _facts(rule: Rule, problem: ProblemType, paint: Paint) -> Iterator[str]:
         yield f"  guide     section {rule.guide}"
     if rule.peers:
         yield from paint.wrap(f"peers     {', '.join(rule.peers)}", 2, 12)
+
+
+def _condition(rule: Rule, problem: ProblemType, paint: Paint) -> Iterator[str]:
+    """Yield the definition of a simple rule, which explains it if it has no `why`."""
+    yield f"  for       {rule.kind}"
+    if rule.when:
+        yield from paint.wrap(f"when      {rule.when}", 2, 12)
+    yield from paint.wrap(f"require   {rule.require}", 2, 12)
+    yield from paint.wrap(f"message   {problem.message.text}", 2, 12)
 
 
 def guide_lines(paint: Paint) -> Iterator[str]:

@@ -11,7 +11,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Origin, Value, absent, unknown
-from kafkalint.engine import requirements, violations, vocabulary
+from kafkalint.engine import requirements, rule_validation, violations, vocabulary
 from kafkalint.engine.evaluation.doubts import Doubts
 from kafkalint.engine.evaluation.outcomes import Failure, UndecidedCheck
 from kafkalint.engine.evaluation.subjects import Subject
@@ -147,7 +147,7 @@ class ClusterEvaluator:
                 raise
             except Exception as error:
                 if isinstance(error, ExpressionError):
-                    rule.validate()  # Raises if the error is in the rule file.
+                    rule_validation.validate(rule)  # Raises if the error is in the rule file.
                 anchor = entity.anchor
                 notice = crashes.notice(error, f"checking {rule.id}", anchor.path, anchor.line)
                 self._notices.append(notice)

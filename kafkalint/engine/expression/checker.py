@@ -161,9 +161,37 @@ def scope(kind: str, variable: str) -> Scope | None:
 def check(tree: syntax.Tree, names: Scope, wanted: str = "any") -> Type:
     """Return the type of an expression. Raises ExpressionError for a type error."""
     actual = _type(tree, names)
-    if wanted != "any" and actual.kind not in (wanted, "any"):
-        raise ExpressionError(f"expected {wanted}, got {actual}", tree.start, tree.end)
+    if wanted != "any":
+        _expect(actual, wanted, tree)
     return actual
+
+
+def errors(tree: syntax.Tree, names: Scope, wanted: str = "any") -> list[ExpressionError]:
+    """Return the type errors of all operands of an expression, or else its own."""
+    try:
+        check(tree, names, wanted)
+    except ExpressionError as error:
+        return _operand_errors(tree, names) or [error]
+    return []
+
+
+def _operand_errors(tree: syntax.Tree, names: Scope) -> list[ExpressionError]:
+    found = []
+    if isinstance(tree, syntax.Logic):
+        for operand in tree.operands:
+            found += errors(operand, names, "bool")
+    elif isinstance(tree, syntax.Call):
+        for argument in tree.arguments:
+            found += errors(argument, names)
+    elif isinstance(tree, syntax.Conditional):
+        found += errors(tree.condition, names, "bool")
+        found += errors(tree.yes, names)
+        found += errors(tree.no, names)
+    elif isinstance(tree, syntax.Macro) and not errors(tree.target, names):
+        target = _type(tree.target, names)
+        if target.kind == "list" and tree.variable not in names:
+            found += errors(tree.body, {**names, tree.variable: target.item})
+    return found
 
 
 def _type(tree: syntax.Tree, names: Scope) -> Type:
@@ -195,7 +223,10 @@ def _select(tree: syntax.Select, names: Scope) -> Type:
         raise ExpressionError(f"a {owner} has no fields", start, tree.end)
     fields = field_types(owner.thing)
     if tree.field not in fields:
-        raise ExpressionError(suggest_name(str(owner), tree.field, fields), start, tree.end)
+        remedy = f"`kafkalint explain {owner}` lists the fields."
+        if str(owner) in ("Node", "Topic") and isinstance(tree.target, syntax.Name):
+            remedy += f' A setting is written as {tree.target.name}["min.insync.replicas"].'
+        raise ExpressionError(suggest_name(str(owner), tree.field, fields), start, tree.end, remedy)
     return fields[tree.field]
 
 
@@ -243,8 +274,12 @@ def _looks_like_kafka(key: str) -> bool:
 
 
 def _expect(actual: Type, wanted: str, tree: syntax.Tree) -> None:
-    if actual.kind not in (wanted, "any"):
-        raise ExpressionError(f"expected {wanted}, got {actual}", tree.start, tree.end)
+    if actual.kind in (wanted, "any"):
+        return
+    remedy = ""
+    if wanted == "bool":
+        remedy = "Write a condition, such as a comparison with == or >=."
+    raise ExpressionError(f"expected {wanted}, got {actual}", tree.start, tree.end, remedy)
 
 
 def _operation(tree: syntax.Call, types: list[Type]) -> Type:
@@ -272,7 +307,9 @@ def _operation(tree: syntax.Call, types: list[Type]) -> Type:
     else:
         return _arithmetic(tree, left, right)
     if not fits:
-        raise ExpressionError(f"'{sign}' does not work on {left} and {right}", tree.start, tree.end)
+        message = f"'{sign}' does not work on {left} and {right}"
+        remedy = "Compare values of one type: quote texts, but not numbers, true or false."
+        raise ExpressionError(message, tree.start, tree.end, remedy)
     return BOOL
 
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Sequence
+import re
+from collections.abc import Callable, Container, Iterator, Sequence
+from typing import NamedTuple
 
 from kafkalint.core.enumerations import (
     MOST_SHOWN,
@@ -46,6 +48,27 @@ _Row = tuple[_Items, ...]
 """The values of all placeholders for one subject."""
 
 
+class CompiledPlaceholder(NamedTuple):
+    """The expression of a placeholder, which is group 1 of its `match` in the text."""
+
+    expression: Expression
+    match: re.Match[str]
+
+
+def compile_placeholders(text: str) -> Iterator[CompiledPlaceholder | ExpressionError]:
+    """Yield each placeholder of a text, or its syntax error with offsets into the text."""
+    for match in _PLACEHOLDER.finditer(text):
+        source = match.group(1)
+        if source is None:
+            continue
+        try:
+            yield CompiledPlaceholder(Expression(source), match)
+        except ExpressionError as error:
+            is_json = source.startswith(('"', "'"))
+            if not is_json:
+                yield error.shifted(match.start(1))
+
+
 class Template:
     """A text whose `{expression}` parts are filled in; `${x}` and `{{ x }}` stay as they are.
 
@@ -74,15 +97,11 @@ class Template:
         self._margins: dict[_Placeholder, str] = {}
         self._names: dict[_Placeholder, bool] = {}  # whether it is a label: "kafka: …"
         position = 0
-        for match in _PLACEHOLDER.finditer(text):
-            if match.group(1) is None:
-                continue
-            try:
-                expression = Expression(match.group(1))
-            except ExpressionError as error:
-                if match.group(1)[0] in "\"'":
-                    continue  # JSON
-                raise error.shifted(match.start(1)) from None
+        for placeholder in compile_placeholders(text):
+            if isinstance(placeholder, ExpressionError):
+                raise placeholder
+            match = placeholder.match
+            expression = placeholder.expression
             self.expressions.append((expression, match.start(1)))
             shown = _Placeholder(expression)
             before, after = text[: match.start()].rpartition("\n"), text[match.end() :][:1]

@@ -90,11 +90,22 @@ class _Parser:
         self._depth -= 1
         return condition
 
+    def _operator_advice(self) -> str:
+        for token in self._all:
+            if token.kind == "name" and token.value.lower() in ("and", "or", "not"):
+                return "Write && for and, || for or, and ! for not."
+        return ""
+
     def expect(self, kind: str, wanted: str) -> Token:
         token = self._token
         if token.kind != kind:
             actual = "the end" if token.kind == "end" else f"'{token.value}'"
-            raise ExpressionError(f"expected {wanted}, found {actual}", token.start, token.end)
+            raise ExpressionError(
+                f"expected {wanted}, found {actual}",
+                token.start,
+                token.end,
+                self._operator_advice(),
+            )
         self._advance()
         return token
 

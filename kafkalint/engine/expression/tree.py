@@ -91,15 +91,16 @@ class Macro(Tree):
 class ExpressionError(Exception):
     """`start` and `end` are offsets into the expression's text, in code points."""
 
-    def __init__(self, message: str, start: int, end: int = -1) -> None:
+    def __init__(self, message: str, start: int, end: int = -1, remedy: str = "") -> None:
         super().__init__(message)
         self.message = message
         self.start = start
         self.end = max(end, start + 1)
+        self.remedy = remedy
 
     def shifted(self, offset: int) -> ExpressionError:
         """Return a copy whose offsets are increased by `offset`."""
-        return ExpressionError(self.message, self.start + offset, self.end + offset)
+        return ExpressionError(self.message, self.start + offset, self.end + offset, self.remedy)
 
 
 def suggest_name(what: str, name: str, choices: Iterable[str]) -> str:

@@ -95,7 +95,7 @@ class Diagnostics:
         yield from self._heading(entry, indent)
         for number, finding in enumerate(entry.findings):
             yield from self._finding(finding, indent, with_excerpt=number < _MAX_EXCERPTS)
-        if why not in self._explained:
+        if why and why not in self._explained:
             self._explained.add(why)
             yield from self._labelled(say("finding.why"), "dim", paint.prose(why, inner), indent)
         yield from self._full_fix(entry, indent)

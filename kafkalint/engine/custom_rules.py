@@ -1,0 +1,134 @@
+"""Loading of the user's rule files, with all their errors in one run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import islice
+from pathlib import Path
+
+from kafkalint.core.errors import FileError, InputError, UsageError, did_you_mean, raise_all
+from kafkalint.core.regex import regex
+from kafkalint.engine import rule_validation
+from kafkalint.engine.rule import Rule
+from kafkalint.syntax import checked_yaml
+from kafkalint.workspace import disk
+from kafkalint.workspace.boundary import Boundary
+
+_SUFFIXES = (".yaml", ".yml")
+# Our choice: more than any handwritten rule has. Each error costs a pass over its file.
+_MAX_ERRORS_PER_FILE = 100
+_SPECIAL_START = regex(r"""\s*(?:require|when|message):\s+([{!]|"(?!.*"\s*$))""")
+"""Matches a text that YAML takes for a mapping, a tag or a shorter string."""
+
+
+def load(directories: Sequence[str], built_in: Iterable[Rule] = (), base: str = "") -> list[Rule]:
+    """Load and validate the custom rules below directories.
+
+    Args:
+        directories: The directories to search. A rule's group is the name of its own directory.
+        built_in: The rules whose ids are taken, and to which a custom rule may yield.
+        base: The base of the `Boundary`, outside which symbolic links must not lead.
+
+    Raises:
+        FileError: With the errors of all files, if any is invalid.
+        UsageError: If a directory does not exist or has no rule files.
+    """
+    rules = []
+    errors = []
+    for directory in directories:
+        for result in _parse_directory(directory, base):
+            if isinstance(result, FileError):
+                errors.append(result)
+            else:
+                rules.append(result)
+
+    rules_by_id = {rule.id: rule for rule in built_in}
+    for rule in rules:
+        rules_by_id.setdefault(rule.id, rule)
+    known_ids = set(rules_by_id)
+    for error in errors:  # Yielding to a rule that cannot be parsed is no further error.
+        known_ids.add(Path(error.path).stem)
+
+    for rule in rules:
+        errors.extend(islice(_errors(rule, rules_by_id, known_ids), _MAX_ERRORS_PER_FILE))
+    raise_all(errors)
+    return rules
+
+
+def _parse_directory(directory: str, base: str) -> Iterator[Rule | FileError]:
+    root = Path(directory)
+    try:
+        boundary = Boundary([directory], base=base)
+        paths = sorted(_rule_files(root, boundary))
+    except OSError:
+        remedy = ""
+        if directory.endswith(_SUFFIXES):
+            remedy = "give the directory that contains the rule file"
+        raise UsageError(f"rules directory '{directory}' does not exist", remedy=remedy) from None
+    if not paths:
+        raise UsageError(f"no rules in '{directory}'", remedy="rules are files named <id>.yaml")
+
+    for path in paths:
+        group = path.parent.name
+        if path.parent == root:
+            group = root.resolve().name
+        yield _parse_file(str(path), group, boundary)
+
+
+def _rule_files(directory: Path, boundary: Boundary) -> Iterator[Path]:
+    for entry in boundary.entries(str(directory)):
+        if entry.is_directory and not entry.is_link:
+            yield from _rule_files(directory / entry.name, boundary)
+        elif entry.name.endswith(_SUFFIXES):
+            yield directory / entry.name
+
+
+def _parse_file(path: str, group: str, boundary: Boundary) -> Rule | FileError:
+    try:
+        text = boundary.content(path).decode()
+    except UnicodeDecodeError:
+        return FileError("cannot be read: not UTF-8 text", path=path)
+    except OSError as error:
+        return FileError(f"cannot be read: {disk.error_message(error)}", path=path)
+    except InputError as error:
+        return FileError(error.message, path=path)
+
+    try:
+        return Rule(path, group, text, built_in=False)
+    except FileError as error:
+        general_advice = "Write one rule in each file, with the keys id, for, require and message."
+        error.remedy = _quoting_advice(text, error.line) or error.remedy or general_advice
+        return error
+
+
+def _errors(
+    rule: Rule, rules_by_id: Mapping[str, Rule], known_ids: set[str]
+) -> Iterator[FileError]:
+    for error in checked_yaml.schema_errors(rule.path, rule.text, "rule"):
+        error.remedy = _quoting_advice(rule.text, error.line) or error.remedy
+        yield error
+
+    if rule.id:
+        owner = rules_by_id[rule.id]
+        if owner is not rule:
+            message = f"rule id '{rule.id}' is already used by {owner.path}; choose another"
+            yield rule.error(("id",), message)
+        if Path(rule.path).stem != rule.id:
+            yield rule.error(("id",), f"the file of rule '{rule.id}' must be named {rule.id}.yaml")
+
+    for index, rule_id in enumerate(rule.yields_to):
+        if rule_id not in known_ids:
+            advice = did_you_mean(rule_id, known_ids) or "`kafkalint rules` lists them"
+            yield rule.error(("yields-to", index), f"unknown rule '{rule_id}'; {advice}")
+
+    yield from rule_validation.errors(rule)
+
+
+def _quoting_advice(text: str, line_number: int) -> str:
+    """Return the advice to quote the value in a line if YAML misreads it, otherwise ""."""
+    lines = text.split("\n")
+    if not 0 < line_number <= len(lines):
+        return ""
+    if match := _SPECIAL_START.match(lines[line_number - 1]):
+        return f"Put the whole value in single quotes: a leading {match[1]} has a meaning in YAML."
+    return ""
