@@ -13,6 +13,7 @@ from kafkalint.cli.outcome import audit_options, next_steps
 from kafkalint.cli.pages import rule_page, setting_page
 from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.cli.verbose import verbose_option
+from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import UsageError, did_you_mean
 from kafkalint.engine import catalogue, requirements
 from kafkalint.engine.findings import Report
@@ -96,7 +97,9 @@ def _show_for_paths(name: str, paths: Sequence[str], rules: Sequence[Rule], colo
 
 
 def _show_target(name: str, paths: Sequence[str], color: str) -> None:
-    ids = list(requirements.load()) if name == requirements.GUIDE else [name]
+    ids = requirements.REQUIREMENT_IDS
+    if name != requirements.GUIDE:
+        ids = (parse_member(name, ids),)
     context = click.get_current_context()
     chosen = audit_options(context, select=(name,), suppressions=False, is_new=True)
     fixed = fixing.fix_paths(paths, chosen, Consent(unsafe=True), ids, is_preview=True)

@@ -21,7 +21,7 @@ from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.requirements import GUIDE, Status
+from kafkalint.engine.requirements import GUIDE, RequirementId, Status
 from kafkalint.fixes.rounds import Consent, Outcome
 from kafkalint.reporters import Style, _readiness
 from kafkalint.reporters._language import plural
@@ -101,11 +101,11 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     return outcome.status(left, args.fail_on, args.allow_incomplete)
 
 
-def _requirements(args: outcome.Arguments, consent: Consent) -> list[str]:
+def _requirements(args: outcome.Arguments, consent: Consent) -> list[RequirementId]:
     """Return the requirements whose target configuration is written."""
     if not args.is_new:  # Alerts harm no running cluster.
         is_selected = "monitoring" in consent.selected or GUIDE in consent.selected
-        names = ["monitoring"] if is_selected else []
+        names: list[RequirementId] = ["monitoring"] if is_selected else []
     elif args.select:
         selected = set(args.select)
         entries = requirements.load().values()

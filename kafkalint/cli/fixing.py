@@ -9,6 +9,7 @@ from contextlib import nullcontext
 from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core import log
 from kafkalint.core.record import replace
+from kafkalint.engine.requirements import RequirementId
 from kafkalint.fixes.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
 from kafkalint.fixes.source_text import Patch, unified_diff
@@ -23,7 +24,7 @@ def fix_paths(
     paths: Sequence[str],
     options: Options,
     consent: Consent,
-    requirements: Collection[str],
+    requirements: Collection[RequirementId],
     *,
     is_preview: bool = False,
 ) -> Outcome:

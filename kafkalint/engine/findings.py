@@ -20,7 +20,7 @@ from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import HIDDEN, Origin
 from kafkalint.engine.fix_template import FixTemplate
 from kafkalint.engine.problem_type import Impact, ProblemType, Severity
-from kafkalint.engine.requirements import Checklist, Status, Verdict, in_order
+from kafkalint.engine.requirements import Checklist, RequirementId, Status, Verdict, in_order
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.selection import Selectors
 from kafkalint.model import Cluster
@@ -168,7 +168,7 @@ class Finding(NamedTuple):
     solution: Solution = Solution()  # has edits only after `audit.with_edits`
     marks: tuple[str, ...] = ()  # what identifies its subjects across runs, sorted
     members: tuple[Finding, ...] = ()
-    requirements: tuple[str, ...] = ()
+    requirements: tuple[RequirementId, ...] = ()
     impact: Impact = "upkeep"
     is_default: bool = False  # something is missing, and nothing written is wrong
     code: str = ""  # of the check's `Problem`; "" for a rule with `require`
@@ -465,7 +465,7 @@ class Report(Record):
         """Return the findings about a cluster, including suppressed ones."""
         return self._findings_by_cluster.get(cluster, ())
 
-    def violations_of(self, cluster: Cluster, requirement_id: str) -> list[Finding]:
+    def violations_of(self, cluster: Cluster, requirement_id: RequirementId) -> list[Finding]:
         """Return why a cluster does not meet a requirement, the most severe violation first.
 
         Suppressed and deselected violations are included.

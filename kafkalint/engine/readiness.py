@@ -25,7 +25,13 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Undecided, Value, all_of, any_of, negate
 from kafkalint.engine.readiness_hints import general_hint, with_specific_hints
-from kafkalint.engine.requirements import Assessment, Checklist, EvidenceValue, Status
+from kafkalint.engine.requirements import (
+    Assessment,
+    Checklist,
+    EvidenceValue,
+    RequirementId,
+    Status,
+)
 from kafkalint.engine.violations import Violations, is_provided, lacks_brokers
 from kafkalint.knowledge.platforms import is_undocumented_default
 from kafkalint.model import Cluster, Listener, Node, Topic, platform_of
@@ -96,7 +102,7 @@ def checklist(
     return with_specific_hints(assessments, cluster, directory)
 
 
-def _assess(requirement_id: str, cluster: Cluster, violations: Violations) -> Assessment:
+def _assess(requirement_id: RequirementId, cluster: Cluster, violations: Violations) -> Assessment:
     if requirement_id in violations.certain:
         return Assessment(Status.NOT_MET)
     if requirement_id not in violations.possible:
@@ -110,7 +116,7 @@ def _assess(requirement_id: str, cluster: Cluster, violations: Violations) -> As
     return _unresolved(cluster, violations.possible[requirement_id])
 
 
-def _prove(requirement_id: str, cluster: Cluster) -> Assessment:
+def _prove(requirement_id: RequirementId, cluster: Cluster) -> Assessment:
     """Return the status met or unknown. Raises UnreportedViolationError."""
     if lacks_brokers(requirement_id, cluster):
         return _unknown("no-brokers", hint=general_hint(cluster))
@@ -466,7 +472,9 @@ def _prove_monitoring(cluster: Cluster) -> Assessment:
     return _met("alerts", signals=tuple(signal_names))
 
 
-def _prove_from_files(requirement_id: str, cluster: Cluster, without_files: str) -> Assessment:
+def _prove_from_files(
+    requirement_id: RequirementId, cluster: Cluster, without_files: str
+) -> Assessment:
     """Prove a requirement that a running cluster does not show, from the files that describe it.
 
     `without_files` is the key of the evidence if the user gave no files.
@@ -476,7 +484,7 @@ def _prove_from_files(requirement_id: str, cluster: Cluster, without_files: str)
     return _prove(requirement_id, cluster.described)
 
 
-_PROOFS: Mapping[str, Callable[[Cluster], Assessment]] = {
+_PROOFS: Mapping[RequirementId, Callable[[Cluster], Assessment]] = {
     "quorum": _prove_quorum,
     "zones": _prove_zones,
     "replication": _prove_replication,

@@ -13,7 +13,7 @@ from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.values import is_piped
-from kafkalint.engine.requirements import Assessment, Checklist
+from kafkalint.engine.requirements import Assessment, Checklist, RequirementId
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import node_id
@@ -146,7 +146,9 @@ def _with_variables_hint(
     return _with_hint(assessment, "variables", entry=entry, cluster=declaration)
 
 
-def _with_tool_hint(requirement_id: str, assessment: Assessment, cluster: Cluster) -> Assessment:
+def _with_tool_hint(
+    requirement_id: RequirementId, assessment: Assessment, cluster: Cluster
+) -> Assessment:
     """Return the assessment with the tool whose output shows what the files do not."""
     if assessment.hint == "plan":
         return _with_hint(assessment, "plan", command=_plan_pipeline(cluster))

@@ -6,13 +6,28 @@ from collections.abc import Container, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cache
-from typing import Any
+from typing import Any, Literal, get_args
 
 from kafkalint.core.package_data import read_data
 from kafkalint.core.phrases import Reason
 from kafkalint.engine import rule_file
 
 EvidenceValue = int | str | Reason | tuple[str | Reason, ...]
+
+RequirementId = Literal[
+    "quorum",
+    "zones",
+    "replication",
+    "min-isr",
+    "tls",
+    "authentication",
+    "acls",
+    "storage",
+    "monitoring",
+]
+"""The requirements that schemas/data/requirements.yaml describes, in the order of the checklist."""
+
+REQUIREMENT_IDS: tuple[RequirementId, ...] = get_args(RequirementId)
 
 GUIDE = "guide"
 """The selector for the violations of all requirements."""
@@ -28,7 +43,7 @@ class Requirement:
         violated_by: The condition under which a failure violates it, by "rule" or "rule/code".
     """
 
-    id: str
+    id: RequirementId
     title: str
     abbreviation: str
     guide: tuple[str, ...]
@@ -54,10 +69,12 @@ def wording() -> Mapping[str, Any]:
 
 
 @cache
-def load() -> Mapping[str, Requirement]:
+def load() -> Mapping[RequirementId, Requirement]:
     """Return the requirements by id, in the order of the checklist."""
-    return {
-        name: Requirement(
+    loaded = {}
+    for name in REQUIREMENT_IDS:
+        entry = wording()["requirements"][name]
+        loaded[name] = Requirement(
             id=name,
             title=entry["title"],
             abbreviation=entry.get("abbreviation", ""),
@@ -67,8 +84,7 @@ def load() -> Mapping[str, Requirement]:
             not_met=entry["not-met"],
             violated_by=entry["violated-by"],
         )
-        for name, entry in wording()["requirements"].items()
-    }
+    return loaded
 
 
 @cache
@@ -83,7 +99,7 @@ def selectors() -> frozenset[str]:
     return frozenset((*load(), GUIDE))
 
 
-def in_order(ids: Container[str]) -> tuple[str, ...]:
+def in_order(ids: Container[str]) -> tuple[RequirementId, ...]:
     """Return the ids of requirements in the order of the checklist."""
     return tuple(name for name in load() if name in ids)
 
@@ -126,5 +142,5 @@ class Assessment:
         return self.evidence == "declared"
 
 
-Checklist = Mapping[str, Assessment]
+Checklist = Mapping[RequirementId, Assessment]
 """The assessments of one cluster by requirement id, in the order of the report."""

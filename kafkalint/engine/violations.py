@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cache
 
+from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Value
 from kafkalint.engine import requirements
@@ -13,10 +14,11 @@ from kafkalint.engine.expression.expression import Expression, reset_budget
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.findings import FOR_PRODUCTION
 from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.requirements import RequirementId
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.nodes import brokers
 
-_DECIDED_WITHOUT_BROKERS = ("quorum", "replication", "min-isr")
+_DECIDED_WITHOUT_BROKERS: tuple[RequirementId, ...] = ("quorum", "replication", "min-isr")
 
 
 @dataclass(frozen=True)
@@ -28,8 +30,8 @@ class Violations:
         possible: Why it is unknown whether others are violated, by requirement id.
     """
 
-    certain: tuple[str, ...] = ()
-    possible: Mapping[str, Reason] = field(default_factory=dict)
+    certain: tuple[RequirementId, ...] = ()
+    possible: Mapping[RequirementId, Reason] = field(default_factory=dict)
 
     def unproven(self, reason: Reason) -> Violations:
         """Return the same violations for a failure that the inputs do not prove."""
@@ -62,7 +64,7 @@ def of_failure(rule_id: str, code: str, scope: ExpressionScope) -> Violations:
 def combine(failures: Iterable[Violations]) -> Violations:
     """Return the violations of several failures, with the first reason for each possible one."""
     certain: set[str] = set()
-    possible: dict[str, Reason] = {}
+    possible: dict[RequirementId, Reason] = {}
     for failure in failures:
         certain.update(failure.certain)
         for name, reason in failure.possible.items():
@@ -70,30 +72,30 @@ def combine(failures: Iterable[Violations]) -> Violations:
     return Violations(requirements.in_order(certain), possible)
 
 
-def minimum_severity(environment_name: str) -> Severity:
+def minimum_severity(environment_name: EnvironmentName) -> Severity:
     """Return the lowest severity of a violation, unless the user sets another."""
     return Severity.HIGH if environment_name in FOR_PRODUCTION else Severity.LOW
 
 
-def hidden_while_running(cluster: Cluster) -> list[str]:
+def hidden_while_running(cluster: Cluster) -> list[RequirementId]:
     """Return the ids of the requirements that a running cluster takes from its files."""
-    hidden = ["storage"]
+    hidden: list[RequirementId] = ["storage"]
     if not cluster.monitoring.alerts:
         hidden.append("monitoring")
     return [name for name in hidden if _is_decided_by_rules(name, cluster)]
 
 
-def lacks_brokers(requirement_id: str, cluster: Cluster) -> bool:
+def lacks_brokers(requirement_id: RequirementId, cluster: Cluster) -> bool:
     """Return whether only brokers decide a requirement, and the inputs have none."""
     return not brokers(cluster) and requirement_id not in _DECIDED_WITHOUT_BROKERS
 
 
-def is_provided(requirement_id: str, cluster: Cluster) -> bool:
+def is_provided(requirement_id: RequirementId, cluster: Cluster) -> bool:
     """Return whether the platform meets a requirement, however the cluster is configured."""
     return bool(brokers(cluster)) and requirement_id in platform_of(cluster).provides
 
 
-def _is_decided_by_rules(requirement_id: str, cluster: Cluster) -> bool:
+def _is_decided_by_rules(requirement_id: RequirementId, cluster: Cluster) -> bool:
     if not cluster.is_kafka or lacks_brokers(requirement_id, cluster):
         return False
     return not is_provided(requirement_id, cluster)

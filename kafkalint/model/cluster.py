@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from collections.abc import Container as Keys
 from copy import copy
-from typing import NamedTuple, Self
+from typing import Literal, NamedTuple, Self
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record, field, replace
@@ -29,6 +29,7 @@ from kafkalint.model.kinds import (
     BrokerStatus,
     DirectoryPurpose,
     Guard,
+    ProvisioningTool,
     QuorumKind,
     Separation,
     Software,
@@ -462,7 +463,7 @@ class StackState(Record):
     """How a stack's declarations map to the resources that are already deployed.
 
     Attributes:
-        tool: "terraform", "cloudformation" or "pulumi".
+        tool: Empty for resources that no stack declares.
         path: The directory or file that identifies the stack.
         moves: Former and new addresses of resources and modules.
         released: The addresses that the tool stops managing without deleting the resources.
@@ -472,7 +473,7 @@ class StackState(Record):
         prior: The clusters before a plan is applied; empty for other inputs.
     """
 
-    tool: str = ""
+    tool: Literal[ProvisioningTool, ""] = ""
     path: str = ""
     moves: tuple[tuple[str, str], ...] = ()
     released: tuple[str, ...] = ()

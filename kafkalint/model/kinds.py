@@ -103,3 +103,6 @@ Exposure = Literal[
     "loopback",  # only the host
 ]
 """From where a listener can be reached."""
+
+ProvisioningTool = Literal["terraform", "cloudformation", "pulumi"]
+"""The program that applies a stack."""

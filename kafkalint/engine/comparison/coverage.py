@@ -16,7 +16,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison import Comparison, input_paths, is_switched_off, leaves_gitops
 from kafkalint.engine.findings import Gap, Report
-from kafkalint.engine.requirements import Status
+from kafkalint.engine.requirements import RequirementId, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import is_sample
 
@@ -103,7 +103,9 @@ def _find_loss(comparison: Comparison, base: Cluster, head: Cluster | None) -> _
     return None
 
 
-def _newly_unknown_requirements(comparison: Comparison, base: Cluster, head: Cluster) -> list[str]:
+def _newly_unknown_requirements(
+    comparison: Comparison, base: Cluster, head: Cluster
+) -> list[RequirementId]:
     base_checklist = comparison.base.checklist_of(base)
     requirement_ids = []
     for requirement_id, in_head in comparison.head.checklist_of(head).items():

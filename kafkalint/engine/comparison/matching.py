@@ -11,7 +11,7 @@ from kafkalint.engine import pairing
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.evaluation.subjects import describe_subject
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.requirements import Status
+from kafkalint.engine.requirements import RequirementId, Status
 from kafkalint.knowledge.versions import release_numbers
 from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts.listeners.container_ports import exposure
@@ -121,7 +121,7 @@ class FindingMatcher:
                 return True
         return False
 
-    def _was_met(self, base: Cluster, requirement_id: str) -> bool:
+    def _was_met(self, base: Cluster, requirement_id: RequirementId) -> bool:
         assessment = self._comparison.base.checklist_of(base).get(requirement_id)
         return assessment is not None and assessment.status is Status.MET
 

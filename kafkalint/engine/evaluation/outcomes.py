@@ -10,6 +10,7 @@ from kafkalint.engine.evaluation.subjects import Subject
 from kafkalint.engine.expression.expression import Evidence
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.problem_type import Impact, ProblemType, Severity
+from kafkalint.engine.requirements import RequirementId
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.selection import Selectors
 
@@ -38,7 +39,7 @@ class Failure(NamedTuple):
     locations: tuple[Origin, ...]
     severity: Severity
     impact: Impact
-    requirements: tuple[str, ...]
+    requirements: tuple[RequirementId, ...]
     is_selected: bool
     is_off: bool
     configured_suppression: str | None = None

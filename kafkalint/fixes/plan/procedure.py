@@ -11,7 +11,7 @@ from typing import Literal
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.requirements import Checklist, Status
+from kafkalint.engine.requirements import Checklist, RequirementId, Status
 from kafkalint.fixes.plan.placement import REPLICATION_FACTOR, Move, Placement, place
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Topic
@@ -35,7 +35,15 @@ from kafkalint.model.facts.topics import (
 # Our choices: they bound the extra load of one batch, and the work lost if it is rolled back.
 BATCH_PARTITIONS = 200
 BATCH_BYTES = 100 * 1024**3
-_MANUAL_REQUIREMENTS = ("quorum", "zones", "tls", "authentication", "acls", "monitoring", "storage")
+_MANUAL_REQUIREMENTS: tuple[RequirementId, ...] = (
+    "quorum",
+    "zones",
+    "tls",
+    "authentication",
+    "acls",
+    "monitoring",
+    "storage",
+)
 _TOPIC_EVIDENCE = ("replicas-together", "zone-stops-writes")
 _UNCLEAN_RULE = "unclean-leader-election-enabled"
 _ZONE_PROBLEMS = ("cannot-lose-one-zone/writes-stop", "topic-replicas-not-rack-spread")

@@ -10,7 +10,7 @@ from kafkalint.core.errors import KafkalintError
 from kafkalint.core.notices import Notice
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.requirements import Checklist, Status
+from kafkalint.engine.requirements import Checklist, RequirementId, Status
 from kafkalint.fixes import rounds
 from kafkalint.fixes.new_cluster import NewClusterScope
 from kafkalint.fixes.source_text import SourceText
@@ -44,7 +44,7 @@ def reach_targets(
     check: rounds.Check,
     check_all: rounds.Check,
     consent: rounds.Consent,
-    requirements: Collection[str],
+    requirements: Collection[RequirementId],
     is_new: bool,
     is_preview: bool = False,
 ) -> rounds.Outcome:
@@ -119,7 +119,10 @@ def _has_brokers(cluster: Cluster) -> bool:
 
 
 def _unsupported_notice(
-    cluster: Cluster, checklist: Checklist, requirements: Collection[str], is_template: bool
+    cluster: Cluster,
+    checklist: Checklist,
+    requirements: Collection[RequirementId],
+    is_template: bool,
 ) -> str:
     """Return which requirements are left to the user and why, or "" if all are met."""
     names = [name for name in requirements if checklist[name].status is not Status.MET]

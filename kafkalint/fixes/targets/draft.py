@@ -9,6 +9,7 @@ from itertools import count
 from pathlib import PurePosixPath
 
 from kafkalint.core.errors import KafkalintError
+from kafkalint.engine.requirements import RequirementId
 from kafkalint.fixes.source_text import Replacement, SourceText, apply_replacements
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk
@@ -99,7 +100,7 @@ class Step:
         only_asks: Whether it only lists what the user must supply, and so meets no requirement.
     """
 
-    requirements: tuple[str, ...]
+    requirements: tuple[RequirementId, ...]
     applies: Callable[[Cluster], bool]
     write: Callable[[Cluster, Draft], None]
     only_asks: bool = False

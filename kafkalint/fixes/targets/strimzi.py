@@ -17,6 +17,7 @@ from kafkalint.checks.monitoring.selection import required_labels
 from kafkalint.core.hosts import is_zone_label
 from kafkalint.core.regex import regex
 from kafkalint.core.values import known
+from kafkalint.engine.requirements import RequirementId
 from kafkalint.fixes.targets.draft import Draft, EditError, Step
 from kafkalint.fixes.targets.monitoring import missing_alerts, rule_groups
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
@@ -385,7 +386,7 @@ def _is_scraped(cluster: Cluster, component: str) -> bool:
     )
 
 
-def _step(write: Callable[[_Deployment], None], *requirements: str) -> Step:
+def _step(write: Callable[[_Deployment], None], *requirements: RequirementId) -> Step:
     def write_if_harmless(cluster: Cluster, draft: Draft) -> None:
         if draft.is_new or write is _monitoring:
             write(_Deployment(cluster, draft))
