@@ -50,7 +50,8 @@ from kafkalint.model.facts.topics import (
 from kafkalint.syntax.placeholders import placeholder
 
 _MIN_LAG, _MAX_LAG = "min.compaction.lag.ms", "max.compaction.lag.ms"
-_REMOTE, _REMOTE_SYSTEM = "remote.storage.enable", "remote.log.storage.system.enable"
+_REMOTE: Final = "remote.storage.enable"
+_REMOTE_SYSTEM: Final = "remote.log.storage.system.enable"
 # Topic settings of vendors and forks, which Apache Kafka's definitions cannot validate.
 _OF_OTHERS = ("confluent.", "redpanda.", "automq.", "inkless.", "diskless.", "write.caching")
 

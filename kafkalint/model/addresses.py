@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from re import Match
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
@@ -15,8 +15,8 @@ from kafkalint.syntax.placeholders import placeholder, split_list
 _SEPARATOR = regex(r"[\s,;/@'\"=|<>()\[\]]+")
 _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
 
-VOTERS_KEY = "controller.quorum.voters"
-BOOTSTRAP_SERVERS_KEY = "controller.quorum.bootstrap.servers"
+VOTERS_KEY: Final = "controller.quorum.voters"
+BOOTSTRAP_SERVERS_KEY: Final = "controller.quorum.bootstrap.servers"
 QUORUM_KEYS = (VOTERS_KEY, BOOTSTRAP_SERVERS_KEY)
 
 

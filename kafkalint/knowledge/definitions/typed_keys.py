@@ -13,6 +13,8 @@ BooleanKey = Literal[
     "controlled.shutdown.enable",
     "delete.topic.enable",
     "log.cleaner.enable",
+    "remote.log.storage.system.enable",
+    "remote.storage.enable",
     "unclean.leader.election.enable",
     "zookeeper.metadata.migration.enable",
     "zookeeper.set.acl",
@@ -40,6 +42,8 @@ IntegerKey = Literal[
 ListKey = Literal[
     "cleanup.policy",
     "controller.listener.names",
+    "controller.quorum.bootstrap.servers",
+    "controller.quorum.voters",
     "log.dirs",
     "process.roles",
     "sasl.enabled.mechanisms",
