@@ -172,7 +172,7 @@ def _unredacted_report(
         implied=tuple(results.implied),
         undecided=tuple(results.undecided),
         passed=tuple(results.passed),
-        notices=[*notices, *sorted(suppression_notices), *results.notices],
+        notices=[*notices, *sorted(suppression_notices, key=Notice.sort_key), *results.notices],
         rules=tuple(rules),
         used_paths=files.used_paths(),
         inputs=files.hashes(),

@@ -51,7 +51,7 @@ class Speller:
         self._sources: dict[str, SourceText] = {}
 
     def assignment(self, finding: Finding) -> Reason:
-        """Return the unredacted change, such as "KAFKA_NUM_PARTITIONS: 3", or ""."""
+        """Return the unredacted change, such as "KAFKA_NUM_PARTITIONS: 3", or NO_REASON."""
         wanted = _distinct_changes(finding)
         spelled = [self._spell(change, finding) for change in wanted]
         assignments = [assignment for assignment in spelled if assignment is not None]

@@ -314,7 +314,7 @@ class Running(Record):
         taken_at: The time of the snapshot in Unix seconds.
         authorizer: Whether an authorizer is configured.
         has_quorum: False, with no `members`, in ZooKeeper mode or if the query failed.
-        quorum_error: Why the query failed; "" if it succeeded or the brokers do not offer it.
+        quorum_error: Why the query failed; empty if it succeeded or the brokers do not offer it.
         active_controller: The ID of the quorum leader, or of the controller in ZooKeeper mode.
         unreachable: The IDs of the brokers to which the connection failed.
         has_controller: False if no controller responds, or a majority of the voters is down.
@@ -694,7 +694,7 @@ class Monitoring(FieldGroup):
     """The alerts and Prometheus targets that watch a cluster."""
 
     alerts: tuple[Alert, ...] = ()
-    unknown_alerts_reason: Reason = phrase("unknown.alerts-missing")  # "" if these are all
+    unknown_alerts_reason: Reason = phrase("unknown.alerts-missing")  # empty if these are all
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     prometheus_servers: tuple[MonitoringResource, ...] = ()
 

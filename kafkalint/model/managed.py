@@ -113,7 +113,8 @@ class Managed(Record):
     """The same for each rule separately, with the origins of both ports."""
     grants: tuple[Grant, ...] = ()
     credentials: tuple[Credential, ...] = ()
-    unknown_credentials_reason: Reason = NO_REASON  # why there may be more; "" where all are here
+    # Why there may be more; empty where all are here.
+    unknown_credentials_reason: Reason = NO_REASON
     connectors: tuple[Connector, ...] = ()
 
 

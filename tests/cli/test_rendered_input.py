@@ -16,6 +16,7 @@ import yaml
 from kafkalint import readers
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
+from kafkalint.core.phrases import Reason
 from tests.support.tools import require
 
 Tree = Callable[[Mapping[str, str]], Path]
@@ -236,9 +237,9 @@ class TestCommandsInNotices:
         assert render_commands.word(text, "FILE") == "FILE"
 
 
-def output_of(advice: str) -> str:
+def output_of(advice: Reason | str) -> str:
     """Run the part of a notice's command that precedes the pipe."""
-    command = advice.split("`")[1].removesuffix(" | kafkalint check -")
+    command = str(advice).split("`")[1].removesuffix(" | kafkalint check -")
     return subprocess.check_output(["sh", "-c", command], text=True)
 
 
@@ -257,7 +258,7 @@ class TestRealTools:
         ],
         ids=["helm", "helmfile"],
     )
-    def test_helm(self, tree: Tree, program: str, advice: str) -> None:
+    def test_helm(self, tree: Tree, program: str, advice: Reason) -> None:
         require(program)
         tree(
             {

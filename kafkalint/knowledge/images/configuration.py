@@ -78,7 +78,8 @@ class ImageConfiguration:
         self.keys: dict[str, str] = {}  # variable to the key it became
         self.discards_defaults = False  # the working configuration that the image ships
         self.ignores_environment = False  # variables become no keys, because of a mounted file
-        self.partial = NO_REASON  # why other keys cannot be known; "" where Kafka's defaults hold
+        # Why other keys cannot be known; empty where Kafka's defaults hold.
+        self.partial = NO_REASON
 
     def first_set(self, *names: str) -> Value[str] | None:
         """Return the first of these variables that is set and, as far as known, not empty."""

@@ -69,7 +69,7 @@ def _exposes_metrics_elsewhere(node: Node) -> Value[bool]:
 
 
 def unread_metrics_input(node: Node) -> Reason:
-    """Return why an unread input may make a container or a pod expose metrics, or ""."""
+    """Return why an unread input may make a container or a pod expose metrics, or NO_REASON."""
     if node.container is None and not is_operated(node.cluster):
         return NO_REASON
     return node.unknown_jvm_options_reason or node.partial

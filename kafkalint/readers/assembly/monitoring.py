@@ -158,7 +158,7 @@ def _namespace(cluster: Cluster) -> str | None:
 
 
 def _mismatch_reason(alert: Alert, cluster: Cluster, targets: Sequence[Cluster]) -> Reason:
-    """Return why the alert may not watch `cluster`, or "" if nothing suggests that."""
+    """Return why the alert may not watch `cluster`, or NO_REASON if nothing suggests that."""
     identity = {"namespace": _namespace(cluster), "kubernetes_namespace": _namespace(cluster)}
     if cluster.platform == "strimzi":
         identity["strimzi_io_cluster"] = cluster.name

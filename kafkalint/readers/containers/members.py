@@ -392,7 +392,7 @@ def _may_use_zookeeper(member: ContainerMember) -> bool:
 
 
 def unknown_nodes_reason(group: Group, names: NetworkNames) -> Reason:
-    """Return why the cluster may have nodes outside the audited files, or ""."""
+    """Return why the cluster may have nodes outside the audited files, or NO_REASON."""
     ids = {text for m in group.members for key in _ID_KEYS if (text := text_of(m, key))}
     for member in group.members:
         if member.incomplete:
@@ -407,7 +407,7 @@ def unknown_nodes_reason(group: Group, names: NetworkNames) -> Reason:
 def _unseen_voter(
     ids: set[str], count: int, member: ContainerMember, names: NetworkNames
 ) -> Reason:
-    """Return why a voter may be missing from the `count` known nodes with `ids`, or ""."""
+    """Return why a voter may be missing from the `count` known nodes with `ids`, or NO_REASON."""
     for key in QUORUM_KEYS:
         value = _setting(member, key)
         if key != QUORUM_KEYS[0] and text_of(member, QUORUM_KEYS[0]):

@@ -154,7 +154,7 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
 
 
 def _unknown_jvm_options_reason(described: DescribedContainer) -> Reason:
-    """Return why Java may get options that the variables do not show, or "" if it cannot."""
+    """Return why Java may get options that the variables do not show, or NO_REASON if it cannot."""
     if described.is_built and not described.dockerfile:
         return phrase("image.dockerfile-unread")
     for script in command_lines.custom_scripts(described.start):
@@ -453,7 +453,7 @@ def _copied_properties(described: DescribedContainer, path: str) -> list[Propert
 
 
 def _load_distribution_file(draft: ImageConfiguration, path: str, uses_zookeeper: bool) -> Reason:
-    """Load a file of the Kafka distribution into `draft`; return the reason on failure, or ""."""
+    """Load a file of the Kafka distribution into `draft`; return why that failed, if it did."""
     for name in _DISTRIBUTION_FILES:
         if path.endswith(f"config/{name}") and draft.family.role in ("broker", "zookeeper"):
             try:

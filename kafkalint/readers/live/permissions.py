@@ -93,7 +93,7 @@ def _is_granted(snapshot: Snapshot, operation: str, resource_type: str) -> bool:
 
 
 def hidden_topics_reason(snapshot: Snapshot) -> Reason:
-    """Return the evidence that ACLs hide topics from the auditing principal, or "".
+    """Return the evidence that ACLs hide topics from the auditing principal, or NO_REASON.
 
     DescribeLogDirs needs only Describe on the cluster, and is not filtered by topic (Kafka:
     KafkaApis.handleDescribeLogDirsRequest). Deny ACLs decide where it was not answered.

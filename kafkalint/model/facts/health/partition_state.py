@@ -88,7 +88,7 @@ def brokers_down(cluster: Cluster) -> frozenset[int]:
 
 
 def stale_metadata_reason(cluster: Cluster) -> Reason:
-    """Return why more partitions may have a problem than the metadata shows, or ""."""
+    """Return why more partitions may have a problem than the metadata shows, or NO_REASON."""
     is_stale = cluster.running is not None and cluster.running.is_metadata_stale
     return phrase("unknown.stale-metadata") if is_stale else NO_REASON
 

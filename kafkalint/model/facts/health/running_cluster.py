@@ -191,7 +191,7 @@ def broker_load(cluster: Cluster) -> BrokerLoad:
 
 @once
 def unread_placement_reason(cluster: Cluster) -> Reason:
-    """Return why some partitions of a running cluster are unknown, or ""."""
+    """Return why some partitions of a running cluster are unknown, or NO_REASON."""
     reasons = (t.placement.reason for t in cluster.declared_topics if t.placement.is_unknown)
     return cluster.gaps.unknown_topics_reason or next(reasons, NO_REASON)
 
@@ -299,7 +299,7 @@ def total_lag(group: ConsumerGroup) -> Value[int]:
 
 
 def unread_lag_reason(group: ConsumerGroup) -> Reason:
-    """Return why the lag of some of its partitions is unknown, or ""."""
+    """Return why the lag of some of its partitions is unknown, or NO_REASON."""
     return next((lag.reason for lag in group.lag.values() if lag.is_unknown), group.partial)
 
 

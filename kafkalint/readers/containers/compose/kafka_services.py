@@ -387,7 +387,7 @@ def _definition(reader: Reader, described: DescribedContainer, container: Contai
 
 
 def _incomplete_reason(project: Project, reader: Reader) -> Reason:
-    """Return why the service's definition is incomplete, or ""."""
+    """Return why the service's definition is incomplete, or NO_REASON."""
     lost = project.missing.get(reader.name)
     if lost:
         return as_reason(lost)

@@ -141,7 +141,7 @@ def _load_env_file(
     variables: dict[str, Value[str]],
     inline: dict[str, Value[str]],
 ) -> Reason:
-    """Add an env file's variables to `variables`; return the reason on failure, or "".
+    """Add an env file's variables to `variables`; return the reason on failure, or NO_REASON.
 
     References resolve to the project's variables, then `inline`, then those of env files
     (compose-go 2, `Project.WithServicesEnvironmentResolved`).

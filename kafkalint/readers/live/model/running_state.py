@@ -35,7 +35,7 @@ SNAPSHOTS = (".json", ".yaml")
 
 
 def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> Reason:
-    """Describe why `call` failed for `scope`; "" if no failure is recorded."""
+    """Describe why `call` failed for `scope`; NO_REASON if no failure is recorded."""
     for refused in snapshot.refusals:
         if refused.call == call and (
             refused.scope in (scope, "cluster") or _counts(refused, scope)

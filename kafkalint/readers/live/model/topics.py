@@ -61,7 +61,7 @@ def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partit
 
 
 def unknown_topics_reason(snapshot: Snapshot) -> Reason:
-    """Return why the topic list may be incomplete, or ""."""
+    """Return why the topic list may be incomplete, or NO_REASON."""
     refusals = (running_state.refusal(snapshot, call, "topics") for call in TOPIC_CALLS)
     if (reason := next(filter(None, refusals), NO_REASON)) or snapshot.topics is not None:
         return reason or hidden_topics_reason(snapshot)
