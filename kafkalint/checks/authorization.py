@@ -226,7 +226,7 @@ def _rejected_connections(node: Node, rejected: list[_Connection]) -> Problems:
             code = "anonymous" if principal.data == ANONYMOUS else "not-listed"
             yield Problem(code, origins, principal.data, listener=listener, repaired=repaired)
         else:
-            reason = f"{principal.data} needs an ACL for ClusterAction; use `kafkalint live`"
+            reason = phrase("security.cluster-action", principal=principal.data)
             yield unknown(reason, *origins)
 
 

@@ -24,7 +24,7 @@ _LITERAL = "literal"  # Its only value is an English text.
 _JOINED = "joined"  # Its first value is the separator of the others.
 
 _UNINDENTED_LINE = re.compile(rb"\n\S")
-_NAME_PLACEHOLDERS = ("node", "image", "source", "subject")
+_NAME_PLACEHOLDERS = ("node", "image", "source", "subject", "needs", "error")
 """The placeholders whose value can be a generated name, such as "broker 1"."""
 
 

@@ -35,7 +35,7 @@ def normalize_message(sentence: str) -> str:
     return _ON_FILE.sub(lambda match: " start with " if match[1] else " in ", sentence)
 
 
-def defaults_to(source: Reason | str, setting: str) -> Reason:
+def defaults_to(source: Reason | str, setting: Reason | str) -> Reason:
     """Return the reason for a default value: "Kafka 4.1 defaults to num.partitions=1"."""
     return phrase("default.of-source", source=source, setting=setting)
 
@@ -54,19 +54,19 @@ def overriding_input(reason: Reason) -> str:
 
 def joined_reasons(reasons: Iterable[Reason]) -> Reason:
     """Join distinct reasons, merging defaults of one source: "Kafka defaults to a=1 and b=2"."""
-    groups: dict[tuple[Reason, ...], list[Reason | str]] = {}
+    groups: dict[tuple[Reason, ...], Reason] = {}
     for reason in dict.fromkeys(reasons):
         *leading, last = reason.parts
         assignment = _default_assignment(last)
         if not assignment:
-            groups[(reason,)] = [reason]
+            groups[(reason,)] = reason
             continue
         source = (*leading, last.with_values(setting=""))
         if source in groups:
-            groups[source].append(assignment)
+            groups[source] = phrase("list.complete", names=groups[source], last=assignment)
         else:
-            groups[source] = [reason]
-    return joined("; ", (joined(" and ", group) for group in groups.values()))
+            groups[source] = reason
+    return joined("; ", groups.values())
 
 
 def _default_assignment(reason: Reason) -> str:

@@ -445,7 +445,9 @@ def _prove_storage(cluster: Cluster) -> Assessment:
 
     paths = []
     for directory in directories:
-        path = data_directories.shown_path(directory) or directory.name
+        path = data_directories.shown_path(directory) or phrase(
+            "subject.generated", subject=directory.name
+        )
         if path not in paths:
             paths.append(path)
     return _met("persistent", paths=tuple(paths))

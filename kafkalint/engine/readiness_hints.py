@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from kafkalint.core import render_commands
 from kafkalint.core.missing_inputs import InputKind, MissingInput
-from kafkalint.core.phrases import Reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import is_piped
 from kafkalint.engine.requirements import Assessment, Checklist, RequirementId
@@ -99,7 +99,7 @@ def _is_variable(missing: MissingInput, cluster: Cluster) -> bool:
     return missing.kind.name == platform_of(cluster).placeholders
 
 
-def _with_hint(assessment: Assessment, hint: str, **values: str) -> Assessment:
+def _with_hint(assessment: Assessment, hint: str, **values: Reason | str) -> Assessment:
     return replace(assessment, hint=hint, values={**assessment.values, **values})
 
 
@@ -115,7 +115,8 @@ def _with_input_hint(
         if missing.kind is InputKind.VALID_VALUE:
             return _with_hint(assessment, "correct", input=missing.name)
         if missing.kind is InputKind.FILE:
-            return _with_hint(assessment, "file", input=missing.name)
+            name = phrase("subject.generated", subject=missing.name)
+            return _with_hint(assessment, "file", input=name)
         if missing.kind is InputKind.HELM_VALUES:
             values_files = _yaml_paths("values", missing.values, directory)
             entry = _cluster_entry(cluster, missing.chart, directory, [values_files])

@@ -99,7 +99,7 @@ class Platform(NamedTuple):
 
     # Running clusters of a managed service.
     host_pattern: str = ""  # a regular expression that finds the host names of its brokers
-    hidden_settings_reason: str = ""  # set if it abstracts brokers away and omits their settings
+    hides_settings: bool = False  # it abstracts brokers away and omits their settings
     hidden_provisioning_reason: str = "the brokers do not show it"
     allows_reassignment: bool = False  # users place replicas, so `kafkalint plan` applies
 
@@ -243,6 +243,7 @@ def _by_zones(
     if text is None:
         reason = phrase("default.undocumented", platform=known.title, key=key, count=zones.data)
         return unknown(reason, *origins)
-    reason = defaults_to(known.title, f"{key}={text} over {zones.data} zones")
+    setting = phrase("default.over-zones", setting=f"{key}={text}", count=zones.data)
+    reason = defaults_to(known.title, setting)
     places = tuple(dict.fromkeys((*origins, *zones.origins)))
     return Value(text, places, Provenance.PLATFORM, reason)

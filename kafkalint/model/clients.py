@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
@@ -87,7 +88,12 @@ def add_worker_defaults(settings: dict[str, Value[str]], anchor: Origin) -> None
     """Add the default replication factors of a Connect worker where they are not set."""
     written = settings.get(f"{_INTERNAL_TOPICS[0]}.topic", absent())
     origins = written.origins or (anchor,)
-    default = Value("3", origins, Provenance.KAFKA, defaults_to("Kafka Connect", "3 replicas"))
+    default = Value(
+        "3",
+        origins,
+        Provenance.KAFKA,
+        defaults_to("Kafka Connect", phrase("default.three-replicas")),
+    )
     for topic in _INTERNAL_TOPICS:
         settings.setdefault(f"{topic}.replication.factor", default)
 

@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import IntEnum
 
-from kafkalint.core.phrases import Reason, as_reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Value, unknown
 
-_USE_LIVE = as_reason("use `kafkalint live`")
+_USE_LIVE = phrase("advice.use-live")
 _IDENTITY = ("process.roles",)
 """Without its role, a node would no longer count as a broker or a controller."""
 

@@ -102,7 +102,7 @@ def rows(report: Report, cluster: Cluster) -> list[Row]:
                 else _EvidenceFormatter().format(
                     _text("evidence", assessment.evidence), **assessment.values
                 ),
-                _text("hints", assessment.hint).format_map(assessment.values)
+                _EvidenceFormatter().format(_text("hints", assessment.hint), **assessment.values)
                 if assessment.hint
                 else "",
                 tuple(dict.fromkeys(finding.rule.id for finding in violations)),

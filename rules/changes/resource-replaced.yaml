@@ -10,7 +10,7 @@ references:
   - https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2340
 why: The provisioning tool deletes the resource with all its records and creates an empty one.
 subject: "{kind} {item}"
-outcome: deletes and recreates {kind} {item}
+outcome: deletes and recreates {kind + ' ' + item}
 fix:
   summary: >-
     Revert the change. To migrate, add a second resource with another name, copy the data and move
@@ -19,7 +19,7 @@ fix:
 problems:
   address:
     title: New resource address deletes the data
-    message: The resource of {kind} {item} changes from {before} to {after}.
+    message: The resource of {kind + ' ' + item} changes from {before} to {after}.
     fix:
       summary: Keep the address {before}
       platforms:
@@ -49,7 +49,7 @@ problems:
     possible: "true"
     message: The stack retains {address}, but replaces it with an empty {kind}.
     why: Clients that follow the stack's outputs no longer see the existing records.
-    outcome: leaves the data in the former {kind} {item}
+    outcome: leaves the data in the former {kind + ' ' + item}
   protected:
     title: Change would replace a protected resource
     impact: outage
@@ -57,15 +57,15 @@ problems:
     effect: refused
     message: The change requires replacing {address}, which is protected from deletion.
     why: The deployment fails, which also blocks later changes to the stack.
-    outcome: fails to replace {kind} {item}
+    outcome: fails to replace {kind + ' ' + item}
   name-taken:
     title: Replacement has the name of the existing resource
     impact: outage
     severity: {production: high, test: medium, development: "off"}
     effect: refused
-    message: The replacement of {address} is created while {kind} {item} still exists.
+    message: The replacement of {address} is created while {kind + ' ' + item} still exists.
     why: The deployment fails because the name is in use. With another name, it would replace the resource with an empty one.
-    outcome: fails to replace {kind} {item}
+    outcome: fails to replace {kind + ' ' + item}
   acl-address:
     title: New resource address recreates an ACL
     impact: outage
@@ -93,14 +93,14 @@ problems:
 ko:
   title: 데이터가 있는 리소스가 교체됩니다
   why: 프로비저닝 도구가 리소스와 모든 레코드를 삭제하고 빈 리소스를 만듭니다.
-  outcome: "{kind} {item} 삭제 후 재생성"
+  outcome: "{kind + ' ' + item} 삭제 후 재생성"
   fix:
     summary: 변경을 되돌립니다. 이전하려면 먼저 다른 이름의 리소스를 추가하고 데이터를 복사한 뒤 클라이언트를 옮깁니다.
     short: 변경을 되돌리거나, 먼저 데이터와 클라이언트를 두 번째 리소스로 옮깁니다
   problems:
     address:
       title: 리소스 주소 변경으로 데이터가 삭제됩니다
-      message: "{kind} {item}의 리소스가 기존 주소({before})에서 새 주소({after})로 바뀝니다."
+      message: "{kind + ' ' + item}의 리소스가 기존 주소({before})에서 새 주소({after})로 바뀝니다."
       fix:
         summary: 기존 주소({before})를 유지합니다
         platforms:
@@ -123,17 +123,17 @@ ko:
       title: 빈 리소스가 보존된 리소스를 대체합니다
       message: 스택이 {address} 리소스를 보존하지만 빈 {kind} 리소스로 대체합니다.
       why: 스택 출력을 사용하는 클라이언트는 기존 레코드를 볼 수 없습니다.
-      outcome: 이전 {kind} {item}에 데이터가 남음
+      outcome: 이전 {kind + ' ' + item}에 데이터가 남음
     protected:
       title: 보호된 리소스의 교체가 필요합니다
       message: 삭제가 방지된 {address} 리소스를 교체해야 하는 변경입니다.
       why: 배포가 실패하고 스택의 이후 변경도 막힙니다.
-      outcome: "{kind} {item} 교체 실패"
+      outcome: "{kind + ' ' + item} 교체 실패"
     name-taken:
       title: 대체 리소스의 이름이 기존 리소스와 같습니다
-      message: "{kind} {item} 리소스가 있는 상태에서 {address}의 대체 리소스를 만듭니다."
+      message: "{kind + ' ' + item} 리소스가 있는 상태에서 {address}의 대체 리소스를 만듭니다."
       why: 이름이 이미 사용 중이어서 배포가 실패합니다. 이름을 바꾸면 빈 리소스로 교체됩니다.
-      outcome: "{kind} {item} 교체 실패"
+      outcome: "{kind + ' ' + item} 교체 실패"
     acl-address:
       title: 리소스 주소 변경으로 ACL이 다시 만들어집니다
       message: ACL 리소스가 기존 주소({before})에서 새 주소({after})로 바뀝니다.

@@ -71,6 +71,19 @@ a super user of {owner}: "{owner}의 슈퍼 유저"
 statement {number} of {owner}: "{owner}의 {number}번 정책 문"
 ingress {number} of {owner}: "{owner}의 {number}번 인바운드 규칙"
 
+# Permissions and connection errors, which snapshots store in English
+"{operation} on the cluster": 클러스터의 {operation}
+"{operation} on the cluster or on the groups": 클러스터 또는 그룹의 {operation}
+"{operation} on the group": 그룹의 {operation}
+"{operation} on the groups and their topics": 그룹과 해당 토픽의 {operation}
+"{operation} on the topics": 토픽의 {operation}
+"{operation} on the topic {name}": 토픽 {name}의 {operation}
+"{address} accepts connections but does not answer": "{address} 응답 없음"
+"{address} refuses connections: nothing listens on this port": "{address} 연결 거부됨"
+"{address}: connection timed out": "{address} 연결 시간 초과"
+connection refused or lost: 연결이 거부되거나 끊김
+timed out: 시간 초과
+
 # The signals of alerts.yaml
 under-replicated partitions: 복제 부족 파티션
 offline partitions: 오프라인 파티션

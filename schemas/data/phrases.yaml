@@ -1,6 +1,8 @@
 # The labels and sentences of reports by key, in English and optionally in Korean.
 #
 # {name} is a value, in the syntax of Python's str.format. `one` replaces `en` if {count} is 1.
+# In Korean, {node}, {image}, {source}, {subject}, {needs} and {error} go through names.ko.yaml.
+# A value can end in any sound, so only an invariable particle (의, 에, 에서) may follow it.
 # tests/core/test_phrases.py checks the keys and placeholders against the code.
 
 # Verdicts and the checklist
@@ -343,6 +345,12 @@ default.assumed:
 default.of-producers:
   en: producers default to {setting}
   ko: "프로듀서 기본값: {setting}"
+default.three-replicas:
+  en: 3 replicas
+  ko: 복제본 3개
+default.over-zones:
+  en: "{setting} over {count} zones"
+  ko: 가용 영역 {count}곳에서 {setting}
 repeat.reference:
   en: Same {blocks} as for {rule}.
   ko: "{blocks}: 위의 {rule} 항목과 같습니다."
@@ -501,6 +509,30 @@ nothing.running-cluster:
   ko: "실행 중인 클러스터에는 `kafkalint live HOST:PORT` 또는 `live --msk ARN`을 사용하세요."
 advice.run:
   en: run `{pipeline}`
+advice.use-live:
+  en: use `kafkalint live`
+  ko: "`kafkalint live` 실행"
+advice.supply-value:
+  en: supply the value or use `kafkalint live`
+  ko: 값을 지정하거나 `kafkalint live` 실행
+advice.check-manifest:
+  en: check the rendered manifest
+  ko: 렌더링된 매니페스트 검사
+advice.check-file:
+  en: check the rendered file
+  ko: 렌더링된 파일 검사
+advice.check-result:
+  en: check the resulting file or use `kafkalint live`
+  ko: 결과 파일을 검사하거나 `kafkalint live` 실행
+advice.add-file:
+  en: add that file
+  ko: 해당 파일 추가
+advice.name-file:
+  en: pass the file by name
+  ko: 파일 이름을 직접 지정
+advice.pass-values:
+  en: pass them with --values
+  ko: --values로 전달
 input.no-cluster:
   en: creates no cluster
 input.unread-format:
@@ -759,9 +791,30 @@ unknown.no-data-use-live:
 unknown.fixture:
   en: a test may complete this fixture
   ko: 테스트가 이 픽스처를 보완할 수 있음
+unknown.listeners-elsewhere:
+  en: listeners may be set in another file
+  ko: listeners가 다른 파일에 설정되어 있을 수 있음
 request.not-sent:
   en: "{call} was not requested"
   ko: "{call} 요청을 보내지 않음"
+request.needs-version:
+  en: needs {needs}
+  ko: 요청에 {needs} 필요
+request.needs-upgrade:
+  en: needs a newer Kafka
+  ko: 요청에 더 높은 Kafka 버전 필요
+request.timed-out:
+  en: timed out
+  ko: 요청 시간 초과
+request.failed:
+  en: failed
+  ko: 요청 실패
+request.failed-with:
+  en: "failed: {error}"
+  ko: "요청 실패: {error}"
+request.not-connected:
+  en: "{error}"
+  ko: "연결 실패: {error}"
 request.refused:
   en: was refused
   ko: 요청 거부됨
@@ -785,6 +838,9 @@ failure.machine:
 failure.zone:
   en: Losing a zone
   ko: 가용 영역 한 곳을 잃으면
+subject.generated:
+  en: "{subject}"
+  ko: "{subject}"
 subject.cluster:
   en: the cluster
   ko: 클러스터
@@ -1369,6 +1425,15 @@ version.not-in-image:
 version.from-operator:
   en: "spec.kafka.version is not set: the operator chooses the version"
   ko: spec.kafka.version이 없어 오퍼레이터가 버전을 정함
+version.confluent-patches:
+  en: Confluent builds are patched separately from Apache Kafka releases
+  ko: Confluent 빌드는 Apache Kafka 릴리스와 별도로 패치됨
+version.managed-patches:
+  en: managed services apply their own security patches
+  ko: 관리형 서비스는 자체적으로 보안 패치를 적용함
+version.patch-level:
+  en: the result depends on the patch level of Kafka {version}
+  ko: 결과가 Kafka {version}의 패치 버전에 따라 다름
 
 # Authentication, authorization and encryption
 security.jaas-unknown:
@@ -1425,6 +1490,9 @@ security.no-authorization:
 security.no-authentication:
   en: authentication is not set
   ko: 인증 설정 없음
+security.cluster-action:
+  en: "{principal} needs an ACL for ClusterAction; use `kafkalint live`"
+  ko: "{principal}에 ClusterAction ACL이 필요함; `kafkalint live` 실행"
 
 # Ports
 port.invalid:
@@ -1448,6 +1516,12 @@ port.all-unknown:
 port.load-balancer:
   en: the cloud decides who reaches a load balancer
   ko: 로드 밸런서의 접근 범위는 클라우드가 정함
+port.other-process:
+  en: something else may listen on {port}
+  ko: 다른 프로세스가 {port} 포트를 사용할 수 있음
+port.variable:
+  en: "{name} may open {port}"
+  ko: "{name}에서 {port} 포트를 열 수 있음"
 
 # Hosts and zones
 placement.too-few-brokers:
@@ -1598,6 +1672,9 @@ topic.created-elsewhere:
 topic.config-map:
   en: these files do not define its ConfigMap exactly once
   ko: 이 파일들에 해당 ConfigMap이 없거나 여러 개 있음
+topic.controllers-value:
+  en: the controllers have {key}={value}, which applies to clusters created with Kafka {version} or later
+  ko: 컨트롤러의 {key}={value} 설정은 Kafka {version} 이상으로 생성한 클러스터에 적용됨
 
 # Volumes
 volume.location:
@@ -2206,6 +2283,9 @@ terraform.attribute:
 terraform.undeclared:
   en: "{name} is not declared"
   ko: "{name} 선언이 없음"
+terraform.module-path:
+  en: no module in {path}; correct its source
+  ko: "{path}에 모듈이 없어 source를 수정해야 함"
 
 # Kubernetes operators
 operator.sets:
@@ -2328,6 +2408,12 @@ pod.generated-name:
 live.not-kafka:
   en: this server is not Apache Kafka
   ko: 이 서버는 Apache Kafka가 아님
+hidden-settings.confluent-cloud:
+  en: Confluent Cloud shows only some broker settings
+  ko: Confluent Cloud는 일부 브로커 설정만 보여 줌
+hidden-settings.msk-serverless:
+  en: MSK Serverless does not show broker settings
+  ko: MSK Serverless는 브로커 설정을 보여 주지 않음
 live.acls:
   en: ACLs were not read
   ko: ACL을 읽지 못함

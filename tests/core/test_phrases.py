@@ -23,6 +23,7 @@ from kafkalint.engine.expression.expression import Expression
 from kafkalint.engine.findings import AUTO
 from kafkalint.engine.requirements import Status, Verdict
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS
+from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.reporters._entries import NOTICE_KINDS
 
 PACKAGE = Path(kafkalint.__file__).parent
@@ -38,6 +39,7 @@ COMPUTED = {
     "difference.": ["added", "removed", "recreated", "changed"],
     "effect.": [*Effect],
     "environment.": [*ENVIRONMENTS, AUTO],
+    "hidden-settings.": [platform.name for platform in all_platforms() if platform.hides_settings],
     "lost.": ["broker", "host", "rack"],
     "lost-any.": ["broker", "host", "rack"],
     "lost-more.": ["broker", "host", "rack"],

@@ -214,7 +214,7 @@ def _unopened_listeners(node: Node) -> Problems:
         if point.name in names or point.name in controllers.data or placeholder(point.name):
             continue
         if bound.is_default and node.container is None:
-            yield unknown("listeners may be set in another file", *advertised.origins)
+            yield unknown(phrase("unknown.listeners-elsewhere"), *advertised.origins)
         elif unresolved_entry(bound.data) or any(map(placeholder, names)):
             yield unknown(phrase("unknown.no-value", name="part of listeners"), *bound.origins)
         else:

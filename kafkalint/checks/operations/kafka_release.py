@@ -93,9 +93,7 @@ def release(node: Node) -> Value[str]:
     Unknown for the builds of vendors, who fix vulnerabilities under version numbers of their own.
     """
     if _is_built_by_vendor(node):
-        return unknown(
-            "Confluent builds are patched separately from Apache Kafka releases", node.anchor
-        )
+        return unknown(phrase("version.confluent-patches"), node.anchor)
     image = node.container.image if node.container else None
     family = images.recognise(image.repository) if image and image.repository else None
     if image is not None and family is not None and image.tag.is_known:
@@ -113,7 +111,7 @@ def _is_unsupported(node: Node) -> bool:
 
 def _vulnerabilities(node: Node) -> Value[tuple[Defect, ...]]:
     if node.cluster.managed is not None:
-        return unknown("managed services apply their own security patches", node.anchor)
+        return unknown(phrase("version.managed-patches"), node.anchor)
     return _affecting(node, known_vulnerabilities())
 
 
@@ -144,7 +142,7 @@ def _affecting(node: Node, defects: tuple[Defect, ...]) -> Value[tuple[Defect, .
     answers = [defect.affects(own.data) for defect in defects]
     affecting = tuple(defect for defect, answer in zip(defects, answers, strict=True) if answer)
     if not affecting and None in answers:
-        return unknown(f"the result depends on the patch level of Kafka {own.data}", *own.origins)
+        return unknown(phrase("version.patch-level", version=own.data), *own.origins)
     return own.map(lambda _: affecting)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cached_property
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Origin, Value
 from kafkalint.engine.rule import Rule
@@ -58,7 +58,7 @@ class Doubts:
             return phrase("unknown.no-data-use-live", source=program)
         for value in problem.values.values():
             if isinstance(value, Value) and value.is_unknown:
-                hint = as_reason("supply the value or use `kafkalint live`")
+                hint = phrase("advice.supply-value")
                 return _with_hint(UnreadInput(value.reason, hint))
         for location in locations:
             if unread := self._overriding_inputs.get(location):

@@ -78,6 +78,7 @@ class Template:
     """
 
     __slots__ = (
+        "_is_korean_prose",
         "_language",
         "_margins",
         "_names",
@@ -90,6 +91,7 @@ class Template:
     def __init__(self, text: str, is_message: bool = False, language: str = "en") -> None:
         self.text = text
         self._language = language
+        self._is_korean_prose = language == "ko" and _HANGUL.search(text) is not None
         self._placeholders: list[_Placeholder] = []
         self.expressions: list[tuple[Expression, int]] = []
         """The placeholders and where they stand in the text."""
@@ -114,7 +116,7 @@ class Template:
             if is_message and shown.is_name:
                 self._names[shown] = is_label
             is_literal = before[2].endswith(("=", "[", '"'))
-            shown.is_enumerated = is_message and not is_literal
+            shown.is_enumerated = (is_message or self._is_korean_prose) and not is_literal
             self._placeholders.append(shown)
             self.pieces += (text[position : match.start()], shown)
             position = match.end()
@@ -174,7 +176,7 @@ class Template:
                 continue
             # The list of a single subject is complete: the user has to correct each element.
             texts[index] = self._listed(items, environments, shorten=len(column) > 1)
-            if self._language == "ko" and texts[index] not in items:
+            if self._is_korean_prose and texts[index] not in items:
                 _drop_repeated_noun(texts, index)
             if items == ["1"]:
                 agreement.agree_with_one(texts, index)
@@ -189,7 +191,7 @@ class Template:
             return enumeration(names, shorten=shorten)
         verbatim: Container[str] = ()
         cluster = environments[0].get("cluster")
-        if not _HANGUL.search(self.text):  # a command, a setting or a rule without Korean
+        if not self._is_korean_prose:  # a command, a setting or a rule without Korean
             verbatim = frozenset(names)
         elif isinstance(cluster, Cluster):
             verbatim = user_texts(cluster)

@@ -371,8 +371,9 @@ def controller_value(cluster: Cluster, key: str, on_brokers: Value[T], since: st
         return on_controllers
     if all(versions.at_least(node.version, since).is_false for node in nodes):
         return on_brokers
-    reason = f"the controllers have {key}={on_controllers.data}, which applies to clusters created"
-    return unknown(f"{reason} with Kafka {since} or later", *origins)
+    shown = str(on_controllers.data)
+    reason = phrase("topic.controllers-value", key=key, value=shown, version=since)
+    return unknown(reason, *origins)
 
 
 def is_set_for_all_brokers(value: Value[object]) -> bool:

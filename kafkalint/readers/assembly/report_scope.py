@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import as_reason, phrase
+from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.knowledge.roles import ServiceRole
@@ -47,7 +47,7 @@ def mark_fixtures(clusters: Iterable[Cluster], named_files: Set[str]) -> Iterato
 
     Fixtures that only configure clients are dropped. Tests run Compose projects as they are.
     """
-    unread = UnreadInput(phrase("unknown.fixture"), as_reason("pass the file by name"))
+    unread = UnreadInput(phrase("unknown.fixture"), phrase("advice.name-file"))
     for cluster in clusters:
         is_fixture = cluster.files and all(map(TEST_DATA.match, cluster.files))
         if not is_fixture or cluster.platform == "compose" or named_files & {*cluster.files}:

@@ -8,7 +8,7 @@ from posixpath import dirname
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import invalid_value
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
@@ -150,7 +150,7 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
         yield UnreadInput(phrase("container.command-edits"))
     if described.missing:
         keys = None if described.missing == UNRENDERED_VARIABLES else frozenset[str]()
-        yield UnreadInput(described.missing, as_reason("check the rendered manifest"), keys)
+        yield UnreadInput(described.missing, phrase("advice.check-manifest"), keys)
 
 
 def _unknown_jvm_options_reason(described: DescribedContainer) -> Reason:

@@ -12,7 +12,7 @@ from typing import Annotated, Literal, NoReturn, TypeVar
 import msgspec
 
 from kafkalint.core.errors import SyntaxProblem
-from kafkalint.core.phrases import Reason, as_reason, phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.visible import visible_json
 from kafkalint.knowledge.secrets.detection import LONGEST
 from kafkalint.model.facts.listeners import resolution
@@ -363,13 +363,17 @@ class Refusal(Plain, frozen=True):
             return phrase("request.needs-permission", needs=self.needs)
         if self.kind == "permission":
             return phrase("request.refused")
+        if self.kind == "version" and self.needs:
+            return phrase("request.needs-version", needs=self.needs)
         if self.kind == "version":
-            return as_reason(f"needs {self.needs or 'a newer Kafka'}")
+            return phrase("request.needs-upgrade")
         if self.kind == "unsupported":  # see model.other_servers; never saved
             return phrase("request.unsupported")
         if self.kind == "timeout":
-            return as_reason("timed out")
-        return as_reason(f"failed{f': {self.error}' if self.error else ''}")
+            return phrase("request.timed-out")
+        if self.error:
+            return phrase("request.failed-with", error=self.error)
+        return phrase("request.failed")
 
 
 class MetricSeries(Plain, frozen=True):

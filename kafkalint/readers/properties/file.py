@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, Origin, Value, absent, unknown
 from kafkalint.knowledge.secrets import lines
@@ -113,9 +113,7 @@ class PropertyFile:
             if value.origins[:1] == self.settings[key].origins[:1]
         )
         reason = phrase("template.overriding-line", line=line)
-        return (
-            (UnreadInput(reason, as_reason("check the rendered file"), earlier),) if earlier else ()
-        )
+        return (UnreadInput(reason, phrase("advice.check-file"), earlier),) if earlier else ()
 
     @property
     def open_keys(self) -> KeysUnder | None:

@@ -295,7 +295,7 @@ def listens_on(node: Node, number: int) -> Value[bool]:
     if node.partial:
         return unknown(node.partial, node.anchor)
     if number in _ALSO_OPEN.get(image.family, ()) or _runs_scripts(container):
-        return unknown(f"something else may listen on {number}")
+        return unknown(phrase("port.other-process", port=number))
     unresolved = _unresolved_port(node)
     if unresolved is not None:
         return unknown(
@@ -395,7 +395,7 @@ def service_listens_on(related_service: RelatedService, number: int) -> Value[bo
     is_own_start = container.command.is_absent and container.entrypoint.is_absent
     targets = (mount.target.or_else("") or "" for mount in container.mounts)
     if ports is None or not is_own_start or any(map(_CONFIG.search, targets)):
-        return unknown(f"something else may listen on {number}", related_service.anchor)
+        return unknown(phrase("port.other-process", port=number), related_service.anchor)
     listeners = related_service.settings.get("listeners", absent())
     for point in endpoints(str(listeners.or_else("") or "")):
         if point.port == str(number) and is_loopback(point.host):
@@ -406,7 +406,9 @@ def service_listens_on(related_service: RelatedService, number: int) -> Value[bo
         text = str(variable.value.or_else("${}") or "")
         is_about_ports = may_name_port(variable.name) or "port:" in text
         if is_about_ports and ("{" in text or str(number) in NUMBER.findall(text)):
-            return unknown(f"{variable.name} may open {number}", *variable.value.origins)
+            return unknown(
+                phrase("port.variable", name=variable.name, port=number), *variable.value.origins
+            )
     written = (related_service.settings.get(key) for key in _KEYS)
     return known(False, *all_origins(value for value in written if value is not None))
 

@@ -577,7 +577,7 @@ def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | Un
         if configuration.files:
             return configuration, module.published
         refusal = module.root.loader.workspace.refusal(where)
-        missing = f"no module in {where or '.'}; correct its source"
+        missing = phrase("terraform.module-path", path=where or ".")
         return _unreadable(module, block, f"{where} is {refusal}" if refusal else missing)
     fetched = module.root.fetched(_manifest_key(module, block))
     if fetched is not None:

@@ -105,7 +105,7 @@ def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Clust
     )
     reason = phrase("container.compose-file", path=stack.env_file)
     unread = (
-        (UnreadInput(reason, as_reason("add that file"), default_files=frozenset(unit.files)),)
+        (UnreadInput(reason, phrase("advice.add-file"), default_files=frozenset(unit.files)),)
         if stack.is_incomplete
         else ()
     )

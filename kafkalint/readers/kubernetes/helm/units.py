@@ -14,7 +14,7 @@ from kafkalint.core import crashes, render_commands
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
@@ -390,7 +390,7 @@ class Units:
         if release.missing:
             reason = phrase("chart.values-unavailable", source=release.missing)
             reason = reason.with_inputs(release.missing_inputs)
-            return release.origin.path, reason, as_reason("pass them with --values")
+            return release.origin.path, reason, phrase("advice.pass-values")
         directory = release.chart.directory
         is_conventional = release.unit.uses_defaults or release.unit.values
         if directory is None or not is_conventional or self._selection.values:

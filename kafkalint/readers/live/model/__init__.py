@@ -118,7 +118,7 @@ def _managed(name: PlatformName | None, nodes: Iterable[Node], here: Origin) -> 
     platform = platforms.platform(name)
     hint = as_reason(platform.hidden_provisioning_reason)
     open_ = unknown(hint, here)
-    decides = bool(platform.hidden_settings_reason)  # how many brokers there are, and where
+    decides = platform.hides_settings  # how many brokers there are, and where
     ordered: dict[str, Any] = dict.fromkeys(_PROVISIONING_FIELDS, open_)
     return Managed(
         name,
@@ -132,8 +132,9 @@ def _managed(name: PlatformName | None, nodes: Iterable[Node], here: Origin) -> 
 def _with_platform_settings(name: PlatformName | None, node: Node, snapshot: Snapshot) -> Node:
     """Return the node with the documented settings of a cloud whose brokers do not report them."""
     platform = platforms.platform(name or "live")
-    if not (why := as_reason(platform.hidden_settings_reason)):
+    if not platform.hides_settings:
         return node
+    why = phrase(f"hidden-settings.{platform.name}")
     documented = platforms.settings(platform, absent(), absent(), node.anchor)
     node = replace(node, settings={**documented, **node.settings}, partial=why)
     number = node.settings.get("node.id", absent()).or_else(None)

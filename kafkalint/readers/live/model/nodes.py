@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
@@ -115,7 +115,9 @@ def _broker_without_configs(
     """Build a node from metadata alone, for a broker whose settings are unavailable."""
     name = f"broker {broker.id}"
     unconnected = running_state.unreachable_brokers(snapshot).get(broker.id, "")
-    why = as_reason(unconnected) or why or running_state.refusal(snapshot, "DescribeConfigs", name)
+    if unconnected:
+        why = phrase("request.not-connected", error=unconnected)
+    why = why or running_state.refusal(snapshot, "DescribeConfigs", name)
     why = why or phrase("live.settings")
     if broker.fenced:
         why = phrase("live.not-serving")

@@ -14,7 +14,7 @@ from posixpath import basename, dirname, join, normpath
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.phrases import as_reason, phrase
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, all_origins
@@ -387,7 +387,7 @@ def record_script_edits(file: PropertyFile, workspace: Workspace) -> None:
         return
     reason = phrase("container.script-edits", path=script.path)
     edited = frozenset(_EDITED_KEY.findall(script.content))
-    hint = as_reason("check the resulting file or use `kafkalint live`")
+    hint = phrase("advice.check-result")
     file.script = UnreadInput(reason, hint, edited=edited)
 
 
