@@ -23,7 +23,7 @@ def test_without_anything_it_runs_the_shipped_file(run: Run) -> None:
     assert not applied.discards_defaults
     assert {value.provenance for value in applied.settings.values()} == {Provenance.IMAGE}
     reason = applied.settings["offsets.topic.replication.factor"].reason
-    assert reason == "the apache/kafka image sets offsets.topic.replication.factor=1"
+    assert str(reason) == "the apache/kafka image sets offsets.topic.replication.factor=1"
 
 
 @pytest.mark.parametrize(
