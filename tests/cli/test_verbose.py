@@ -229,7 +229,6 @@ class TestSecrets:
                 "--command-config=client.properties",
             )
 
-        log, _, _error = log.partition("kafkalint: the bootstrap broker answers")
         assert f"request SaslAuthenticate v2 to {address}: " in log
         assert "connection to ‹hidden›:9092 through 127.0.0.1:1" in log
         assert SECRET.lower() not in log.lower()

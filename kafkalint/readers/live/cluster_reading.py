@@ -153,7 +153,8 @@ class _Reading:
             message = credential_redaction.redact_error(problem.message, settings)
             if len(message) > _LONGEST:
                 message = f"{message[:_LONGEST]}…"
-            raise UnreachableCluster(message, remedy=problem.remedy) from None
+            remedy = credential_redaction.redact_error(problem.remedy, settings)
+            raise UnreachableCluster(message, remedy=remedy) from None
         brokers = [
             Broker(number, place.host, place.port) for number, place in reached.brokers.items()
         ]
