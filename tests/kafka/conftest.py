@@ -25,9 +25,9 @@ from kafkalint.engine.rule import Rule
 HERE = Path(__file__).parent
 REQUIRED = ("KAFKALINT_REQUIRE_KAFKA", "CI")
 LONGEST = (
-    "test_live_flaws.py",
+    "test_live_misconfigurations.py",
     "test_live_states.py",
-    "test_what_failure_does.py",
+    "test_node_failures.py",
     "test_live_reading.py",
 )
 

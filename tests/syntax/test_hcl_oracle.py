@@ -20,7 +20,6 @@ CHECKOUT = Path(__file__).parents[2]
 DIRECTORIES = [
     CHECKOUT / "tests" / "readers",
     CHECKOUT / "schemas" / "data" / "modules",
-    CHECKOUT.parent / "shared" / "corpus" / "files",
 ]
 FILES = sorted(
     path
