@@ -289,7 +289,7 @@ class _Conversation:
             ) from None
         except ServerNotTrusted as problem:
             raise ConnectionProblem(
-                f"{self.address}: {sasl.mechanism} login aborted: {problem.message}",
+                f"{self.address}: {sasl.mechanism} login aborted: {problem.text}",
                 "Check that this is your broker's address, and connect with TLS: another server "
                 "may be impersonating it.",
             ) from None
