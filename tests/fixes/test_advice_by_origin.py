@@ -107,7 +107,7 @@ def test_module_with_an_external_configuration_is_not_advised_its_own() -> None:
         "min-isr-too-low", {"main.tf": configuration + MODULE_CALL.replace("}", inputs)}
     )[0]
 
-    assert finding.assignment == "min.insync.replicas=2"
+    assert str(finding.assignment) == "min.insync.replicas=2"
 
 
 def test_fix_for_one_broker_is_not_presented_as_the_fix_for_all() -> None:
@@ -133,7 +133,7 @@ def test_advised_module_inputs_exist() -> None:
 def test_interpolated_setting_names_its_variable() -> None:
     finding = findings("replication-factor-below-three", {"main.tf": TWO_BROKERS})[0]
 
-    assert finding.assignment == "default.replication.factor=3 instead of var.replicas"
+    assert str(finding.assignment) == "default.replication.factor=3 instead of var.replicas"
 
 
 @pytest.mark.parametrize(("environment", "is_advised"), [("production", False), ("test", True)])
@@ -150,7 +150,7 @@ def test_min_isr_of_one_is_advised_only_outside_production(
 def test_outranked_override_of_log_dir_is_replaced(rule: str) -> None:
     [finding] = findings(rule, {"compose.yml": OVERRIDES})
 
-    assert finding.assignment == "--override log.dirs=/var/lib/kafka/data/logs"
+    assert str(finding.assignment) == "--override log.dirs=/var/lib/kafka/data/logs"
     assert "outranks log.dir" in finding.short_fix
     assert not findings(rule, {"compose.yml": OVERRIDES.replace("log.dir=", "log.dirs=")})
 

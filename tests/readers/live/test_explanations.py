@@ -51,7 +51,7 @@ def test_mock_cluster_of_librdkafka_is_not_kafka(capsys: pytest.CaptureFixture[s
     (broker,) = producer.list_topics(timeout=30).brokers.values()
     run(["live", "--no-probe", "--full", f"--bootstrap={broker.host}:{broker.port}"])
     text = " ".join(capsys.readouterr().out.split())
-    assert NOT_KAFKA in text
+    assert str(NOT_KAFKA) in text
     assert "1 of 1 broker up" in text
     assert "needs Kafka" not in text
 
