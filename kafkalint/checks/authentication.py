@@ -100,7 +100,8 @@ def sasl_config(listener: Listener) -> Problems:
     if listener.node.cluster.managed is not None:
         return
     enabled = mechanisms(listener)
-    misspelt, invalid = list(_misspelt_mechanisms(listener)), list(_invalid_jaas(listener))
+    misspelt = list(_misspelt_mechanisms(listener))
+    invalid = list(_invalid_jaas(listener))
     yield from misspelt
     yield from invalid
     if misspelt:
@@ -148,7 +149,8 @@ def _misspelt_mechanisms(listener: Listener) -> Problems:
 
 
 def _disabled_mechanism(listener: Listener, is_used: Value[bool], key: str) -> Problems:
-    used, enabled = effective(listener.node, key), mechanisms(listener)
+    used = effective(listener.node, key)
+    enabled = mechanisms(listener)
     if not is_used.is_known:
         yield is_used
     elif is_used.data and (used.is_unknown or enabled.is_unknown):
@@ -174,7 +176,8 @@ def _invalid_jaas(listener: Listener) -> Problems:
 
 
 def _missing_jaas(listener: Listener) -> Problems:
-    enabled, file = mechanisms(listener), jaas_file(listener.node)
+    enabled = mechanisms(listener)
+    file = jaas_file(listener.node)
     if configured := _mechanisms_to_enable(listener):
         origins = all_origins([*_own_logins(listener).values(), enabled])
         yield _mismatch("jaas-mechanism-differs", origins, listener, configured)
@@ -229,7 +232,8 @@ def _may_have_file(node: Node, offered: Value[tuple[str, ...]]) -> bool:
 
 def _mechanisms_to_enable(listener: Listener) -> tuple[str, ...]:
     """Return the mechanisms with a JAAS configuration, if no enabled mechanism has one."""
-    own, offered = _own_logins(listener), mechanisms(listener)
+    own = _own_logins(listener)
+    offered = mechanisms(listener)
     is_idle = offered.is_known and own.keys().isdisjoint(offered.data)
     return tuple(own) if is_idle and not _may_have_file(listener.node, offered) else ()
 
@@ -260,7 +264,8 @@ def _is_before(node: Node, version: str) -> bool:
 
 
 def _controller_scram(listener: Listener) -> Problem | None:
-    node, used = listener.node, effective(listener.node, CONTROLLER_MECHANISM)
+    node = listener.node
+    used = effective(listener.node, CONTROLLER_MECHANISM)
     if not listener.is_controller.or_else(False):
         return None
     is_scram = _is_built_in_scram(listener, str(used.data))
@@ -273,7 +278,8 @@ def _controller_scram(listener: Listener) -> Problem | None:
 
 
 def _unsupported_scram(listener: Listener) -> Problem | None:
-    node, enabled = listener.node, mechanisms(listener)
+    node = listener.node
+    enabled = mechanisms(listener)
     if not (_is_before(node, "3.5") and is_kraft(node).or_else(False) and enabled.or_else(())):
         return None
     used = effective(node, INTER_BROKER_MECHANISM)
@@ -332,7 +338,8 @@ def _plain_users(listener: Listener) -> Problems:
 
 
 def _broker_user(listener: Listener, modules: Value[tuple[LoginModule, ...]]) -> Problems:
-    node, rejected = listener.node, rejected_user(modules.or_else(()), modules.or_else(()))
+    node = listener.node
+    rejected = rejected_user(modules.or_else(()), modules.or_else(()))
     uses_plain = effective(node, INTER_BROKER_MECHANISM).data == "PLAIN"
     if rejected is None or not uses_plain or not listener.is_inter_broker.or_else(False):
         return
@@ -355,7 +362,8 @@ def token_verification(listener: Listener) -> Problems:
 
 
 def _blocked_key_url(listener: Listener) -> Problems:
-    node, endpoint = listener.node, effective_for(listener, "sasl.oauthbearer.jwks.endpoint.url")
+    node = listener.node
+    endpoint = effective_for(listener, "sasl.oauthbearer.jwks.endpoint.url")
     if not str(endpoint.data).startswith("http"):
         return
     allowed = any_of([option.map(lambda text: _URLS in text) for option in node.jvm_options])
@@ -370,7 +378,8 @@ def _blocked_key_url(listener: Listener) -> Problems:
 @fact
 def ignores_client_auth(node: Node) -> Value[bool]:
     """Return whether ssl.client.auth is set but ignored, as all TLS listeners use SASL_SSL."""
-    value, protocols = effective(node, _KEY), [listener.protocol for listener in listeners(node)]
+    value = effective(node, _KEY)
+    protocols = [listener.protocol for listener in listeners(node)]
     is_on = is_set(node, _KEY) and str(value.get()).lower() in ("required", "requested")
     if not is_on or any(protocol.or_else("") == "SSL" for protocol in protocols):
         return known(False, node.anchor)
@@ -443,7 +452,8 @@ def _service_secrets(related_service: RelatedService) -> Iterator[Secret]:
         yield from _command_secrets(related_service)
     read = {value.origins for value in related_service.settings.values()}
     for variable in variables if related_service.role in _BY_NAME else ():
-        name, value = variable.name, variable.value
+        name = variable.name
+        value = variable.value
         if _FOR_KAFKA.search(name) and _may_hold_secret(name) and value.origins not in read:
             yield from _value_secrets(related_service, name, name, value)
 
@@ -505,7 +515,8 @@ def _is_secret(text: str) -> bool:
 @fact
 def is_written(secret: Secret) -> Value[bool]:
     """Return whether the secret is in the configuration, not in an image or a separate file."""
-    origins, is_explicit = secret.value.origins, secret.value.provenance is Provenance.EXPLICIT
+    origins = secret.value.origins
+    is_explicit = secret.value.provenance is Provenance.EXPLICIT
     if is_explicit and any(is_piped(origin.path) for origin in origins):
         return unknown("piped output does not show where it is stored; check the sources", *origins)
     return known(is_explicit, *origins)
@@ -520,7 +531,8 @@ def _is_guessable(part: tuple[str, str]) -> bool:
 @fact
 def is_well_known(secret: Secret) -> Value[bool]:
     """Return whether the secret is a well-known password, or can be guessed from the user name."""
-    guessed, value = any(map(_is_guessable, secret.parts)), secret.value
+    guessed = any(map(_is_guessable, secret.parts))
+    value = secret.value
     return Value(guessed, value.origins, value.provenance, value.reason)
 
 

@@ -14,11 +14,9 @@ from kafkalint.model.managed import Credential
 @check
 def cluster_type(cluster: Cluster) -> Problems:
     """Yield a problem for a Basic cluster, or a multi-zone Dedicated cluster with one CKU."""
-    tier, units, zones = (
-        managed_settings(cluster).tier,
-        managed_settings(cluster).capacity,
-        managed_settings(cluster).zones,
-    )
+    tier = managed_settings(cluster).tier
+    units = managed_settings(cluster).capacity
+    zones = managed_settings(cluster).zones
     if not tier.is_known:
         yield unknown(tier.reason or phrase("unknown.type"), *tier.origins)
     elif tier.data == "basic":
@@ -30,7 +28,8 @@ def cluster_type(cluster: Cluster) -> Problems:
 @check
 def api_key_scope(credential: Credential) -> Problems:
     """Yield a problem if a topic or ACL uses an API key that is not valid for its cluster."""
-    scope, target = credential.scope, credential.target
+    scope = credential.scope
+    target = credential.target
     if scope is None:
         return
     if scope.is_absent:

@@ -89,7 +89,9 @@ def broker_state(node: Node) -> Problems:
         return
     down = _down_together(node)
     counts = _partitions_on(node.cluster, frozenset(map(broker_id, down)))
-    origins, count, topics = node.is_up.origins, counts.total(), _top_topics(counts)
+    origins = node.is_up.origins
+    count = counts.total()
+    topics = _top_topics(counts)
     if not counts:
         is_empty = running_cluster.replica_count(node).is_known
         yield Problem("without-replicas" if is_empty else "replicas-unknown", origins)
@@ -105,7 +107,8 @@ def broker_state(node: Node) -> Problems:
 @check
 def broker_share(node: Node) -> Problems:
     """Yield a problem if its number of replicas or preferred leaders is far from the average."""
-    cluster, count = node.cluster, running_cluster.preferred_leaders(node).need()
+    cluster = node.cluster
+    count = running_cluster.preferred_leaders(node).need()
     mean = running_cluster.broker_load(cluster).preferred.total() / len(brokers(cluster))
     has_many = mean_replicas(cluster).need() >= _MIN_MEAN_REPLICAS
     if has_many and not has_fair_share(node).need():
@@ -137,13 +140,15 @@ def round_trips(cluster: Cluster) -> Problems:
 @check
 def disk_capacity(node: Node) -> Problems:
     """Yield a problem if the broker's disks can fill up before retention deletes anything."""
-    disk, needed = disk_bytes(node), needed_bytes(node)
+    disk = disk_bytes(node)
+    needed = needed_bytes(node)
     if disk.need() >= needed.need():
         return
     retained = retained_bytes(node)
     if has_size_limits(node.cluster) and retained.or_else(0) > disk.data:
         needed = retained  # The configured limits prove it without an assumed write rate.
-    origins, size = all_origins([disk, needed]), disk.map(format_bytes)
+    origins = all_origins([disk, needed])
+    size = disk.map(format_bytes)
     if needed.data <= retained.or_else(0):
         yield Problem("size-limits-too-high", origins, disk=size, needed=needed.map(format_bytes))
     else:

@@ -62,7 +62,8 @@ _MAX_VOLUME_GIB = 16_384
 @check
 def broker_distribution(cluster: Cluster) -> Problems:
     """Yield a problem unless the brokers divide evenly among two or more subnets."""
-    count, zones = managed_settings(cluster).brokers, managed_settings(cluster).zones
+    count = managed_settings(cluster).brokers
+    zones = managed_settings(cluster).zones
     if required_zones := platform_of(cluster).zones:
         zones = known(required_zones)
     if zones.is_unknown and count.or_else(1) % (2 * 3) == 0:
@@ -93,7 +94,9 @@ def names(cluster: Cluster) -> Problems:
 def offering(cluster: Cluster) -> Problems:
     """Yield the instance type, release and storage options that MSK does not offer."""
     managed = managed_settings(cluster)
-    instance, size, throughput = managed.tier, managed.storage_size, managed.storage_throughput
+    instance = managed.tier
+    size = managed.storage_size
+    throughput = managed.storage_throughput
     if instance.is_known and (
         not instance.data.startswith(("kafka.", "express."))
         or _NO_SUCH_SIZE.fullmatch(instance.data)
@@ -114,7 +117,8 @@ def offering(cluster: Cluster) -> Problems:
 
 
 def _tiered_storage(cluster: Cluster) -> Problems:
-    tiered, instance = managed_settings(cluster).tiered_storage, managed_settings(cluster).tier
+    tiered = managed_settings(cluster).tiered_storage
+    instance = managed_settings(cluster).tier
     if ".t3." in instance.or_else(""):
         yield Problem("tiered-storage-instance", all_origins((tiered, instance)), instance=instance)
     for node in brokers(cluster)[:1]:
@@ -136,11 +140,13 @@ def _nearest_release(wanted: str) -> str:
 @check
 def express_arguments(cluster: Cluster) -> Problems:
     """Yield the arguments and settings that Express brokers do not support."""
-    managed, platform = managed_settings(cluster), platform_of(cluster)
+    managed = managed_settings(cluster)
+    platform = platform_of(cluster)
     if managed.zones.or_else(platform.zones) != platform.zones:
         yield Problem("subnet-count", managed.zones.origins, count=managed.zones.data)
     for node in brokers(cluster)[:1]:
-        version, minimum = node.version, platform.versions[0]
+        version = node.version
+        minimum = platform.versions[0]
         if not versions.at_least(version, minimum).or_else(True):
             yield Problem("version-too-old", version.origins, version=version, minimum=minimum)
     for argument, origins in managed.storage_arguments.items():
@@ -170,7 +176,9 @@ def required_encryption(cluster: Cluster) -> Problems:
 @check
 def broker_setting(setting: Setting) -> Problems:
     """Yield the reason why MSK rejects a setting of a configuration."""
-    platform, key, value = platform_of(setting.node.cluster), setting.name, setting.value
+    platform = platform_of(setting.node.cluster)
+    key = setting.name
+    value = setting.value
     if not platform.keys:
         return
     if key == ENCODED:
@@ -192,7 +200,8 @@ def broker_setting(setting: Setting) -> Problems:
 @check
 def topic_settings(topic: Topic) -> Problems:
     """Yield the topic settings that MSK Serverless or Confluent Cloud rejects."""
-    platform, replicas = platform_of(topic.cluster), topic.replicas
+    platform = platform_of(topic.cluster)
+    replicas = topic.replicas
     if not platform.topic_keys:
         return
     for key, value in topic.settings.items():
@@ -224,7 +233,8 @@ def ports(cluster: Cluster) -> Problems:
         return
     managed = managed_settings(cluster)
     origins = managed.open_ports.origins
-    private, public = _served(cluster, _PRIVATE_PORTS), _served(cluster, _PUBLIC_PORTS)
+    private = _served(cluster, _PRIVATE_PORTS)
+    public = _served(cluster, _PUBLIC_PORTS)
     if private and not _opens(cluster, *private):
         yield Problem("client-ports-closed", origins, ports=private)
     else:
@@ -273,7 +283,8 @@ def bootstrap_address(cluster: Cluster) -> Problems:
 @check
 def connector_safeguards(connector: Connector) -> Problems:
     """Yield missing encryption and log delivery of an MSK Connect connector."""
-    encryption, logs = connector.encryption, connector.logs_delivered
+    encryption = connector.encryption
+    logs = connector.logs_delivered
     if encryption.or_else("").upper() == "PLAINTEXT":
         yield Problem("plaintext", encryption.origins)
     if not logs.or_else(True):
@@ -288,7 +299,8 @@ def wildcards(grant: Grant) -> Problems:
         if "*" in (grant.principals.get() or ()) and not grant.has_condition.get():
             yield Problem("any-principal", grant.principals.origins)
         return
-    actions, resources = grant.actions.get() or (), grant.resources.get() or ()
+    actions = grant.actions.get() or ()
+    resources = grant.resources.get() or ()
     risky = tuple(filter(_is_risky, actions))
     broad = tuple(filter(_wildcard_scope, resources))
     if risky and (broad or not {"*", "kafka-cluster:*"}.isdisjoint(map(str.lower, risky))):
@@ -370,7 +382,9 @@ def _resource_type(arn: str) -> str | None:
 @check
 def scram_secret(credential: Credential) -> Problems:
     """Yield the reasons why MSK rejects or drops a SCRAM secret."""
-    label, key, association = credential.label, credential.encryption_key, credential.omitted_by
+    label = credential.label
+    key = credential.encryption_key
+    association = credential.omitted_by
     if association.is_known:
         yield Problem("association-overwritten", association.origins, association=association)
     if not label.is_known:

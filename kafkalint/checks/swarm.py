@@ -39,7 +39,8 @@ def _has_one_replica_per_host(node: Node) -> bool:
 @check
 def unpinned_volume(node: Node) -> Problems:
     """Yield a problem if Swarm can move a task away from its local volumes."""
-    container, pinned = node.container, is_pinned(node)
+    container = node.container
+    pinned = is_pinned(node)
     if container is None or container.deploy_mode.data == "global" or pinned.or_else(False):
         return
     local = [

@@ -49,7 +49,8 @@ from kafkalint.model.facts.topics import (
 )
 from kafkalint.syntax.placeholders import placeholder
 
-_MIN_LAG, _MAX_LAG = "min.compaction.lag.ms", "max.compaction.lag.ms"
+_MIN_LAG = "min.compaction.lag.ms"
+_MAX_LAG = "max.compaction.lag.ms"
 _REMOTE: Final = "remote.storage.enable"
 _REMOTE_SYSTEM: Final = "remote.log.storage.system.enable"
 # Topic settings of vendors and forks, which Apache Kafka's definitions cannot validate.
@@ -136,7 +137,8 @@ def _own_number(topic: Topic, key: str) -> Value[int]:
 
 
 def _compaction_lags(topic: Topic) -> Problems:
-    least, most = _own_number(topic, _MIN_LAG), _own_number(topic, _MAX_LAG)
+    least = _own_number(topic, _MIN_LAG)
+    most = _own_number(topic, _MAX_LAG)
     if least.is_known and most.is_known and least.data > most.data > 0:
         yield Problem(
             "compaction-lags-reversed", all_origins((least, most)), least=least, most=most
@@ -214,11 +216,14 @@ def delayed_deletion(topic: Topic) -> Problems:
     Kafka deletes whole segments (UnifiedLog.deleteOldSegments), looks for them every
     log.retention.check.interval.ms, and closes a segment by size or time.
     """
-    policy, age, size = cleanup_policy(topic), retention_ms(topic), retention_bytes(topic)
+    policy = cleanup_policy(topic)
+    age = retention_ms(topic)
+    size = retention_bytes(topic)
     if policy.is_known and "delete" not in policy.data:
         return
     interval = common_broker_value(topic.cluster, _CHECK)
-    roll, segment = segment_ms(topic), topic_setting(topic, "segment.bytes")
+    roll = segment_ms(topic)
+    segment = topic_setting(topic, "segment.bytes")
     if _is_above(interval, age):
         yield Problem(
             "check-interval-long",
@@ -253,7 +258,8 @@ def _is_above(value: Value[int], limit: Value[int]) -> bool:
 @check
 def expiring_state(topic: Topic) -> Problems:
     """Yield the retention limits that delete the state of a program."""
-    program, policy = _state_program(topic), cleanup_policy(topic).need()
+    program = _state_program(topic)
+    policy = cleanup_policy(topic).need()
     if program is None or "delete" not in policy:
         return
     if program.expires_by_design and "compact" in policy:
@@ -350,7 +356,8 @@ def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
     accepted = common_broker_value(cluster, _ACCEPTED)
     for mirror in cluster.mirrors:
         if brokers(mirror.source):
-            sent, request = _largest_record(mirror.source), _size(mirror.largest_request)
+            sent = _largest_record(mirror.source)
+            request = _size(mirror.largest_request)
             is_of_topic = sent.or_else(0) > common_broker_value(mirror.source, _ACCEPTED).or_else(
                 _UNKNOWN
             )

@@ -56,7 +56,8 @@ _UNSAFE_SETTINGS = (
 _LOGIN = "java.security.auth.login.config"
 _TRUE = frozenset({"true", "yes", "1", "on"})
 
-_SERVERS_VARIABLE, _QUORUM_PORTS = "ZOO_SERVERS", ":2888:3888"
+_SERVERS_VARIABLE = "ZOO_SERVERS"
+_QUORUM_PORTS = ":2888:3888"
 _SERVERS = {
     "zookeeper": (" ", f"server.{{number}}={{host}}{_QUORUM_PORTS};2181"),
     "bitnami-zookeeper": (",", f"{{host}}{_QUORUM_PORTS}::{{number}}"),
@@ -170,7 +171,8 @@ def _standalone_servers(node: Node) -> Problems:
 
 def _is_elsewhere(server: str, node: Node) -> bool:
     """Whether a server's own address is the machine's, behind which Docker keeps its container."""
-    address, container = _ADDRESS.match(server), node.container
+    address = _ADDRESS.match(server)
+    container = node.container
     everywhere = zookeeper_setting(node, "quorumListenOnAllIPs", "false").or_else("true")
     if container is None or node.pod is not None or _is_true(everywhere):
         return False
@@ -195,8 +197,10 @@ def reachability(node: Node) -> Problems:
 @check
 def connect_string(node: Node) -> Problems:
     """Yield the problems of the servers and the chroot in zookeeper.connect."""
-    value, ensemble = node.settings.get("zookeeper.connect", absent()), zookeepers(node.cluster)
-    text, origins = (value.get() or "").strip(), value.origins
+    value = node.settings.get("zookeeper.connect", absent())
+    ensemble = zookeepers(node.cluster)
+    text = (value.get() or "").strip()
+    origins = value.origins
     if "://" in text and connection_failures(node):
         return  # The slashes of a protocol are not a chroot.
     hosts = [part.strip() for part in split_list(text) if part.strip()]
@@ -488,7 +492,8 @@ def repaired_server_list(node: Node) -> str:
 
     The result is "" unless all of them are described here.
     """
-    container, servers_here = node.container, zookeepers(node.cluster)
+    container = node.container
+    servers_here = zookeepers(node.cluster)
     family = container.image.family if container and container.image else ""
     variables = container.variables if container else ()
     listed = "".join(

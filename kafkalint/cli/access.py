@@ -91,7 +91,8 @@ def _topic_result(by_name: dict[str, _ByHost]) -> tuple[dict[str, Any], dict[str
 def _principal_result(
     by_resource: dict[Resource, _ByHost],
 ) -> tuple[dict[str, Any], dict[str, _ByHost]]:
-    entries, rows = [], {}
+    entries = []
+    rows = {}
     allowed = {resource for resource, hosts in by_resource.items() if any(hosts.values())}
     for resource, hosts in by_resource.items():
         if allowed.intersection(resource.matching_patterns()):

@@ -67,14 +67,16 @@ def command(ctx: click.Context, /, targets: tuple[str, ...], wait: float, **para
     3 unknown.
     """
     deadline = time.monotonic() + (0 if params["from_snapshot"] else wait)
-    paint, previous = Paint(stdout_style(params["color"])), ""
+    paint = Paint(stdout_style(params["color"]))
+    previous = ""
     while True:
         cluster, stops = _check(ctx, targets)
         deciding = (stop for name, stop in stops.items() if targets or not name.startswith(ZONE))
         worst = max(
             deciding, key=lambda s: (s.is_safe is False, not s.is_safe, s.counts(s.unclean))
         )
-        summary, left = paint.text(_summary(worst)).plain, deadline - time.monotonic()
+        summary = paint.text(_summary(worst)).plain
+        left = deadline - time.monotonic()
         if (worst.is_safe and not worst.counts(worst.unclean)) or left <= 0:
             break
         if summary != previous:
@@ -97,7 +99,8 @@ def command(ctx: click.Context, /, targets: tuple[str, ...], wait: float, **para
 
 
 def _check(ctx: click.Context, targets: tuple[str, ...]) -> tuple[Cluster | None, dict[str, Stop]]:
-    label, globs = ", ".join(targets) or "any node", ctx.params["except_topic"]
+    label = ", ".join(targets) or "any node"
+    globs = ctx.params["except_topic"]
     try:
         cluster, notices = running_cluster.load_cluster(ctx, *_TASKS)
     except InputError as problem:

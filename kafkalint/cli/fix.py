@@ -168,7 +168,8 @@ def _write(fixed: Outcome, path: str, around: Sequence[str], configuration: Conf
     alerts = {
         alert.anchor.path for cluster in fixed.first.clusters for alert in cluster.monitoring.alerts
     }
-    content, is_new = fixed.contents[path], not disk.exists(path)
+    content = fixed.contents[path]
+    is_new = not disk.exists(path)
     try:
         if is_new:
             disk.write(path, content.decode())

@@ -198,7 +198,8 @@ def _read(args: outcome.Arguments, chosen: Options) -> Snapshot | AuditedCluster
 
 def _audit_all(args: outcome.Arguments, chosen: Options, rules: Sequence[Rule]) -> Report:
     """Read the clusters concurrently. Audit them in this thread, because rules share caches."""
-    members, reports = [*_configured_clusters(args, chosen)], {}
+    members = [*_configured_clusters(args, chosen)]
+    reports = {}
     pool = ThreadPoolExecutor(_CONCURRENT_CLUSTERS)
     try:
         with limited_memory(_CONCURRENT_CLUSTERS), progress("reading") as tell:
@@ -222,7 +223,8 @@ def _unread(
         text = _CONTINUATION.sub(" ", redact_error(problem)).replace("\n  ", "; ")
         notice = Notice("unreadable", "", 0, text)
     else:
-        state, notice = "failed", crashes.notice(problem, "auditing the cluster")
+        state = "failed"
+        notice = crashes.notice(problem, "auditing the cluster")
     unread = UnreadCluster(
         args.cluster or args.msk or ",".join(args.bootstrap), state, notice.message
     )
@@ -265,7 +267,9 @@ def _audit_with_history(
     snapshot: Snapshot, args: outcome.Arguments, chosen: Options, rules: Sequence[Rule]
 ) -> Report:
     """Audit a snapshot, compare it with that of --since, and save it."""
-    base, since, saved = None, args.since, args.snapshot_file
+    base = None
+    since = args.since
+    saved = args.snapshot_file
     is_replaced = since and saved and Path(since).resolve() == Path(saved).resolve()
     if since and (disk.exists(since) or not (is_replaced or args.all)):
         base = running_cluster.load_snapshot(since)
@@ -343,7 +347,8 @@ def _configured_clusters(args: Arguments, chosen: Options) -> Iterator[tuple[Arg
     if not all(map(os.path.isdir, directories.values())):
         raise click.UsageError("With --all, --since and --snapshot take an existing directory.")
     for name in names:
-        configured, file = chosen.configuration.options(name), f"{quote(name, safe='')}.json"
+        configured = chosen.configuration.options(name)
+        file = f"{quote(name, safe='')}.json"
         own = {
             "cluster": name,
             "bootstrap": tuple(configured.get("bootstrap", [""])[0].replace(",", " ").split()),

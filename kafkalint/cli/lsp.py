@@ -126,7 +126,8 @@ def _register_diagnostics(server: LanguageServer, answers: dict[str, Answer]) ->
 
     @server.feature(types.TEXT_DOCUMENT_DID_CHANGE)
     async def changed(params: types.DidChangeTextDocumentParams) -> None:
-        uri, version = params.text_document.uri, params.text_document.version
+        uri = params.text_document.uri
+        version = params.text_document.version
         await asyncio.sleep(PAUSE)
         document = server.workspace.text_documents.get(uri)
         if document is not None and document.version == version:
@@ -159,7 +160,8 @@ def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]
         version, audited = answers.get(params.text_document.uri, (None, None))
         if audited is None or version != document.version:
             return []
-        first, last = params.range.start.line, params.range.end.line
+        first = params.range.start.line
+        last = params.range.end.line
         in_range = [
             finding
             for finding in _findings_in(audited.report, document)

@@ -188,7 +188,8 @@ def _write_each(
     """Write each output's variant of a report, and then the crashes that stdout does not show."""
     shown: list[Notice] = []
     for output, variant in variants.items():
-        text, step = None, f"writing the {output.format} report"
+        text = None
+        step = f"writing the {output.format} report"
         progress(step)
         with contained(report.notices, step), log.timed(_logger, f"stage write {output.format}"):
             text = _text(variant, output, args)
@@ -266,7 +267,8 @@ def apply_baseline(
     report: Report, ctx: click.Context, writes: bool = True, revision: str = ""
 ) -> Report:
     """Apply the baseline (read from `revision` if given), or write and apply a new one."""
-    known, written = ctx.params["baseline"], writes and ctx.params["write_baseline"]
+    known = ctx.params["baseline"]
+    written = writes and ctx.params["write_baseline"]
     if not known and not written:
         return report
     from kafkalint.engine import baseline

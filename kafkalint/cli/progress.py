@@ -31,7 +31,10 @@ def progress(subject: str = "") -> Iterator[Callable[[str], None]]:
     if log.is_enabled() or not (stream and stream.isatty() and is_main_thread):
         yield lambda step: None
         return
-    due, current, shown, width = time.monotonic() + QUIET_SECONDS, "", 0, WIDTH
+    due = time.monotonic() + QUIET_SECONDS
+    current = ""
+    shown = 0
+    width = WIDTH
     with suppress(OSError):  # a line that wraps cannot be overwritten
         width = min(WIDTH, (os.get_terminal_size(stream.fileno()).columns or WIDTH) - 1)
 
@@ -41,7 +44,8 @@ def progress(subject: str = "") -> Iterator[Callable[[str], None]]:
         if (step or shown) and time.monotonic() >= due:
             text = ": ".join(filter(None, ("kafkalint", subject, step)))
             line = fitted(visible(text), width) if step else ""
-            padding, shown = " " * (shown - columns(line)), columns(line)
+            padding = " " * (shown - columns(line))
+            shown = columns(line)
             stream.write(f"\r{line}{padding}" if step else f"\r{padding}\r")
             stream.flush()
 

@@ -135,7 +135,8 @@ class _Scan:
 
     def _repeat(self, match: re.Match[str]) -> None:
         sign = match.group("repeat")
-        low, high = int(match.group("low") or 0), match.group("high")
+        low = int(match.group("low") or 0)
+        high = match.group("high")
         fixed = sign[0] == "{" and match.group("comma") is None
         if self.closed and sign != "?" and (not fixed or low > 1):
             raise PatternError("a repetition or alternation inside a repetition is not allowed")

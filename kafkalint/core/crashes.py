@@ -54,7 +54,8 @@ def notice(error: BaseException, part: str, path: str = "", line: int = 0) -> No
 
 def _frame(error: BaseException) -> str:
     """Return the innermost "module.py:line" of kafkalint in the traceback."""
-    place, trace = "an unknown place", error.__traceback__
+    place = "an unknown place"
+    trace = error.__traceback__
     while trace is not None:
         path = trace.tb_frame.f_code.co_filename
         if path.startswith(_PACKAGE) and path != __file__:  # this module only re-raises
@@ -108,7 +109,10 @@ def skip_crash(
     Of items that crash only together, the last is skipped. `leave_out` is called for each skipped
     item; `nothing` is the result if all are skipped.
     """
-    result, kept, pending, attempts = nothing, list[T](), [items], ATTEMPTS
+    result = nothing
+    kept = list[T]()
+    pending = [items]
+    attempts = ATTEMPTS
     while pending:
         part = pending.pop()
         try:

@@ -44,7 +44,8 @@ def with_trailers(report: Report, messages: str, policy: Policy) -> Report:
     findings = tuple(
         trailers.decide(finding, () if finding.effect else changes) for finding in report.findings
     )
-    gaps, accepted = [], {}
+    gaps = []
+    accepted = {}
     for gap in _all_gaps(report):
         reason, trailer = trailers.decide_gap(gap, changes)
         if reason:

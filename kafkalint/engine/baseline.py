@@ -154,7 +154,8 @@ class _Remaining:
 
     def take(self, finding: Finding, moved: Mapping[str, str]) -> bool:
         """Consume the entries that accept all subjects of a finding; return whether they exist."""
-        place, opened = _place(finding, self._directory), {*_exposures(finding)}
+        place = _place(finding, self._directory)
+        opened = {*_exposures(finding)}
         place = moved.get(place, place)
         keys = [(place, finding.rule.id, mark, finding.problem_key) for mark in finding.marks]
         for key in keys if finding.code else ():

@@ -23,7 +23,8 @@ def display_names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
 def _candidate_names(cluster: Cluster) -> list[str]:
     if cluster.configured.declaration:
         return [cluster.label]
-    path, name = cluster.unit.name if cluster.unit else cluster.path, cluster.name
+    path = cluster.unit.name if cluster.unit else cluster.path
+    name = cluster.name
     is_configured = cluster.id == name and "#" not in name
     if cluster.running is not None or is_configured or not path:
         return [name]

@@ -147,7 +147,9 @@ class FixTemplate:
     def __init__(self, variant: Field, general: Field, language: str) -> None:
         self.templates: list[Field] = []
         self.conditions: list[Field] = []
-        self._variant, self._general, self._language = variant, general, language
+        self._variant = variant
+        self._general = general
+        self._language = language
         self.effect = self._field("effect").text
         self.is_unsafe = self._field("unsafe").text == "true"
         self.commands = tuple(map(self._template, self._field("command")))
@@ -236,7 +238,8 @@ class FixTemplate:
         effect = effect.format(
             platform=platform_of(cluster).full_title, compose=_compose_command(scopes)
         )
-        summary, block = self.summary(scopes), self._head.block(scopes)
+        summary = self.summary(scopes)
+        block = self._head.block(scopes)
         return _joined(
             *((summary, block, effect) if block else (f"{summary} {effect}".rstrip(),)),
             *(f"{number}. {stage}" for number, stage in enumerate(stages, 1)),

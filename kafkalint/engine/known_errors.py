@@ -66,7 +66,9 @@ class Text:
     def _begins_word(self, place: int) -> bool:
         """Return whether a word starts at an offset, also within CamelCase."""
         around = f" {self._text} "
-        before, letter, after = around[place], around[place + 1], around[place + 2]
+        before = around[place]
+        letter = around[place + 1]
+        after = around[place + 2]
         return not (before.isalnum() and letter.isalnum()) or (
             letter.isupper() and (before.islower() or after.islower())
         )

@@ -16,7 +16,8 @@ def sort_key(finding: Finding) -> tuple[object, ...]:
 
     In a running cluster, cluster-wide findings come first.
     """
-    place, kind = finding.locations[0], finding.rule.kind
+    place = finding.locations[0]
+    kind = finding.rule.kind
     breadth = 0 if place.path or kind not in _BROADEST else _BROADEST.index(kind) - 2
     return (
         *priority(finding),

@@ -200,7 +200,8 @@ def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
 
 def _is_joined(old: _Identity, new: _Identity) -> bool:
     """Return whether a stack of a cluster with several stacks belongs to the other one too."""
-    before, after = old.cluster, new.cluster
+    before = old.cluster
+    after = new.cluster
     if len(before.source.stacks) < 2 and len(after.source.stacks) < 2:
         return False
     declarations = {before.configured.declaration, after.configured.declaration} - {""}
@@ -234,12 +235,14 @@ def _same_unit(old: _Identity, new: _Identity) -> bool:
 
 def _same_unit_name(old: _Identity, new: _Identity) -> bool:
     # The units of one helmfile or ApplicationSet have the same path.
-    before, after = old.cluster.unit, new.cluster.unit
+    before = old.cluster.unit
+    after = new.cluster.unit
     return before is not None and after is not None and before.name == after.name
 
 
 def _same_address(old: _Identity, new: _Identity) -> bool:
-    before, after = old.cluster.provisioned, new.cluster.provisioned
+    before = old.cluster.provisioned
+    after = new.cluster.provisioned
     if before is None or after is None:
         return old.address == new.address
     return after.stack.destination(before.address) == after.address.removesuffix("[0]")

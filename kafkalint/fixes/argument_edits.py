@@ -138,9 +138,11 @@ def _add_to_resource(place: TextRange, names: Sequence[str], value: str) -> Iter
     is_hcl = place.text.path.endswith((".tf", ".tofu"))
     for block in hcl_edits.parse(place.text).of_type("resource") if is_hcl else ():
         if block.start <= place.start < block.body_end:
-            inner, path = block, names
+            inner = block
+            path = names
             while len(path) > 1 and (children := inner.body.of_type(path[0])):
-                inner, path = children[0], path[1:]
+                inner = children[0]
+                path = path[1:]
             is_dynamic = any(path[0] in other.labels for other in inner.body.blocks)
             if not is_dynamic and path[0] not in inner.body.attributes:
                 literal = value if LITERAL.fullmatch(value) else f'"{value}"'

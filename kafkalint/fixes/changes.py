@@ -126,7 +126,8 @@ def _merge_list_additions(separate: Iterable[Change]) -> Iterator[Change]:
 def _entry_changes(
     entry: Entry, subject: Entity, cluster: Cluster, on_topics: bool, inherited: set[Entry]
 ) -> Iterator[Change]:
-    process, target = _process(subject, cluster), entry.target
+    process = _process(subject, cluster)
+    target = entry.target
     if isinstance(subject, Listener) and f"{subject.prefix}{entry.key}" in subject.node.settings:
         entry = entry._replace(key=f"{subject.prefix}{entry.key}")
     if target == "alert":
@@ -215,14 +216,16 @@ def _nodes_using(cluster: Cluster, key: str) -> tuple[Node, ...]:
 
 def _setting_change(process: Process, entry: Entry, cluster: Cluster) -> Iterator[Change]:
     """Yield the setting change, unless the value is already set or the platform forbids it."""
-    key, new = entry.key, entry.new
+    key = entry.key
+    new = entry.new
     if isinstance(process, RelatedService):
         is_needed = process.settings.get(key, absent()).or_else(None) != new
     elif new is None:
         is_needed = is_set(process, key)
     else:
         allowed = platform_of(cluster).keys
-        wanted, present = kafka_settings.parse(key, Value(new)), effective(process, key)
+        wanted = kafka_settings.parse(key, Value(new))
+        present = effective(process, key)
         is_own = is_set(process, key) or present.is_default  # not set by a legacy alias
         is_same = present.is_known and wanted.is_known and present.data == wanted.data
         is_needed = (not allowed or key in allowed) and not (is_own and is_same)

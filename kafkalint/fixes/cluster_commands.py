@@ -37,10 +37,12 @@ def solution(finding: Finding) -> Solution:
         return Solution()
     left = len(finding.subjects[MAX_SUBJECTS:])
     finding = finding._replace(subjects=finding.subjects[:MAX_SUBJECTS])
-    wanted, commands = changes(finding), [*_rule_commands(finding)]
+    wanted = changes(finding)
+    commands = [*_rule_commands(finding)]
     if any(change.key.endswith(REPLICAS) for change in wanted):
         # Existing topics need the ordered steps of `kafkalint plan`, to which the rule refers.
-        wanted, left = tuple(c for c in wanted if c.target == "set" and REPLICAS in c.key), 0
+        wanted = tuple(c for c in wanted if c.target == "set" and REPLICAS in c.key)
+        left = 0
     owners: dict[tuple[str, str], list[str]] = {}
     for change in wanted:
         is_early = _stops_writes(change, finding.cluster)

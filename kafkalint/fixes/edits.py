@@ -110,7 +110,9 @@ def _is_written(value: Value[str]) -> bool:
 
 def delete_lines(place: TextRange) -> Replacement:
     """Return the replacement that removes the lines of an entry."""
-    text, first, last = place.text, place.line, place.text.line_of(max(place.start, place.end - 1))
+    text = place.text
+    first = place.line
+    last = place.text.line_of(max(place.start, place.end - 1))
     is_named = text.line(first).lstrip().startswith("value:") and first > 0
     if is_named and text.line(first - 1).lstrip().startswith("- name:"):  # as Kubernetes has it
         first -= 1
@@ -127,7 +129,8 @@ def _add_setting(
     local = [sibling for sibling in siblings if len(sibling.value.origins) == fewest]
     shared = [sibling for sibling in siblings if len(sibling.value.origins) > fewest]
     siblings = [sibling for pair in zip_longest(local, shared) for sibling in pair if sibling]
-    variable, new = "", change.new or ""
+    variable = ""
+    new = change.new or ""
     if isinstance(entity, Node):
         variable = variable_of(entity, change.key)
         yield from _add_settings_block(change, entity, source)
@@ -161,9 +164,12 @@ def _add_to_topic(key: str, new: str, topic: Topic, source: Source) -> Iterator[
 def _add_settings_block(change: Change, node: Node, source: Source) -> Iterator[CandidateEdit]:
     """Yield edits that create the settings block of a Strimzi resource or Helm chart."""
     for place in text_ranges([node.settings_anchor] if node.settings_anchor else (), source):
-        text, number = place.text, place.line + 1
-        above, below = indent_of(text.line(number - 1)), indent_of(text.line(number))
-        platform, is_heading = node.cluster.platform, text.line(number - 1).strip() == "kafka:"
+        text = place.text
+        number = place.line + 1
+        above = indent_of(text.line(number - 1))
+        below = indent_of(text.line(number))
+        platform = node.cluster.platform
+        is_heading = text.line(number - 1).strip() == "kafka:"
         if platform == "strimzi" and is_heading and below:
             yield _block(text, number, below, "config:", f"{change.key}: {change.new}")
         if platform == "helm" and not any(name in text.content for name in _CHART_HEADINGS):
@@ -220,7 +226,8 @@ _SECONDS |= {"month 개월": 2592000, "y year 년": 31536000}
 
 def stale_comment_removals(edit: Replacement, text: SourceText) -> Iterator[Replacement]:
     """Yield removals of the comments after and directly above a replaced value that state it."""
-    old, number = text.content[edit.start : edit.end].lower(), text.line_of(edit.start)
+    old = text.content[edit.start : edit.end].lower()
+    number = text.line_of(edit.start)
     if not old or "\n" in old:
         return
     end = text.start_of(number) + len(text.line(number))
@@ -249,7 +256,8 @@ def _states(comment: str, old: str) -> bool:
 
 def _readings(amount: str, unit: str) -> list[float]:
     """Return a quantity in every unit that a setting can have."""
-    number, names = float(_NUMBERS.get(amount, amount)), {unit, unit.removesuffix("s")}
+    number = float(_NUMBERS.get(amount, amount))
+    names = {unit, unit.removesuffix("s")}
     seconds = [size for units, size in _SECONDS.items() if names & {*units.split()}]
     factors = [size / base for size in seconds for base in (0.001, 1, 60, 3600)]
     factors += [size for units, size in _BYTES.items() if names & {*units.split()}]
@@ -266,7 +274,9 @@ def _possible_alert_edits(
         if alert.system == "prometheus" and signals.is_kafka_metric(alert.metric.or_else("") or "")
     ]
     for place in text_ranges(on_kafka, source):
-        text, lines, number = place.text, place.text.lines(), place.line
+        text = place.text
+        lines = place.text.lines()
+        number = place.line
         if number + 1 in conditional_lines(Text(text.path, text.content)):
             continue  # the new one would depend on a condition of the template
         while number and not lines[number].lstrip().startswith("- "):

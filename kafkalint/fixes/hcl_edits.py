@@ -68,8 +68,10 @@ def add_member(text: SourceText, container: Container, member: str) -> Replaceme
     is_block = isinstance(container, tree.Block)
     close = (container.body_end if isinstance(container, tree.Block) else container.end) - 1
     opening = text.content.index("{", container.end if is_block else container.start)
-    first, last = text.line_of(opening), text.line_of(close)
-    outer, written = indent_of(text.line(first)), [*entries(container).values()]
+    first = text.line_of(opening)
+    last = text.line_of(close)
+    outer = indent_of(text.line(first))
+    written = [*entries(container).values()]
     if not is_block and written and text.line_of(written[-1].end) == last:
         end = written[-1].end
         return replacement(text, end, end, f", {' '.join(member.split())}")
@@ -126,7 +128,8 @@ def _gap_runs(text: SourceText, comments: bool) -> list[list[tuple[int, int]]]:
     previous = -2
     members = (piece for piece in descendants(parse(text)) if isinstance(piece, Entry))
     for entry in sorted(members, key=lambda entry: entry.start):
-        first, last = text.line_of(entry.start), text.line_of(entry.end - 1)
+        first = text.line_of(entry.start)
+        last = text.line_of(entry.end - 1)
         is_heredoc = isinstance(entry.value, tree.Template) and entry.value.is_heredoc
         starts_line = not text.content[text.start_of(first) : entry.start].strip()
         if comments:

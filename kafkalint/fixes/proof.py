@@ -207,7 +207,8 @@ def _has_changed(new_values: Mapping[Path, set[str]], paths: list[Path]) -> bool
 
 def _are_mounted(change: Change, path: Path, before: Facts, after: Facts) -> bool:
     """Return whether a node has its new volumes and kept its other mounts."""
-    old, new = _mounts(before, path), _mounts(after, path)
+    old = _mounts(before, path)
+    new = _mounts(after, path)
     old.pop(change.old, "")
     elements = [element.rpartition(":") for element in (change.new or "").splitlines()]
     named = {target: source for source, _, target in elements if source}
@@ -232,7 +233,8 @@ def _effects(change: Change, path: Path, entity: Entity) -> tuple[Path | None, l
     def at(*fields: str) -> list[Path]:
         return [(*path, *field.split("/")) for field in fields]
 
-    key, metadata_paths = change.key, [(*path[:2], "metadata")]
+    key = change.key
+    metadata_paths = [(*path[:2], "metadata")]
     if change.target == "topic":
         return at("replicas" if key == REPLICAS else f"settings/{key}")[0], []
     if change.target == "set":

@@ -185,7 +185,8 @@ def image_tag(reference: str) -> str:
 
 def _lacks_brokers(cluster: Cluster, needed: int) -> bool:
     """Return whether neither nodes nor existing replicas show that `needed` brokers exist."""
-    count, members = broker_count(cluster), brokers(cluster)
+    count = broker_count(cluster)
+    members = brokers(cluster)
     if count.is_known or (cluster.managed and cluster.managed.brokers.is_absent):
         return bool(count.or_else(needed) < needed)
     counts = [1, len(members), *(topic.replicas.or_else(0) for topic in cluster.declared_topics)]

@@ -33,7 +33,8 @@ _NEARBY = 4
 
 def possible_edits(change: Change, node: Process, source: Source) -> Iterator[CandidateEdit]:
     """Yield candidate edits for an attribute of the node's Compose service, best first."""
-    container, new = node.container, change.new
+    container = node.container
+    new = change.new
     if container is None or new is None:
         return
     if change.key == "ports" and change.old:
@@ -57,7 +58,8 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Ca
 
 def _edit_port(port: Port, place: TextRange, new: str) -> Iterator[CandidateEdit]:
     """Yield edits that set a port's host address (if `new` is one) or its container port."""
-    text, target = place.text, port.target.map(str).or_else("?")
+    text = place.text
+    target = port.target.map(str).or_else("?")
     match = None if port.long_syntax else _SHORT_PORT.match(place.content)
     if match and "." in new:
         yield (place.replacement(f"{new}:", match.end("quote"), len(match["ip"] or "")),)
@@ -196,7 +198,8 @@ def _add_service_key(
             indented = [place.before + line for line in lines]
             yield (place.text.inserted(place.line + 1, indented),)
     for place in text_ranges([node.anchor], source):
-        text, written = place.text, place.text.lines()
+        text = place.text
+        written = place.text.lines()
         below = range(place.line + 1, len(written))
         number = next((n for n in below if written[n].strip(" ")[:1] not in ("", "#")), place.line)
         indent = indent_of(written[number])

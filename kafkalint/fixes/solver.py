@@ -334,7 +334,8 @@ class EditProver:
             key = change.name, change.is_possible
             if key not in distinct or change.subject == finding.subject:
                 distinct[key] = change
-        template, hide = finding.fix_template, self._solver.reviewer.report.hide_finding
+        template = finding.fix_template
+        hide = self._solver.reviewer.report.hide_finding
         return Solution(
             effects=tuple(distinct.values()),
             warning=hide(finding._replace(fix=template.warning(finding.subjects))).fix,
@@ -366,7 +367,8 @@ class EditProver:
         return self._places.of(first_change)[0].cluster_number
 
     def _review_batch(self, findings: Sequence[Finding]) -> _Review:
-        plan, threshold = self.plan_for(findings), objection_threshold(findings)
+        plan = self.plan_for(findings)
+        threshold = objection_threshold(findings)
         rules = frozenset(finding.rule.id for finding in findings)
         key = frozenset(flatten_edits(plan.values())), threshold, rules
         if key not in self._reviews:

@@ -106,7 +106,8 @@ class SourceText:
 
     def inserted(self, number: int, lines: Sequence[str]) -> Replacement:
         """Return a replacement that inserts lines before line `number` (zero-based)."""
-        at, line_break = self.start_of(number), self.line_break()
+        at = self.start_of(number)
+        line_break = self.line_break()
         text = "".join(line + line_break for line in lines)
         is_open = at == len(self.content) and self.content[-1:] not in ("\n", "\r", "")
         text = line_break + text.removesuffix(line_break) if is_open else text
@@ -123,7 +124,8 @@ class SourceText:
         Return None if they overlap, change an aliased YAML value, cannot be encoded, produce
         invalid JSON or duplicate a key.
         """
-        pieces, position = [], 0
+        pieces = []
+        position = 0
         for _, start, end, text in sorted(dict.fromkeys(replacements), key=lambda part: part[1:3]):
             if start < position or self._is_aliased(start):
                 return None
@@ -214,7 +216,8 @@ def _edit(source: SourceText, region: Sequence[Replacement]) -> Edit:
     """Merge replacements on adjacent lines into one edit, trimming unchanged lines."""
     first = source.line_of(region[0].start)
     last = source.line_of(max(part.end for part in region)) + 1
-    pieces, position = [], source.start_of(first)
+    pieces = []
+    position = source.start_of(first)
     for _, start, end, text in region:
         pieces += [source.content[position:start], text]
         position = end
@@ -224,9 +227,12 @@ def _edit(source: SourceText, region: Sequence[Replacement]) -> Edit:
     if not new[-1] and source.raw_line(last - 1) != source.line(last - 1):
         new.pop()
     while old and new and old[0] == new[0]:
-        old, new, first = old[1:], new[1:], first + 1
+        old = old[1:]
+        new = new[1:]
+        first = first + 1
     while old and new and old[-1] == new[-1]:
-        old, new = old[:-1], new[:-1]
+        old = old[:-1]
+        new = new[:-1]
     return Edit(source.path, first + 1, first + len(old), tuple(old), tuple(new))
 
 
@@ -240,7 +246,8 @@ class Patch:
 
 def unified_diff(path: str, old: bytes | None, new: bytes, report: Report) -> Patch:
     """Return the diff of a file, in its encoding and line endings. `old` is None for a new one."""
-    before, after = _File(path, old or b"", report), _File(path, new, report)
+    before = _File(path, old or b"", report)
+    after = _File(path, new, report)
     # `patch` ends a name at the first space unless a tab follows it.
     name = visible(path) + ("\t" if " " in path else "")
     former = "/dev/null" if old is None else f"a/{name}"
@@ -252,7 +259,8 @@ class _File:
     def __init__(self, path: str, data: bytes, report: Report) -> None:
         text = SourceText(path, data)
         self.lines = [*filter(None, map(text.raw_line, range(len(text.starts))))]
-        self._path, self._report = path, report
+        self._path = path
+        self._report = report
         self._raw = BytesIO(data).readlines()
         # Git finds no lines in UTF-16, or between carriage returns.
         self._is_text = b"\0" not in data and len(self._raw) == len(self.lines)
@@ -273,7 +281,8 @@ def _hunks(old: _File, new: _File) -> Iterator[bytes]:
     # `autojunk` takes frequent lines such as "}" for changed ones, but long files need it.
     matcher = SequenceMatcher(None, old.lines, new.lines, autojunk=len(old.lines) > _MANY_LINES)
     for hunk in _without_masked_context(matcher.get_grouped_opcodes(_CONTEXT_LINES), old):
-        first, last = hunk[0], hunk[-1]
+        first = hunk[0]
+        last = hunk[-1]
         yield f"@@ -{_range(first[1], last[2])} +{_range(first[3], last[4])} @@\n".encode()
         for kind, start, end, new_start, new_end in hunk:
             if kind == "equal":

@@ -107,7 +107,8 @@ class TextRange(NamedTuple):
         if around:
             if not value.endswith(around):
                 return None
-            opening, value = "", value[:-1]
+            opening = ""
+            value = value[:-1]
         quote = value[0] if len(value) > 1 and value[0] in "\"'" and value[-1] == value[0] else ""
         value = value[1:-1] if quote else value
         return WrittenEntry(around, opening, name, separator, quote, value)
@@ -129,7 +130,10 @@ class TextRange(NamedTuple):
 
     def with_entry(self, name: str, value: str) -> Iterator[CandidateEdit]:
         """Yield edits that add an entry after this one, in the same style."""
-        entry, text, number, before = self.entry, self.text, self.line, self.before
+        entry = self.entry
+        text = self.text
+        number = self.line
+        before = self.before
         if entry is None:
             return
         if entry.name == "value":
@@ -147,7 +151,8 @@ class TextRange(NamedTuple):
 
     def _add_env_item(self, name: str, value: str) -> Iterator[CandidateEdit]:
         """Yield an edit that adds a Kubernetes `name:`/`value:` list item."""
-        text, number = self.text, self.line
+        text = self.text
+        number = self.line
         dash, _, rest = text.line(number).partition("- ")
         if rest.startswith("{"):
             line = f'{dash}- {{name: {name}, value: "{value}"}}'
@@ -176,18 +181,23 @@ def text_ranges(origins: Iterable[Origin], source: Source) -> Iterator[TextRange
 
 def _changed_parts(old: str, new: str) -> list[tuple[str, str]]:
     """Return the differing (old, new) substrings for each comma-separated element."""
-    before, after = old.split(","), new.split(",")
+    before = old.split(",")
+    after = new.split(",")
     if len(before) != len(after):
-        before, after = [old], [new]
+        before = [old]
+        after = [new]
     pairs = zip(before, after, strict=True)
     return [_trimmed(one, other) for one, other in pairs if one != other]
 
 
 def _trimmed(old: str, new: str) -> tuple[str, str]:
     """Strip the common leading and trailing words, keeping at least one word of `old`."""
-    before, after = _PARTS.findall(old), _PARTS.findall(new)
+    before = _PARTS.findall(old)
+    after = _PARTS.findall(new)
     while len(before) > 1 and after and before[0] == after[0]:
-        before, after = before[1:], after[1:]
+        before = before[1:]
+        after = after[1:]
     while len(before) > 1 and after and before[-1] == after[-1]:
-        before, after = before[:-1], after[:-1]
+        before = before[:-1]
+        after = after[:-1]
     return "".join(before), "".join(after)

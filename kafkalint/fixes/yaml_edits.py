@@ -98,7 +98,8 @@ class Node:
 @lru_cache(maxsize=8)
 def parse(content: str) -> list[Node]:
     """Return the root of each document. Raises yaml.YAMLError."""
-    loader, roots = _LOADER(content), []
+    loader = _LOADER(content)
+    roots = []
     while (event := loader.get_event()) is not None:
         if isinstance(event, yaml.DocumentStartEvent):
             roots.append(_parse_node(loader, content, {}))
@@ -107,7 +108,8 @@ def parse(content: str) -> list[Node]:
 
 def _parse_node(loader: Any, content: str, anchors: dict[str, Node]) -> Node:
     event = loader.get_event()
-    start, end = event.start_mark.index, event.end_mark.index
+    start = event.start_mark.index
+    end = event.end_mark.index
     if isinstance(event, yaml.AliasEvent):
         if event.anchor not in anchors:
             raise yaml.YAMLError(f"undefined alias {event.anchor}")
@@ -306,10 +308,13 @@ class YamlDocument:
             for alias, node in self._root.walk():
                 if node.target is old:  # The aliases of a scalar keep their value.
                     self._edit(alias, old.data)
-        source, roots = self._draft.source(self.file), _roots(self._draft, self.file)
-        parent, depth = self._root, 0
+        source = self._draft.source(self.file)
+        roots = _roots(self._draft, self.file)
+        parent = self._root
+        depth = 0
         while depth < len(path) - 1 and _has_children(parent.children.get(path[depth])):
-            parent, depth = parent.children[path[depth]], depth + 1
+            parent = parent.children[path[depth]]
+            depth = depth + 1
         text = _Text(source.content, source.line_break(), roots, self.file.endswith(".json"))
         try:
             expected = [root.data for root in roots]
@@ -340,7 +345,8 @@ def _updated(node: Node | None, path: KeyPath, value: object, is_inherited: bool
     """Return the data of a node, as written, with a value at a path. Raises LookupError."""
     if not path:
         return value
-    key, written = path[0], node and (node.target or node)
+    key = path[0]
+    written = node and (node.target or node)
     kind: type[Any] = list if isinstance(key, int) else dict
     data: Any = kind() if written is None or written.data is None else written.data
     if not isinstance(data, kind):
@@ -404,7 +410,8 @@ class _Text:
         start = self._entry_start(parent, last_key)
         is_first_in_line = not self._content[start - self._column(start) : start].strip()
         if parent.style == "flow":
-            new, end = self._inline(entry)[1:-1], self._line_end(last.end)
+            new = self._inline(entry)[1:-1]
+            end = self._line_end(last.end)
             rest = self._content[last.end : end]
             if not is_first_in_line or rest.partition("#")[0].strip(" ,"):
                 return self._splice(last.end, last.end, f", {new}")
@@ -420,14 +427,16 @@ class _Text:
 
     def without(self, parent: Node, key: str | int) -> str:
         """Return the text without a key or an item of a collection. Its comment stays."""
-        start, end = self._entry_start(parent, key), parent.children[key].end
+        start = self._entry_start(parent, key)
+        end = parent.children[key].end
         if parent.style == "flow":
             if comma := _COMMA.match(self._content, end):
                 return self._splice(start, comma.end(), "")
             return self._splice(len(self._content[:start].rstrip().removesuffix(",")), end, "")
         if len(parent.children) == 1:
             return self._splice(start, end, "{}" if parent.keys else "  []")
-        line_start, line_end = start - self._column(start), self._line_end(end)
+        line_start = start - self._column(start)
+        line_end = self._line_end(end)
         if (self._content[line_start:start] + self._content[end:line_end]).strip():
             return self._content[:start] + self._content[end:].lstrip()
         return self._splice(line_start, line_end + len(self._line_break), "")

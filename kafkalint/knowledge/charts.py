@@ -50,7 +50,8 @@ class Chart(NamedTuple):
         title: str = _data(self.name)["title"]
         if self.oldest == self.newest:
             return f"{title} {'.'.join(map(str, self.oldest))}"
-        first, last = self.oldest[0], self.newest[0]
+        first = self.oldest[0]
+        last = self.newest[0]
         if first == last:
             return f"{title} {first}"
         if first <= _FIRST:

@@ -92,7 +92,8 @@ def sections(text: str) -> dict[str, tuple[LoginModule, ...]]:
 
 def bodies(text: str) -> Iterator[tuple[str, str]]:
     """Yield the name and body of each section of a JAAS file."""
-    name, start = "", -1
+    name = ""
+    start = -1
     for match in _TOKEN.finditer(text):
         if match[3] == "{" and start < 0:
             start = match.end()

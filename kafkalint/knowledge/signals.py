@@ -77,7 +77,8 @@ def mbeans() -> frozenset[MBean]:
 def _jmx_name(mbean: re.Match[str], like: str) -> str:
     """Return an MBean's metric name in the naming style of `like`."""
     domain, kind, name = mbean.groups()
-    attribute, labels = MBean(domain, kind, name).attribute, ""
+    attribute = MBean(domain, kind, name).attribute
+    labels = ""
     if like.endswith("{name}"):
         name, labels = attribute, f'{{name="{name}"}}'
     elif like.endswith("_value"):

@@ -68,7 +68,8 @@ class Operator:
 
     def __str__(self) -> str:
         """Return the range in SemVer notation: "0.42", "0.40 - 0.44" or ">=1.0"."""
-        first, last = self.releases[0], self.releases[-1]
+        first = self.releases[0]
+        last = self.releases[-1]
         if last == _LATER:
             return f">{[*releases()][-1]}" if first == last else f">={first}"
         if first == _EARLIER:

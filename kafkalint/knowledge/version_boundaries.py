@@ -23,9 +23,11 @@ class VersionRange:
     @classmethod
     def parse(cls, text: str) -> VersionRange:
         """Parse a version or a constraint in Terraform's syntax. Other text allows any version."""
-        oldest, newest = cls.oldest, cls.newest
+        oldest = cls.oldest
+        newest = cls.newest
         for match in filter(None, (_CONSTRAINT.fullmatch(x.strip()) for x in text.split(","))):
-            sign, numbers = match[1], tuple(map(int, match[2].split(".")))
+            sign = match[1]
+            numbers = tuple(map(int, match[2].split(".")))
             if not sign.startswith("<"):
                 oldest = max(oldest, (*numbers, 0, 0)[:3])
             if sign == "~>":

@@ -42,7 +42,8 @@ def match_origins(value: Value[str], match: Match[str], group: str | int) -> tup
     The line is the one on which the capture group `group` starts.
     """
     above = match.string[: match.start(group)].count("\n")
-    first, span = value.origins[0], value.origins[0].span
+    first = value.origins[0]
+    span = value.origins[0].span
     if not above or span is None or span.end_line <= span.line + above:
         return value.origins
     line = span.line + 1 + above
@@ -80,7 +81,8 @@ def _outside_braces(text: str) -> str:
 def _address(text: str, identity: str = "") -> Address:
     host, colon, port = text.strip().rpartition(":")
     if not colon or "}" in port:
-        host, port = text.strip(), ""
+        host = text.strip()
+        port = ""
     return Address(_host(host), port, identity)
 
 

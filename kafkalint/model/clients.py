@@ -58,7 +58,8 @@ def client_settings(container: Container) -> Iterator[Problem]:
     """Yield the problems of a client's variables that do not depend on the brokers."""
     is_complete = _starts_as_published(container)
     for variable in container.variables:
-        name, origins = variable.name, variable.value.origins
+        name = variable.name
+        origins = variable.value.origins
         text = str(variable.value.or_else("") or "")
         if _is_malformed_jaas(variable):
             yield Problem("jaas-malformed", origins, name)

@@ -125,7 +125,8 @@ def is_same_model(base: Cluster, head: Cluster) -> bool:
         old, new = pair = pending.pop()
         if old is new or seen.setdefault((id(old), id(new)), pair) is not pair:
             continue
-        before, after = _members(old), _members(new)
+        before = _members(old)
+        after = _members(new)
         if before is None or after is None:
             if old != new:
                 return False

@@ -106,7 +106,8 @@ def claims(notices: list[Notice]) -> Claims:
     of_programs = [source for source in sources if traits(source).claims_programs]
 
     def names(path: str, content: bytes) -> tuple[str, ...]:
-        content, candidates = unescaped(content), of_programs if is_program(path) else sources
+        content = unescaped(content)
+        candidates = of_programs if is_program(path) else sources
         try:
             return tuple([source.NAME for source in candidates if source.claims(path, content)])
         except Exception as error:

@@ -133,7 +133,8 @@ def _assumption(change: Finding) -> str:
         return ""
     if not change.is_harmful or change.suppressed:
         return ""
-    name, reason = environment_name(environment.name), localize(environment.reason)
+    name = environment_name(environment.name)
+    reason = localize(environment.reason)
     return say("change.assumed-environment", environment=name, reason=reason)
 
 

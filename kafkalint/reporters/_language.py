@@ -34,7 +34,8 @@ def locale_language() -> str:
 def use_language(name: str) -> Iterator[None]:
     """Set the report language within the context."""
     global _active
-    before, _active = _active, name
+    before = _active
+    _active = name
     try:
         yield
     finally:

@@ -127,7 +127,8 @@ def excerpt(lines: SourceLines, finding: Finding) -> Excerpt | None:
     quoted = lines.quoted(origin.path, origin.span) if origin and origin.span else None
     if not quoted or not quoted[0].strip():
         return None
-    text, span = quoted[0].rstrip(), quoted[1]
+    text = quoted[0].rstrip()
+    span = quoted[1]
     start = span.column - 1
     end = min(len(text), span.end_column - 1) if span.end_line == span.line else len(text)
     if _is_unrelated(finding, text[start:]):
@@ -145,7 +146,8 @@ def _is_unrelated(finding: Finding, text: str) -> bool:
     Such a finding is located where its node, its cluster or their settings begin, or at another
     alert. That line is relevant only if the finding mentions it.
     """
-    origin, cluster = finding.locations[0], finding.cluster
+    origin = finding.locations[0]
+    cluster = finding.cluster
     is_block = finding.rule.kind == "cluster" and text.endswith(":")
     if is_block or any(entity.anchor == origin for entity in (cluster, *cluster.nodes)):
         words = _WORD.findall(f"{finding.message} {first_sentence(finding.fix)}")

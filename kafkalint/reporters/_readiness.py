@@ -76,10 +76,8 @@ def all_requirements() -> list[Requirement]:
 
 def rows(report: Report, cluster: Cluster) -> list[Row]:
     """Return the checklist of a cluster of the report."""
-    checklist, is_required = (
-        report.checklist_of(cluster),
-        report.environment_of(cluster).is_production,
-    )
+    checklist = report.checklist_of(cluster)
+    is_required = report.environment_of(cluster).is_production
     result = []
     for requirement in all_requirements() if checklist else ():
         assessment = checklist[requirement.id]
@@ -123,7 +121,8 @@ def verdict_words(report: Report, cluster: Cluster) -> str:
     """Return the verdict in lower case. Outside production it names the environment."""
     if not cluster.is_kafka:
         return say("readiness.no-verdict")
-    verdict, environment = report.verdict_of(cluster), report.environment_of(cluster)
+    verdict = report.verdict_of(cluster)
+    environment = report.environment_of(cluster)
     if environment.is_production:
         return say(f"verdict.{verdict}")
     name = environment_name(environment.name)
@@ -146,7 +145,8 @@ def tally(report: Report, cluster: Cluster) -> str:
     if not cluster.is_kafka:
         return say("readiness.not-kafka")
     counts = Counter(item.status for item in report.checklist_of(cluster).values())
-    met, total = counts[Status.MET], counts.total()
+    met = counts[Status.MET]
+    total = counts.total()
     if not report.environment_of(cluster).is_production:
         return say("readiness.met-for-production", met=met, total=total)
     others = [s for s in (Status.NOT_MET, Status.UNKNOWN) if counts[s]]
@@ -192,7 +192,8 @@ def cluster_details(cluster: Cluster) -> list[str]:
 
 def member_counts(cluster: Cluster) -> list[str]:
     """Return the known numbers of processes by role: "3 brokers", "5 controllers"."""
-    brokers, controllers = roles.brokers(cluster), roles.controllers(cluster)
+    brokers = roles.brokers(cluster)
+    controllers = roles.controllers(cluster)
     if cluster.managed is not None and cluster.managed.brokers.is_absent and len(brokers) == 1:
         return []  # one node stands for as many brokers as the platform runs
     groups = {"broker": brokers, "controller": controllers}

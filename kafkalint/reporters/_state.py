@@ -128,7 +128,8 @@ def _leaders(state: State) -> _Summary:
     if not counts:
         return "", False
     busiest = max(counts, key=counts.__getitem__)
-    least, most = min(counts.values()), counts[busiest]
+    least = min(counts.values())
+    most = counts[busiest]
     spread = say("state.uneven-leaders", least=least, most=most, id=busiest)
     is_skewed = leads_too_many(most, sum(counts.values()) / len(counts))
     return say("state.even-leaders", count=most) if least == most else spread, is_skewed

@@ -72,7 +72,8 @@ def _chosen(findings: Sequence[Finding], room: int) -> Sequence[Entry]:
 
 
 def _annotation(level: str, entry: Entry, repository: Repository, report: Report) -> str:
-    finding, number = entry.findings[0], len(entry.findings)
+    finding = entry.findings[0]
+    number = len(entry.findings)
     origin = origins(finding)[0]
     properties = {"title": f"{finding.rule.id} ({entry.severity.word})"}
     if origin.path and (path := repository.path(origin.path)):

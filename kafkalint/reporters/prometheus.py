@@ -40,7 +40,8 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     for unread in report.unread:
         up.labels(visible(unread.name)).set(0)
     for cluster in report.clusters:
-        name, environment = visible(_name(cluster)), report.environment_of(cluster).name
+        name = visible(_name(cluster))
+        environment = report.environment_of(cluster).name
         up.labels(name).set(_was_read(cluster))
         for metric, value in _health(cluster).items():
             if value is not None:

@@ -234,7 +234,9 @@ class Redaction:
         written = split_lines(text)  # a known secret may be a part of another one's key
         places = [*secret_lines.find(written), *self._sensitive_places(path, lines)]
         for number, on_line in groupby(sorted(places), itemgetter(0)):
-            line, out, at = lines[number], [], 0
+            line = lines[number]
+            out = []
+            at = 0
             for _, start, end in on_line:
                 out += [line[at:start], MASK * (end - max(start, at))]
                 at = max(at, end)
@@ -384,7 +386,8 @@ def _without_assigned(text: str) -> str:
 
     What another key is set to may begin with one of these: `a=password=…`.
     """
-    out, at = [], 0
+    out = []
+    at = 0
     for assigned in _KEY.finditer(text) if "=" in text or "_" in text or '":' in text else ():
         key, separator = assigned.groups()
         is_code = separator.strip() != ":" or (key.isupper() and "_" in key)  # or a sentence
@@ -409,7 +412,9 @@ def _without_random(text: str, shortest: int = 0) -> str:
 
 def _hide_credential(match: re.Match[str]) -> str:
     start, end = match.span(match.lastindex or 0)
-    text, start, end = match[0], start - match.start(), end - match.start()
+    text = match[0]
+    start = start - match.start()
+    end = end - match.start()
     return text if _REFERENCE.match(text[start:]) else text[:start] + HIDDEN + text[end:]
 
 

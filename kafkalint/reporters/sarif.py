@@ -409,7 +409,8 @@ class LocationFactory:
 
     def _replacement(self, edit: Edit) -> om.Replacement:
         """Convert an edit, adding the missing newline when appending to a file."""
-        text, region = "\n".join(edit.new), om.Region(start_line=edit.line, start_column=1)
+        text = "\n".join(edit.new)
+        region = om.Region(start_line=edit.line, start_column=1)
         if edit.old:
             region.end_line, region.end_column = edit.end_line, len(edit.old[-1]) + 1
         elif self._lines.line(edit.path, edit.line) is None and edit.line > 1:

@@ -206,7 +206,8 @@ def _position(node: Node | None, where: Path, offset: int) -> tuple[int, int]:
     for step in where:
         if isinstance(node, tree_node.Mapping) and str(step) in node:
             entry = node.entries[str(step)]
-            node, place = entry.value, entry.key.span
+            node = entry.value
+            place = entry.key.span
         elif isinstance(node, Sequence) and isinstance(step, int) and step < len(node):
             node = node.items[step]
             place = node.span

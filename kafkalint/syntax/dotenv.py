@@ -37,11 +37,14 @@ def read(text: Text) -> list[Property]:
     value but a single-quoted one. Raises SyntaxProblem as Compose does, and LimitExceeded.
     """
     check_size(text, MAX_CHARACTERS)
-    lines, content = Lines(text), text.content
+    lines = Lines(text)
+    content = text.content
     variables: list[Property] = []
     position = 0
     while (match := _STATEMENT.match(content, position)) and match.start("begin") < len(content):
-        name, start, behind = match["name"].rstrip(), match.start("name"), match.end("name")
+        name = match["name"].rstrip()
+        start = match.start("name")
+        behind = match.end("name")
         bad = _BAD_CHARACTER.search(name)
         if bad or " " in name:
             index, what = (bad.start(), repr(bad[0])) if bad else (name.index(" "), "a space")

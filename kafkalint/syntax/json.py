@@ -106,7 +106,8 @@ class _Reader:
 
     def scalar(self, end: int, text: str, style: str = "") -> Scalar:
         """Consume the text up to `end` as a scalar."""
-        start, self.index = self.index, end
+        start = self.index
+        self.index = end
         places = Offset(self.lines, start), Offset(self.lines, end)
         return Scalar(self.text.path, places[0], text, style, places[1])
 

@@ -117,7 +117,8 @@ def placeholder(text: str) -> str | None:
         if 0 <= first < start:
             last = text.find(closer, first + len(opener))
             if last >= 0:
-                start, end = first, last + len(closer)
+                start = first
+                end = last + len(closer)
     if (word := _WORDS.search(text, 0, start + _LONGEST_WORD)) and word.start() <= start:
         return word[0]
     return text[start:end] or None
@@ -255,7 +256,8 @@ def conditional_lines(text: Text) -> frozenset[int]:
             start = begun.pop()
             outermost = not begun or (len(begun) == 1 and begun[0] < everything[0])
             if outermost and not (start < everything[0] and tag.end > everything[1]):
-                first, last = bisect_right(breaks, start), bisect_right(breaks, tag.end - 1)
+                first = bisect_right(breaks, start)
+                last = bisect_right(breaks, tag.end - 1)
                 lines.update(range(text.line + first, text.line + last + 1))
     return frozenset(lines)
 

@@ -114,7 +114,8 @@ def _terms(node: Any, around: Term) -> Iterator[Term]:
 
 def _binary(node: Any, around: Term) -> Iterator[Term]:
     operator = str(node.op)
-    left, right = node.lhs, node.rhs
+    left = node.lhs
+    right = node.rhs
     if operator == "or":
         yield from _terms(left, around)
         yield from _terms(right, around)

@@ -100,7 +100,9 @@ def _check(text: Text) -> None:
     """Limit the size and the library's quadratic copying of continued values."""
     check_size(text, MAX_CHARACTERS)
     content = text.content
-    copied, behind, start = 0, -1, 0
+    copied = 0
+    behind = -1
+    start = 0
     for match in _CONTINUED.finditer(content):
         if behind < 0 or _BREAK.search(content, behind, match.start()):
             start = match.start()

@@ -95,7 +95,8 @@ def _parser() -> Parser:
 
 class _Script:
     def __init__(self, source: str, depth: int) -> None:
-        self._source, self._depth = source, depth
+        self._source = source
+        self._depth = depth
         # Every replacement keeps the length, so byte offsets are offsets into `source`.
         masked = _TEMPLATE_TAG.sub(lambda tag: "_" * len(tag[0]), source)
         masked = _CONTINUATION.sub(lambda match: " " * len(match[0]), masked)
@@ -106,7 +107,8 @@ class _Script:
 
     def commands(self, outer: Command) -> Iterator[Command]:
         """Yield the commands, with the offset and the flags of `outer` applied."""
-        root, last_test = self._tree.root_node, -1
+        root = self._tree.root_node
+        last_test = -1
         pending = [(root, root, outer)]
         while pending:
             node, parent, context = pending.pop()
@@ -146,7 +148,8 @@ class _Script:
         return None
 
     def _command(self, parts: list[Node], context: Command) -> Command:
-        start, end = parts[0].start_byte, parts[-1].end_byte
+        start = parts[0].start_byte
+        end = parts[-1].end_byte
         words = (part for part in parts if part.type not in (*_ASSIGNMENTS, "file_redirect"))
         return replace(
             context,

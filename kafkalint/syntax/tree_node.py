@@ -100,7 +100,8 @@ class Node:
 
     def move(self, origin: Origin) -> None:
         """Relocate a rendered node to its origin in the template or values file."""
-        self.path, self._start = origin.path, origin.span or Span(1, 1, 1, 1)
+        self.path = origin.path
+        self._start = origin.span or Span(1, 1, 1, 1)
 
     def entry(self, *keys: str) -> Entry | None:
         """Return the mapping entry at a key path, or None."""
@@ -218,14 +219,19 @@ class Entry:
 
         An alias' value may stand before the key, or in another file.
         """
-        key, value = self.key, self.value
+        key = self.key
+        value = self.value
         if type(value) is not Scalar or value.path != key.path:
             return key.span
-        start, begin, end = key._start, value._start, value._end
+        start = key._start
+        begin = value._start
+        end = value._end
         if isinstance(start, Span) or isinstance(begin, Span) or end is None:
-            first, last = key.span, value.span
+            first = key.span
+            last = value.span
             return Span(*first[:2], *last[2:]) if last >= first else first
-        line, column = start.line, start.column
+        line = start.line
+        column = start.column
         if begin.line > line or (begin.line == line and begin.column >= column):
             return Span(line + 1, column + 1, end.line + 1, end.column + 1)
         return key.span

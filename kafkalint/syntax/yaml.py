@@ -182,7 +182,8 @@ class _Builder:
         and calling `__init__` alone would add a tenth.
         """
         new = object.__new__
-        path, shifted = self.text.path, self.shifted
+        path = self.text.path
+        shifted = self.shifted
         named = self.may_have_properties
         always = shifted or self.masked
         open_ended = not self.content.endswith(("\n", "\r"))
@@ -216,13 +217,17 @@ class _Builder:
                     end = self.refine(scalar, event)
             elif kind is MappingStartEvent or kind is SequenceStartEvent:
                 stack.append((parent, key, merges, event))
-                parent, key, merges = self.open(event, len(stack)), None, None
+                parent = self.open(event, len(stack))
+                key = None
+                merges = None
                 continue
             elif kind is MappingEndEvent or kind is SequenceEndEvent:
                 outer, outer_key, outer_merges, opening = stack.pop()
                 parent._end = end = self.end_of(event) if opening.flow_style else end
                 node = self.close(parent, merges, opening, event)
-                parent, key, merges = outer, outer_key, outer_merges
+                parent = outer
+                key = outer_key
+                merges = outer_merges
             elif kind is AliasEvent:
                 via = (self.place(event),)
                 node = self.anchors.use(event.anchor, via[0])
@@ -286,7 +291,8 @@ class _Builder:
 
     def place(self, event: Any) -> Origin:
         """Return the origin of an event."""
-        start, end = event.start_mark, event.end_mark
+        start = event.start_mark
+        end = event.end_mark
         return self.text.origin(start.line + 1, start.column + 1, end.line + 1, end.column + 1)
 
     def shift(self, mark: Mark, is_end: bool = False) -> Mark:
@@ -328,7 +334,8 @@ class _Builder:
             node.move(self.text.origin(*marks))
         else:
             if self.shifted:
-                start, end = self.shift(start), self.shift(end, is_end=True)
+                start = self.shift(start)
+                end = self.shift(end, is_end=True)
             node._start, node._end = start, end
         if event.anchor is not None:
             self.anchors.define(event.anchor, node)
@@ -372,7 +379,8 @@ class _Builder:
     def placeholder(self, node: Mapping) -> Node:
         """Convert `{{ name }}`, which parses as nested mappings, to a scalar."""
         ((key, entry),) = node.entries.items()
-        start, end = node._start, node._end
+        start = node._start
+        end = node._end
         value = entry.value
         if (
             entry.key.style != "?"
@@ -557,27 +565,33 @@ def syntax_problem(text: Text, content: str, error: Exception) -> SyntaxProblem:
     context = getattr(error, "context", None) or ""
     if mark is None:
         return _unprintable(text, content, error)
-    message, remedy = f"{what} {context}".strip(), ""
+    message = f"{what} {context}".strip()
+    remedy = ""
     if context == _QUOTED and context_mark is not None and "unexpected" in what:
         mark = context_mark
-        message, remedy = "missing closing quote", "Add the closing quote."
+        message = "missing closing quote"
+        remedy = "Add the closing quote."
     elif content[mark.index : mark.index + 1] == "\t":
-        message, remedy = "this line is indented with a tab", "Indent with spaces."
+        message = "this line is indented with a tab"
+        remedy = "Indent with spaces."
     elif context_mark is not None and "while parsing a flow" in context and "or" in what:
         message = f"unclosed bracket, or missing comma in line {mark.line + 1}"
         mark = context_mark
         remedy = "Close the bracket, or add the comma."
     elif "expected node content" in what:
-        message, remedy = "missing value", "Write the value, and close its brackets."
+        message = "missing value"
+        remedy = "Write the value, and close its brackets."
     elif "mapping values are not allowed" in what:
         message = "unexpected colon (a second ': ' in the line, or a key after plain text)"
         remedy = "Quote the value, or fix the indentation."
     elif "could not find expected ':'" in what:
         mark = context_mark or mark
-        message, remedy = "expected 'key: value' here", ""
+        message = "expected 'key: value' here"
+        remedy = ""
     elif "cannot start any token" in what:
         character = content[mark.index : mark.index + 1]
-        message, remedy = f"a value cannot start with {character!r}", "Quote the value."
+        message = f"a value cannot start with {character!r}"
+        remedy = "Quote the value."
     tag = placeholder(_line(content, mark.index))
     if tag is not None and tag.startswith(_TAGS):
         message = quotable(f"a template: {tag}", "a template")
@@ -608,7 +622,8 @@ def _unprintable(text: Text, content: str, error: Exception) -> SyntaxProblem:
 
 def _hidden_line(text: Text, content: str, index: int) -> LimitExceeded:
     """Build the error for a line break that Kubernetes and Compose obey but editors hide."""
-    line, column = content.count("\n", 0, index) + 1, index - content.rfind("\n", 0, index)
+    line = content.count("\n", 0, index) + 1
+    column = index - content.rfind("\n", 0, index)
     message = "an invisible line break, after which other tools read more than is seen"
     place = text.span(line, column, line, column)
     remedy = "Remove it, or write a real line break."

@@ -253,7 +253,8 @@ class Boundary:
     def _area(self, path: str) -> str:
         if link := self._committed_link(path):
             return disk.real_path(disk.repository(os.path.dirname(link)))
-        real, here = disk.real_path(path), os.getcwd()
+        real = disk.real_path(path)
+        here = os.getcwd()
         directory = real if _is_directory(real) else os.path.dirname(real)
         if repository := disk.repository(directory):
             return repository

@@ -128,7 +128,8 @@ def exists(path: str) -> bool:
 
 def links_in_path(path: str) -> list[str]:
     """Return the absolute paths of the links among `path` and its parents, outermost first."""
-    way, links = os.path.join(os.getcwd(), path), []
+    way = os.path.join(os.getcwd(), path)
+    links = []
     while os.path.dirname(way) != way:
         links += [way] if is_link(way) else []
         way = os.path.dirname(way)

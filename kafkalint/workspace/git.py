@@ -190,7 +190,8 @@ def committed(revision: str, path: str) -> bytes | None:
     request can change. Links are resolved as of `revision`.
     """
     path = os.path.abspath(path)
-    root, name = disk.repository("."), path_in_repository(path)
+    root = disk.repository(".")
+    name = path_in_repository(path)
     if name is None:
         root, name = os.path.split(path)
         name = f"./{name}"
@@ -234,7 +235,8 @@ def edited_files(revision: str) -> dict[str, bool] | None:
     output = _run(_root(), *words, revision, "--")
     if output is None:
         return None
-    fields, edited = output.split(b"\0")[:-1], {}
+    fields = output.split(b"\0")[:-1]
+    edited = {}
     for head, name in zip(fields[::2], fields[1::2], strict=True):
         _, mode, _, _, status = head.split()
         if status not in (b"A", b"M") or mode in (_LINK, _SUBMODULE):
@@ -258,7 +260,9 @@ def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
     output = _run(_root(), *words, "--raw", "--end-of-options", revision, "--")
     if output is None:
         return None
-    fields, root, differences = iter(output.split(b"\0")[:-1]), _root(), []
+    fields = iter(output.split(b"\0")[:-1])
+    root = _root()
+    differences = []
     for head in fields:
         _, mode, _, _, status = head.split()  # ":100644 100644 ID ID R90"
         earlier = now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))

@@ -165,7 +165,8 @@ class Files:
 
     def enclosing_chart(self, path: str) -> str | None:
         """Return the directory of the outermost Helm chart that contains a file, or None."""
-        directory, chart = os.path.dirname(path), None
+        directory = os.path.dirname(path)
+        chart = None
         while True:
             if os.path.join(directory, "Chart.yaml") in self.list(directory):
                 chart = directory

@@ -95,11 +95,13 @@ def _user_name(principal: str) -> str:
 
 
 def _enforcement(old: Node, new: Node) -> Problems:
-    was_on, is_on = authorization.has_authorizer(old), authorization.has_authorizer(new)
+    was_on = authorization.has_authorizer(old)
+    is_on = authorization.has_authorizer(new)
     was_open = not was_on.or_else(True) or authorization.allows_everyone(old).or_else(False)
     if not was_open or not is_on.or_else(False) or authorization.allows_everyone(new).or_else(True):
         return
-    base, head = old.cluster, new.cluster
+    base = old.cluster
+    head = new.cluster
     allowed = [*_entries(head, "allow"), *(_entries(base, "allow") if base.running else ())]
     super_users = authorization.super_users(new)
     names = {
@@ -137,7 +139,8 @@ def _enforcement(old: Node, new: Node) -> Problems:
 
 
 def _super_users(old: Node, new: Node) -> Problems:
-    before, after = authorization.super_users(old), authorization.super_users(new)
+    before = authorization.super_users(old)
+    after = authorization.super_users(new)
     if not differs(before, after) or not all(
         authorization.has_authorizer(node).or_else(False) for node in (old, new)
     ):
@@ -183,7 +186,8 @@ def _authentication(user: StrimziResource) -> Value[str]:
 
 
 def _strimzi_changes(transition: Transition) -> Iterator[Problem]:
-    before, after = _strimzi_users(transition.base), _strimzi_users(transition.head)
+    before = _strimzi_users(transition.base)
+    after = _strimzi_users(transition.head)
     for name, user in before.items():
         old = _authentication(user)
         if not old.is_known:
@@ -218,7 +222,8 @@ def _chart_users(transition: Transition) -> Problems:
 
 
 def _credentials(transition: Transition) -> Problems:
-    base, head = transition.base.managed, transition.head.managed
+    base = transition.base.managed
+    head = transition.head.managed
     if (
         base is None
         or head is None
@@ -264,8 +269,10 @@ def _role_bindings(transition: Transition) -> Problems:
 
 
 def _removed_acls(transition: Transition, removed_users: set[str]) -> Problems:
-    base, head = transition.base, transition.head
-    before, nodes = _entries(base, "allow"), brokers(head)
+    base = transition.base
+    head = transition.head
+    before = _entries(base, "allow")
+    nodes = brokers(head)
     remaining = {*map(AclEntry._make, _without_new_references(_entries(head, "allow"), before))}
     deleted = {topic.name for topic in base.declared_topics} - {
         topic.name for topic in head.declared_topics
@@ -301,7 +308,8 @@ def _removed_acls(transition: Transition, removed_users: set[str]) -> Problems:
 
 def _denials(transition: Transition) -> Problems:
     base = transition.base
-    denied, allowed = _entries(base, "deny"), _entries(base, "allow")
+    denied = _entries(base, "deny")
+    allowed = _entries(base, "allow")
     had_ranges = bool(authorization.matches_host_ranges(base))
     ranges = bool(authorization.matches_host_ranges(transition.head))
     for new, acl in _entries(transition.head, "deny").items():

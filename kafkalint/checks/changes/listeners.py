@@ -70,7 +70,8 @@ def successor(old: Listener, node: Node) -> Listener | None:
 
 
 def _address(listener: Listener) -> str:
-    host, port = listener.advertised_host.or_else(""), listener.advertised_port.or_else(0)
+    host = listener.advertised_host.or_else("")
+    port = listener.advertised_port.or_else(0)
     return f"{host.lower()}:{port}" if host and port else ""
 
 
@@ -96,7 +97,8 @@ def _listener_changes(old: Listener, node: Node) -> Iterator[Problem]:
         yield from chain(_port(old, new), _security(old, new))
     else:
         yield from chain(_port(old, new), _reachability(old, new), _security(old, new))
-        before, after = _address(old), _address(new)
+        before = _address(old)
+        after = _address(new)
         if before and after and before != after:
             yield Problem(
                 "address-changed", new.advertised_host.origins, old.name, before=before, after=after
@@ -122,7 +124,8 @@ def _host_ports(listener: Listener) -> dict[int, bool]:
 
 
 def _reachability(old: Listener, new: Listener) -> Iterator[Problem]:
-    container, host = new.node.container, old.advertised_host.or_else("")
+    container = new.node.container
+    host = old.advertised_host.or_else("")
     if (
         not is_loopback(host)
         and differs(old.host.map(is_loopback), new.host.map(is_loopback))
@@ -139,10 +142,8 @@ def _reachability(old: Listener, new: Listener) -> Iterator[Problem]:
         return
     if any(port.published.is_unknown or port.target.is_unknown for port in container.ports):
         return
-    after, origins = (
-        _host_ports(new),
-        [port.origin for port in container.ports] or [new.node.anchor],
-    )
+    after = _host_ports(new)
+    origins = [port.origin for port in container.ports] or [new.node.anchor]
     for number, was_local in _host_ports(old).items():
         if number not in after and old.advertised_port.or_else(number) == number:
             yield Problem("port-unpublished", origins, old.name, number=number)
@@ -189,7 +190,8 @@ def _security(old: Listener, new: Listener) -> Iterator[Problem]:
             is_used = effective(old.node, CONTROLLER_MECHANISM).data in names
         if is_used:
             yield Problem("mechanism-removed", mechanisms(new).origins, old.name, names=names)
-    before, after = client_auth(old), client_auth(new)
+    before = client_auth(old)
+    after = client_auth(new)
     if differs(before, after) and after.data == "required":
         yield Problem("certificate-required", after.origins, old.name, before=before.data)
     if (
@@ -242,7 +244,8 @@ def _peer_changes(old: Node, new: Node) -> Iterator[Problem]:
 
 
 def _strimzi_types(transition: Transition) -> Iterator[Problem]:
-    base, head = strimzi_kafka(transition.base), strimzi_kafka(transition.head)
+    base = strimzi_kafka(transition.base)
+    head = strimzi_kafka(transition.head)
     for old, new in product(base.kafka.listeners, head.kafka.listeners) if base and head else ():
         if old.port.is_known and old.port.data == new.port.data and differs(old.kind, new.kind):
             yield Problem(

@@ -35,7 +35,9 @@ _SKIP_CHECK = "strimzi.io/skip-broker-scaledown-check"
 @check
 def lost_members(transition: Transition) -> Problems:
     """Yield the changes to the quorum and the set of brokers that interrupt the cluster."""
-    base, head, pairs = transition.base, transition.head, working_pairs(transition)
+    base = transition.base
+    head = transition.head
+    pairs = working_pairs(transition)
     if head.managed is not None or (nodes.brokers(base) and not pairs):
         return
     for old, new in pairs:
@@ -52,7 +54,8 @@ def lost_members(transition: Transition) -> Problems:
 
 def _shows_removed_nodes(transition: Transition) -> bool:
     """Return whether a node that the head lacks is removed, rather than described elsewhere."""
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     if head.gaps.unread:
         return False
     if base.gaps.unknown_nodes_reason or not head.gaps.unknown_nodes_reason:
@@ -66,7 +69,8 @@ def _shows_removed_nodes(transition: Transition) -> bool:
 
 
 def _zookeeper_address(old: Node, new: Node) -> Problems:
-    before, after = text_of(old, "zookeeper.connect"), text_of(new, "zookeeper.connect")
+    before = text_of(old, "zookeeper.connect")
+    after = text_of(new, "zookeeper.connect")
     if not differs(before, after) or nodes.is_kraft(new).or_else(True) or connection_failures(old):
         return
     (old_servers, old_root), (new_servers, new_root) = servers(before.data), servers(after.data)
@@ -79,8 +83,10 @@ def _zookeeper_address(old: Node, new: Node) -> Problems:
 
 
 def _quorum(transition: Transition, has_all_nodes: bool) -> Problems:
-    base, head = transition.base, transition.head
-    old, new = quorum(base), quorum(head)
+    base = transition.base
+    head = transition.head
+    old = quorum(base)
+    new = quorum(head)
     if old is None or new is None or (old.kind == "zookeeper") != (new.kind == "zookeeper"):
         return
     members = nodes.zookeepers if old.kind == "zookeeper" else nodes.controllers
@@ -103,7 +109,8 @@ def _quorum(transition: Transition, has_all_nodes: bool) -> Problems:
 
 
 def _brokers(transition: Transition) -> Iterator[Problem]:
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     before, after = (nodes.process_count(nodes.brokers(cluster)) for cluster in (base, head))
     if not (before.is_known and after.is_known):
         return
@@ -152,7 +159,8 @@ def restarts(transition: Transition) -> Problems:
     }
     restarted = [node for node in brokers(transition.base) if node in causes]
     if nodes := restarted or [*causes]:
-        count, cause = described_process_count(restarted), causes[nodes[0]]
+        count = described_process_count(restarted)
+        cause = causes[nodes[0]]
         yield Problem(
             "brokers" if count > 1 else "nodes",
             cause.origins,
@@ -226,10 +234,12 @@ def node_updates(transition: Transition) -> Mapping[Node, tuple[Update, ...]]:
 
 def _operator_updates(transition: Transition) -> Iterator[Update]:
     """Yield the rolling update that follows a change of Strimzi, whose images run the nodes."""
-    old, new = strimzi_kafka(transition.base), strimzi_kafka(transition.head)
+    old = strimzi_kafka(transition.base)
+    new = strimzi_kafka(transition.head)
     if old is None or new is None or blocking_problem(transition):
         return
-    before, after = old.operator, new.operator
+    before = old.operator
+    after = new.operator
     if before.pins and after.pins and before.constraints != after.constraints:
         has_own_image = not new.get("spec", "kafka", "image").is_absent
         is_certain = before.differs_from(after) and not has_own_image
@@ -237,7 +247,8 @@ def _operator_updates(transition: Transition) -> Iterator[Update]:
 
 
 def _field_updates(old: Node, new: Node) -> Iterator[Update]:
-    before, after = definition_of(old), definition_of(new)
+    before = definition_of(old)
+    after = definition_of(new)
     if before is None or after is None:
         return
     is_same = may_equal(before.name, after.name) and may_equal(before.namespace, after.namespace)
@@ -297,7 +308,8 @@ def _setting_updates(old: Node, new: Node) -> Iterator[Update]:
         written = new.settings.get(key, absent(new.anchor))
         if old.settings.get(key, absent()).data == written.data:
             continue
-        before, after = _in_base_unit(old, key), _in_base_unit(new, key)
+        before = _in_base_unit(old, key)
+        after = _in_base_unit(new, key)
         is_certain = not (before.is_unknown or after.is_unknown)
         if (is_certain and before.data == after.data) or (is_rolled and _is_dynamic(new, key)):
             continue

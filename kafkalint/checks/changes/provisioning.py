@@ -49,10 +49,12 @@ def updates(transition: Transition) -> tuple[Update, ...]:
     for row in update_behaviours(resource.type):
         if row.argument in by_argument or resource.ignores(row.argument):
             continue
-        old, new = _argument(transition.base, row), _argument(transition.head, row)
+        old = _argument(transition.base, row)
+        new = _argument(transition.head, row)
         if row.field == "release" and transition.base.running and not old.is_known:
             old = _running_release(transition)
-        before, after = old.map(_joined), new.map(_joined)
+        before = old.map(_joined)
+        after = new.map(_joined)
         if old.is_known and new.is_known and _differ(old.data, new.data, resource.stack):
             if row.matches(resource.stack.tool, before.data, after.data):
                 by_argument[row.argument] = [
@@ -71,7 +73,8 @@ def updates(transition: Transition) -> tuple[Update, ...]:
 
 def _running_release(transition: Transition) -> Value[tuple[str, ...]]:
     """Return the brokers' release if its minor version changes; they reveal no patch version."""
-    before, after = kafka_version(transition.base), kafka_version(transition.head)
+    before = kafka_version(transition.base)
+    after = kafka_version(transition.head)
     if not after.is_known or before.data == after.data:
         return absent()
     uses_kraft = any(is_kraft(node).or_else(False) for node in transition.base.nodes)

@@ -17,7 +17,8 @@ _REJECTIONS = frozenset({"rejected", "volume-shrunk"})
 @check
 def replacement(transition: Transition) -> Problems:
     """Yield the cluster, or else the topics and ACLs, that would be deleted and created again."""
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     if not transition.must_keep_storage and base.path != head.path:
         return
     yield from _cluster_replacement(transition)
@@ -33,7 +34,8 @@ def replacement(transition: Transition) -> Problems:
     kept = {_key(acl.provisioned) for acl in head.acls if acl.provisioned}
     acls = {acl.name: acl for acl in head.acls if acl.permission.or_else("") == "allow"}
     for acl in base.acls:
-        old, match = acl.provisioned, acls.get(acl.name)
+        old = acl.provisioned
+        match = acls.get(acl.name)
         if (
             old
             and match
@@ -56,7 +58,8 @@ def _needs_replacement(transition: Transition) -> bool:
 
 
 def _cluster_replacement(transition: Transition) -> Iterator[Problem]:
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     if (new := head.provisioned) is None:
         return
     old = base.provisioned or new
@@ -87,7 +90,9 @@ def _cluster_replacement(transition: Transition) -> Iterator[Problem]:
 
 
 def _topic_replacement(transition: Transition, before: Topic, topic: Topic) -> Iterator[Problem]:
-    old, new, origins = before.provisioned, topic.provisioned, [topic.anchor]
+    old = before.provisioned
+    new = topic.provisioned
+    origins = [topic.anchor]
     if old is None or new is None:
         return
     # The rule for topics reports a replacement that fewer partitions cause.
@@ -119,7 +124,8 @@ def _obstacle(
     transition: Transition, old: Provisioned, new: Provisioned, keeps_name: bool = True
 ) -> str:
     """Return the problem code for a replacement that does not delete the resource, or ""."""
-    tool, is_readdressed = new.stack.tool, _is_readdressed(transition, old, new)
+    tool = new.stack.tool
+    is_readdressed = _is_readdressed(transition, old, new)
     # prevent_destroy is not in the state: it protects only while its block exists.
     has_block = not is_readdressed or without_keys(old.address) == without_keys(new.address)
     is_protected = "protect" in old.guards or "service" in old.guards
@@ -138,7 +144,8 @@ def _replaces_configuration(transition: Transition) -> bool:
 
     The table of version boundaries covers the public modules, whose releases differ in this.
     """
-    old, new = transition.base.managed, transition.head.managed
+    old = transition.base.managed
+    new = transition.head.managed
     resource = transition.head.provisioned
     if not (old and new and resource) or resource.module or resource.stack.tool != "terraform":
         return False

@@ -40,7 +40,8 @@ _STORAGE_FIELD = regex(
 @check
 def separation(transition: Transition) -> Problems:
     """Yield the differences from the base that make the existing data unusable."""
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     if (
         base.managed
         or head.managed
@@ -110,7 +111,8 @@ def _recreations(old: Node, updates: Sequence[Update]) -> Iterator[Problem]:
     causes = [update for update in updates if update.action == "recreate"]
     causes += [update for update in updates if update.action == "restart" and old.pod]
     for directory in directories(old) if causes and old.definition else ():
-        kind, cause = storage_kind(directory), causes[0]
+        kind = storage_kind(directory)
+        cause = causes[0]
         if is_ephemeral(directory) or kind.is_unknown:
             may_have_volume = kind.data == "container" and not (old.pod or image_family(old))
             is_certain = kind.is_known and cause.is_certain and cause.action == "recreate"
@@ -142,25 +144,33 @@ def _moves(old: Node, successors: Sequence[Node], updates: Sequence[Update]) -> 
             alike = [target for target in targets if target.purpose == directory.purpose]
             yield _move(directory, alike or targets)
     # Without a directory of their own, metadata and transaction logs are in the first one.
-    first, last = data_location(stored[0]), targets[-1]
+    first = data_location(stored[0])
+    last = targets[-1]
     is_split = last.purpose in ("metadata", "journal") and stored[-1].purpose != last.purpose
     if is_split and first and not old.partial and not first.may_be(data_location(last)):
         yield _move(stored[0], [last])
 
 
 def _move(directory: Directory, targets: Sequence[Directory]) -> Problem:
-    source, target = data_location(directory), data_location(targets[0])
-    old, new, origins = directory.node, targets[0].node, storage_kind(targets[0]).origins
+    source = data_location(directory)
+    target = data_location(targets[0])
+    old = directory.node
+    new = targets[0].node
+    origins = storage_kind(targets[0]).origins
     code = "storage-replaced"
     before = source.label if source else directory.name
     after = target.label if target else targets[0].name
     if source and target:
         pools = [x.name.removeprefix("pool ") for x in (old, new) if x.name.startswith("pool ")]
         if not may_equal(source.namespace, target.namespace):
-            code, before, after = "namespace-changed", source.namespace, target.namespace
+            code = "namespace-changed"
+            before = source.namespace
+            after = target.namespace
             origins = new.cluster.metadata.get("namespace", absent(*origins)).origins
         elif not may_equal(source.owner, target.owner):
-            code, before, after = "owner-renamed", source.owner, target.owner
+            code = "owner-renamed"
+            before = source.owner
+            after = target.owner
         elif len(set(pools)) > 1:
             code, (before, after) = "pool-renamed", pools
     is_possible = _is_declared_ephemeral(directory) or not (
@@ -174,7 +184,8 @@ def _move(directory: Directory, targets: Sequence[Directory]) -> Problem:
 
 def _holders(directory: Directory, successors: Sequence[Node]) -> list[Node]:
     """Return the nodes of the head that use a directory of the base."""
-    location, head = data_location(directory), successors[0].cluster
+    location = data_location(directory)
+    head = successors[0].cluster
     if location is None:
         return []
     is_shared = platform_of(head).is_single_host and location.kind != "container"
@@ -214,7 +225,8 @@ def _changed_ids(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
     holders = [new for new in holders if may_equal(old.host.or_else(""), new.host.or_else(""))]
     if not holders:
         return
-    new, before = holders[0], node_id(old).or_else("")
+    new = holders[0]
+    before = node_id(old).or_else("")
     ids = [node_id(node).or_else("") for node in holders]
     is_same_node = new in successors or not any(
         node_id(node).data == ids[0] for node in _holders(stored[0], [old])

@@ -90,7 +90,8 @@ def _declared_pairs(transition: Transition) -> list[tuple[Topic, Topic | None]]:
     by_resource = {topic.declared_as: topic for topic in declared if topic.declared_as}
     pairs = []
     for old in topics(transition.base):
-        new, same = by_name.get(old.name), by_resource.get(old.declared_as)
+        new = by_name.get(old.name)
+        same = by_resource.get(old.declared_as)
         if same and (
             _manager(old).is_operator or same.name == old.name or old.unnamed or same.unnamed
         ):
@@ -266,7 +267,8 @@ def settings(transition: Transition) -> Problems:
 
 def _stored_min_isr(transition: Transition) -> Iterator[Problem]:
     """Yield an edit that a cluster with eligible leader replicas ignores (KIP-966)."""
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     if base.running or head.managed or platform_of(head).updates_dynamic_settings:
         return
     before, after = (common_broker_value(side, _MIN_ISR) for side in (base, head))
@@ -276,7 +278,8 @@ def _stored_min_isr(transition: Transition) -> Iterator[Problem]:
 
 
 def _setting_problems(transition: Transition) -> Iterator[Problem]:
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     pairs: list[_Brokers] = [*broker_pairs(transition)]
     pairs = pairs or [*zip(brokers(base), brokers(head) or brokers(base), strict=False)]
     if transition.keeps_revision:
@@ -357,7 +360,8 @@ def _record_problems(changes: dict[str, _Change]) -> Iterator[Problem]:
     elif "delete" in added and min(map(_limit, limits)) < math.inf:
         yield policy.problem("expiry-enabled", is_possible=False)
     for key, row in _rows("topic").items():
-        change, code = changes[key], row.get("problem")
+        change = changes[key]
+        code = row.get("problem")
         if not code or change.direction != row["harmful"]:
             continue
         if code == "remote-data-deleted":
@@ -388,8 +392,10 @@ def _min_isr(transition: Transition, change: _Change, old: Topic, new: Topic) ->
 
 
 def _cluster_limits(transition: Transition) -> Iterator[Problem]:
-    base, head = transition.base, transition.head
-    target, count = f"cluster {head.name}", broker_count(head).or_else(0)
+    base = transition.base
+    head = transition.head
+    target = f"cluster {head.name}"
+    count = broker_count(head).or_else(0)
     for key in ("default.replication.factor", *(keys[0] for keys in INTERNAL.values())):
         change = _Change(key, common_broker_value(base, key), common_broker_value(head, key))
         is_applied = change.is_edit and not transition.keeps_revision

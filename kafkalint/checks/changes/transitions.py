@@ -31,7 +31,8 @@ def node_pairs(transition: Transition) -> tuple[tuple[Node, Node], ...]:
     Nodes are matched by name, then by node ID. If the head describes all brokers at once, as a
     pool or a managed cluster does, that description matches each broker of a running cluster.
     """
-    base, head = transition.base, transition.head
+    base = transition.base
+    head = transition.head
     pairs: dict[Node, Node] = {}
     keys: tuple[Callable[[Node], Hashable], ...] = (
         lambda node: (node.software, node.name),
@@ -51,7 +52,8 @@ def node_pairs(transition: Transition) -> tuple[tuple[Node, Node], ...]:
 @once
 def broker_pairs(transition: Transition) -> tuple[tuple[Node, Node], ...]:
     """Return the pairs of `node_pairs` that are brokers in both versions."""
-    before, after = brokers(transition.base), brokers(transition.head)
+    before = brokers(transition.base)
+    after = brokers(transition.head)
     return tuple(
         (old, new) for old, new in node_pairs(transition) if old in before and new in after
     )

@@ -99,12 +99,14 @@ def _problem(code: str, step: Step, match: _Match) -> Problem:
 
 def _steps(transition: Transition) -> Iterator[Step]:
     """Yield a step for each artifact that both revisions use, the outermost first."""
-    pairs, deployed = working_pairs(transition), dict(_installers(transition.base))
+    pairs = working_pairs(transition)
+    deployed = dict(_installers(transition.base))
     for artifact, version in _installers(transition.head):
         if artifact in deployed:
             yield Step(transition, artifact, deployed[artifact], version, pairs)
     if update := _msk_upgrade(transition):
-        before, after = _version(update.before), _version(update.after)
+        before = _version(update.before)
+        after = _version(update.after)
         yield Step(transition, artifacts()["msk"], before, after, pairs)
     if transition.head.managed is not None:
         return
@@ -114,7 +116,8 @@ def _steps(transition: Transition) -> Iterator[Step]:
             if artifact in images and not (_has_kafka_tag(old) and _has_kafka_tag(new)):
                 yield Step(transition, artifact, images[artifact], version, ((old, new),))
     for old, new in pairs:
-        before, after = _version(old.version), _version(new.version)
+        before = _version(old.version)
+        after = _version(new.version)
         yield Step(transition, artifacts()["kafka"], before, after, ((old, new),))
 
 
@@ -201,7 +204,8 @@ def _sets_format(node: Node) -> bool:
 
 
 def _is_older(one: Value[str], other: Value[str]) -> bool:
-    first, second = versions.parts(one.or_else("")), versions.parts(other.or_else(""))
+    first = versions.parts(one.or_else(""))
+    second = versions.parts(other.or_else(""))
     return first is not None and second is not None and first < second
 
 
@@ -248,7 +252,8 @@ def _release_below_format(step: Step) -> Iterator[_Match]:
 
 def _format_change(step: Step, rises: bool) -> Iterator[_Match]:
     for old, new in step.nodes:
-        before, after = _format_version(old), _format_version(new)
+        before = _format_version(old)
+        after = _format_version(new)
         falls = _is_older(after, before) and not _is_older(old.version, before)
         if _sets_format(new) and (_is_older(before, after) if rises else falls):
             yield _Match(after.origins, {"before": before.data, "after": after.data})
@@ -320,13 +325,15 @@ def _has_module_configuration(cluster: Cluster) -> bool:
 
 
 def _configuration_replaced(step: Step) -> Iterator[_Match]:
-    upgrade, clusters = _msk_upgrade(step.transition), (step.transition.base, step.transition.head)
+    upgrade = _msk_upgrade(step.transition)
+    clusters = (step.transition.base, step.transition.head)
     if upgrade and all(map(_has_module_configuration, clusters)):
         yield _Match((*upgrade.after.origins, *step.origins))
 
 
 def _configuration_name_kept(step: Step) -> Iterator[_Match]:
-    old, new = step.transition.base.managed, step.transition.head.managed
+    old = step.transition.base.managed
+    new = step.transition.head.managed
     if old and new and old.configuration_name.data == new.configuration_name.data:
         yield from _configuration_replaced(step)
 

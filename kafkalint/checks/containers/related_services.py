@@ -49,7 +49,8 @@ def _systemd_type(service: RelatedService) -> Problems:
     unit = service.settings
     if service.role != "host" or "ExecStart" not in unit:
         return
-    command, origins = unit["ExecStart"].or_else("") or "", unit["ExecStart"].origins
+    command = unit["ExecStart"].or_else("") or ""
+    origins = unit["ExecStart"].origins
     kind = unit["Type"].or_else("") if "Type" in unit else "simple"
     is_daemon = " -daemon " in command
     if is_daemon and kind in ("simple", "exec") and "RemainAfterExit" not in unit:
@@ -64,7 +65,8 @@ def _stock_image(service: RelatedService) -> tuple[str, str]:
     container = service.container
     if container is None or container.image is None or container.is_built or service.partial:
         return "", ""
-    name, tag = container.image.repository.rpartition("/")[2], container.image.tag
+    name = container.image.repository.rpartition("/")[2]
+    tag = container.image.tag
     return name, "" if tag.is_unknown else tag.data or "latest"
 
 
@@ -80,7 +82,9 @@ def _rest_port(service: RelatedService) -> Problems:
 
 
 def _bootstrap_service(target: BootstrapService) -> Problems:
-    origins, host, port = target.host.origins, target.host.data, target.port
+    origins = target.host.origins
+    host = target.host.data
+    port = target.port
     if target.omitted_namespace:
         yield Problem("namespace-missing", origins, host, qualifier=target.omitted_namespace)
     if port not in target.ports:

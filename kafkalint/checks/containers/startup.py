@@ -140,10 +140,12 @@ def _is_service_link(node: Node, name: str) -> bool:
 @check
 def mounted_settings(mount: NamedMount) -> Problems:
     """Yield a problem if the start script overwrites or ignores a mounted file."""
-    node, path = mount.owner, target_path(mount)
+    node = mount.owner
+    path = target_path(mount)
     if not isinstance(node, Node) or node.container is None or node.refusals:
         return
-    container, family = node.container, image_family(node)
+    container = node.container
+    family = image_family(node)
     is_default_start = container.command.is_absent and container.entrypoint.is_absent
     if family is None or not family.config_files or container.is_built or not is_default_start:
         return
@@ -208,10 +210,12 @@ def _own_copies(member: Node | RelatedService) -> Problems:
     container = member.container
     if container is None or not has_own_network(container):
         return
-    copies, targets = container.replicas, [port.target.data for port in container.ports]
+    copies = container.replicas
+    targets = [port.target.data for port in container.ports]
     for port in container.ports:
         if port.published.is_known and copies.or_else(1) > targets.count(port.target.data):
-            origins, number = (port.origin, *copies.origins), str(port.published.data)
+            origins = (port.origin, *copies.origins)
+            number = str(port.published.data)
             yield Problem("shared-by-replicas", origins, number, service=member, count=copies.data)
 
 
@@ -268,7 +272,8 @@ def health_check(node: Node) -> Problems:
     yield from _taken_ports(node)
     if not container.healthcheck.or_else(""):
         return
-    text, places = container.healthcheck.data, container.healthcheck.origins
+    text = container.healthcheck.data
+    places = container.healthcheck.origins
     if placeholder(text):
         raise Undecided(phrase("unknown.no-value", name="a variable in the health check"), *places)
     yield from _missing_tools(container, text)
@@ -288,7 +293,9 @@ def _missing_tools(container: Container, text: str) -> Problems:
         return
     ending = "" if directory == "/usr/bin/" else ".sh"
     for match in _TOOL.finditer(text):
-        own, name, end = match[1] or "", match[2], match[3] or ""
+        own = match[1] or ""
+        name = match[2]
+        end = match[3] or ""
         is_reachable = own == directory or (not own and family != _NOT_ON_PATH)
         if (not own or own in _DIRECTORIES) and not (is_reachable and end == ending):
             right = f"{directory if family == _NOT_ON_PATH or own else ''}{name}{ending}"
@@ -306,7 +313,8 @@ def _taken_ports(node: Node) -> Problems:
 
 def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
     """Yield a problem for a four-letter command that is not whitelisted (ZooKeeper 3.5.3+)."""
-    command, image = _FOUR_LETTERS.search(text), container.image
+    command = _FOUR_LETTERS.search(text)
+    image = container.image
     since = _WITH_WHITELIST.get(image.family) if image else None
     if command is None or image is None or since is None:
         return
@@ -318,13 +326,16 @@ def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
 
 
 def _unreachable_addresses(node: Node, container: Container, text: str) -> Problems:
-    names, origins = {name.lower() for name in container.names}, container.healthcheck.origins
+    names = {name.lower() for name in container.names}
+    origins = container.healthcheck.origins
     by_port = {listener.port.or_else(0): listener for listener in reversed(listeners(node))}
     for number in _HTTP.findall(text):
         if int(number) in by_port:
             yield Problem("http-to-kafka", origins, number)
     for match in _PROBED.finditer(text):
-        host, port, address = match[1].lower(), int(match[2]), f"{match[1]}:{match[2]}"
+        host = match[1].lower()
+        port = int(match[2])
+        address = f"{match[1]}:{match[2]}"
         target = node if is_loopback(host) or host in names else _node_named(host, node)
         listener = by_port.get(port) if target is node else None
         if listener is None:
@@ -337,7 +348,8 @@ def _unreachable_addresses(node: Node, container: Container, text: str) -> Probl
 
 
 def _advertises_closed_port(node: Node, listener: Listener) -> bool:
-    host, port = listener.advertised_host.or_else("") or "", listener.advertised_port
+    host = listener.advertised_host.or_else("") or ""
+    port = listener.advertised_port
     return is_loopback(host) and port.is_known and not listens_on(node, port.data).or_else(True)
 
 

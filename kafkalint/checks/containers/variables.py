@@ -31,7 +31,8 @@ _ESSENTIAL = ("process.roles", "node.id", "controller.listener.names")
 _CONTROLLER = "CONTROLLER"
 _USUAL_PORT = 9093
 
-_PREFIX, _BITNAMI = "KAFKA_", "KAFKA_CFG_"
+_PREFIX = "KAFKA_"
+_BITNAMI = "KAFKA_CFG_"
 _FIXED = ("spotify",)
 """Image behaviours that map only a fixed set of variables."""
 _LISTENER = "listener.name."
@@ -58,7 +59,9 @@ _DEFAULTS = {"clientPort": "2181", "myid": "1"}
 @check
 def variable_mapping(variable: EnvironmentVariable) -> Problems:
     """Yield the reason why a variable does not become the intended setting."""
-    node, family, origins = variable.node, family_of(variable.node), variable.value.origins
+    node = variable.node
+    family = family_of(variable.node)
+    origins = variable.value.origins
     if _corrected_spelling(variable) is not None:
         yield from _misspelled(variable)
     elif family is not None and node.ignores_environment:
@@ -88,7 +91,8 @@ def _misspelled(variable: EnvironmentVariable) -> Problems:
 
 
 def _overridden_by_file(variable: EnvironmentVariable, family: Family) -> Problems:
-    node, key = variable.node, _conventional_key(variable, family)
+    node = variable.node
+    key = _conventional_key(variable, family)
     if not _is_kafka_setting(key, node.version):
         return
     in_file = node.settings.get(key, absent())
@@ -116,7 +120,8 @@ def correct_name(variable: EnvironmentVariable) -> str:
     """Return the variable that sets the intended key; "" if the image has none."""
     if (right := _corrected_spelling(variable)) is not None:
         return right
-    family, key = family_of(variable.node), intended_key(variable)
+    family = family_of(variable.node)
+    key = intended_key(variable)
     is_there = family is not None and _is_kafka_setting(key, variable.node.version)
     return naming.variable_of(family, key, variable.node.version) if family and is_there else ""
 
@@ -124,7 +129,8 @@ def correct_name(variable: EnvironmentVariable) -> str:
 @fact
 def name_to_take(variable: EnvironmentVariable) -> str:
     """Return `correct_name`, or "" if renaming is unsafe or that variable already exists."""
-    name, container = correct_name(variable), variable.node.container
+    name = correct_name(variable)
+    container = variable.node.container
     names = {other.name for other in container.variables} if container else set()
     affects_security = _SECURITY_KEY.search(intended_key(variable)) is not None
     is_unsafe = affects_security or _stops_writes(variable) or _COLON.match(variable.name)
@@ -259,7 +265,9 @@ def family_of(node: Node) -> Family | None:
 @fact
 def looks_like_setting(variable: EnvironmentVariable) -> bool:
     """Return whether it looks like a Kafka setting in a form that not all images support."""
-    name, node, family = variable.name, variable.node, family_of(variable.node)
+    name = variable.name
+    node = variable.node
+    family = family_of(variable.node)
     if _corrected_spelling(variable) is not None:
         return True
     if family is None or node.software != "kafka":
@@ -270,7 +278,8 @@ def looks_like_setting(variable: EnvironmentVariable) -> bool:
         return False
     if node.ignores_environment:
         return _is_kafka_setting(_conventional_key(variable, family), node.version)
-    key, of_bitnami = images.property_of(family, name, node.version), family.behaviour == "bitnami"
+    key = images.property_of(family, name, node.version)
+    of_bitnami = family.behaviour == "bitnami"
     if key is None:
         return of_bitnami or family.behaviour in _FIXED
     return key.startswith(_LISTENER) or (name.startswith(_BITNAMI) and not of_bitnami)
@@ -295,7 +304,8 @@ def _without_prefix(name: str, node: Node, family: Family) -> str:
     key = variable_names.confluent(name) if is_setting else ""
     if name.islower():
         key = images.property_of(family, name.upper(), node.version) or ""
-    container, present = node.container, node.settings.get(key)
+    container = node.container
+    present = node.settings.get(key)
     is_read = name == "LOG_DIR" or images.property_of(family, name, node.version) is not None
     if not key or container is None or node.ignores_environment or is_read or container.is_built:
         return ""
@@ -305,7 +315,8 @@ def _without_prefix(name: str, node: Node, family: Family) -> str:
 
 def _corrected_spelling(variable: EnvironmentVariable) -> str | None:
     """Return the correct name of a misnamed variable, or None if it is not misnamed."""
-    container, family = variable.node.container, image_family(variable.node)
+    container = variable.node.container
+    family = image_family(variable.node)
     if family is None or not family.is_known or container is None or container.is_built:
         return None
     return _corrected_variable_name(variable.variable, variable.node, family)
@@ -324,12 +335,15 @@ def _conventional_key(variable: EnvironmentVariable, family: Family) -> str:
 @fact
 def intended_key(variable: EnvironmentVariable) -> str:
     """Return the setting that the variable was meant for; "" if the image maps it correctly."""
-    node, family, name = variable.node, family_of(variable.node), variable.name
+    node = variable.node
+    family = family_of(variable.node)
+    name = variable.name
     if family is not None and _is_console_producer_limit(variable, family):
         return "message.max.bytes"
     if family is None or name in family.own or name in family.excluded:
         return ""
-    key, of_bitnami = images.property_of(family, name, node.version), family.behaviour == "bitnami"
+    key = images.property_of(family, name, node.version)
+    of_bitnami = family.behaviour == "bitnami"
     if not name.startswith(_PREFIX):
         candidate = _without_prefix(name, node, family)
     elif key is None:
@@ -362,7 +376,8 @@ def _with_escapes(key: str, node: Node) -> str:
     for name in sorted(names, key=len, reverse=True):
         dotted = re.sub("[_-]+", ".", name)
         if dotted != name and rest.startswith(f"{dotted}."):
-            behind, inside = rest[len(dotted) + 1 :], rest.partition(".")[2]
+            behind = rest[len(dotted) + 1 :]
+            inside = rest.partition(".")[2]
             candidates = [f"{_LISTENER}{name}.{suffix}" for suffix in (behind, inside)]
             return next(filter(settings.exists_in_any_version, candidates), candidates[0])
     return _LISTENER + rest
@@ -385,7 +400,8 @@ def _corrected_variable_name(variable: Variable, node: Node, of_image: Family) -
 
     "" if the image has no variable for it.
     """
-    name, container = variable.name, node.container
+    name = variable.name
+    container = node.container
     if _COLON.match(name):
         return name.partition(":")[0]
     if node.software == "zookeeper":
@@ -406,10 +422,8 @@ def _closest_name(name: str, own: frozenset[str]) -> str:
 
 
 def _for_zookeeper(variable: Variable, node: Node, of_image: Family) -> str | None:
-    suffix, written = (
-        _ZOOKEEPER_PREFIX.sub("", variable.name),
-        str(variable.value.or_else("") or ""),
-    )
+    suffix = _ZOOKEEPER_PREFIX.sub("", variable.name)
+    written = str(variable.value.or_else("") or "")
     is_read = variable.name in of_image.own or variable.name in of_image.keys
     if suffix == variable.name or is_read or not of_image.keys or node.ignores_environment:
         return None

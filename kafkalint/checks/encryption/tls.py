@@ -45,7 +45,8 @@ _PROTOCOL = "security.inter.broker.protocol"
 @check
 def tls_stores(listener: Listener) -> Problems:
     """Yield the problems of the stores, unless a platform or a custom SSL engine provides them."""
-    node, engine = listener.node, effective_for(listener, "ssl.engine.factory.class")
+    node = listener.node
+    engine = effective_for(listener, "ssl.engine.factory.class")
     if node.cluster.managed is not None or runs(node) or engine.get():
         return
     yield from _keystore_location(listener)
@@ -68,7 +69,8 @@ def _keystore_location(listener: Listener) -> Problems:
 
 def _key_usage(listener: Listener) -> Problems:
     """Yield the purposes that the certificate lacks. Between nodes, it is also a client's."""
-    node, required = listener.node, {"serverAuth"}
+    node = listener.node
+    required = {"serverAuth"}
     is_internal = listener.is_inter_broker.or_else(False) or listener.is_controller.or_else(False)
     if is_internal and client_auth(listener).or_else("") == "required":
         required.add("clientAuth")
@@ -90,7 +92,8 @@ def _store_settings(listener: Listener, store: str) -> list[Value[object]]:
 
 def _store_format(listener: Listener, store: str) -> Problems:
     path, kind, password = _store_settings(listener, store)
-    file, configured = str(path.data or "").rpartition("/")[2], str(kind.data or "").upper()
+    file = str(path.data or "").rpartition("/")[2]
+    configured = str(kind.data or "").upper()
     if not file or not configured:
         return
     actual = _FORMATS.get(file.lower().rpartition(".")[2], configured)
@@ -187,7 +190,8 @@ def checks_host_names(node: Node) -> Value[bool]:
 
 @once
 def _checks_host_names(listener: Listener) -> Value[bool]:
-    tls, value = uses_tls(listener), effective_for(listener, _HOST_CHECK)
+    tls = uses_tls(listener)
+    value = effective_for(listener, _HOST_CHECK)
     if not tls.or_else(True):
         return known(True, *tls.origins)
     if value.get():

@@ -43,10 +43,12 @@ def variable_references(node: Node) -> Problems:
 @check
 def dns_name(node: Node) -> Problems:
     """Yield a problem if a setting uses the pod's DNS name, and no Service provides it."""
-    pod, host = node.pod, node.container.hostname.or_else("") if node.container else ""
+    pod = node.pod
+    host = node.container.hostname.or_else("") if node.container else ""
     if pod is None or not host or pod.undeclared_service.is_absent or not pod.headless_services:
         return
-    service, headless = pod.undeclared_service, pod.headless_services[0]
+    service = pod.undeclared_service
+    headless = pod.headless_services[0]
     pod_name = re.compile(rf"(?<![\w.-]){re.escape(host)}\.\w")
     for value in (value for other in node.cluster.nodes for value in other.settings.values()):
         if pod_name.search(str(value.or_else(""))):
@@ -70,7 +72,8 @@ def disruption_budget(node: Node) -> Problems:
 @check
 def replacement(node: Node) -> Problems:
     """Yield the reason why a workload other than a StatefulSet cannot replace its pods."""
-    pod, count = node.pod, pod_count(node)
+    pod = node.pod
+    count = pod_count(node)
     if pod is None or pod.workload.data in ("StatefulSet", "Pod"):
         return
     if count.or_else(1) > 1:

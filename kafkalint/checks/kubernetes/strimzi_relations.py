@@ -68,7 +68,9 @@ def _wrong_label(
 
 
 def _unowned(resource: UnownedResource) -> Problems:
-    manifest, kafka, index = resource.manifest, resource.kafka, resource.index
+    manifest = resource.manifest
+    kafka = resource.kafka
+    index = resource.index
     label = manifest.labels.get(CLUSTER_LABEL, "")
     if placeholder(label):
         return
@@ -103,10 +105,8 @@ def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Proble
         yield Problem("entity-operator-missing", [resource.anchor], operator=operator)
     if resource.manifest.kind != "KafkaUser":
         return
-    kind, acls = (
-        resource.get("spec", "authentication", "type"),
-        resource.get("spec", "authorization"),
-    )
+    kind = resource.get("spec", "authentication", "type")
+    acls = resource.get("spec", "authorization")
     required = _LISTENER_AUTHENTICATION.get(kind.word)
     offered = [listener.authentication for listener in cluster.listeners]
     if required and not any(
@@ -118,7 +118,8 @@ def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Proble
 
 
 def _connector(connector: StrimziConnector) -> Problems:
-    worker, index = connector.worker, connector.index
+    worker = connector.worker
+    index = connector.index
     label = connector.manifest.labels.get(CLUSTER_LABEL, "")
     if placeholder(label):
         return
@@ -128,7 +129,8 @@ def _connector(connector: StrimziConnector) -> Problems:
         return
     if worker.annotations.get(_USE_CONNECTORS, "false") == "false":
         yield Problem("connector-resources-disabled", [root(worker).place], worker=worker.name)
-    spec, plugin = root(worker).get("spec"), connector.get("spec", "class")
+    spec = root(worker).get("spec")
+    plugin = connector.get("spec", "class")
     is_stock_image = all(
         spec.get(key).is_absent for key in ("image", "build", "template", "plugins")
     )
@@ -161,11 +163,13 @@ def _mirror_targets(spec: Field) -> Problems:
 
 
 def _client(client: StrimziClient) -> Problems:
-    cluster, names = client.kafka, [kafka.name for kafka in client.index.clusters]
+    cluster = client.kafka
+    names = [kafka.name for kafka in client.index.clusters]
     if cluster is None or names.count(cluster.resource.name) > 1:
         return
     yield from _connection(client, cluster)
-    config, brokers = client.target.get("config"), cluster.broker_count
+    config = client.target.get("config")
+    brokers = cluster.broker_count
     keys = tuple(key for key in _STORAGE_KEYS if config.get(key).is_absent)
     is_small = brokers.is_known and brokers.data < _DEFAULT_STORAGE_REPLICAS
     if client.manifest.kind != "KafkaBridge" and keys and is_small:
@@ -174,7 +178,8 @@ def _client(client: StrimziClient) -> Problems:
 
 
 def _connection(client: StrimziClient, cluster: DescribedKafka) -> Problems:
-    servers, kafka = client.target.get("bootstrapServers"), cluster.resource
+    servers = client.target.get("bootstrapServers")
+    kafka = cluster.resource
     host, _, port = servers.word.partition(",")[0].strip().partition(":")
     origins = [servers.place]
     if host and "." not in host and not share_namespace(client.manifest, kafka):

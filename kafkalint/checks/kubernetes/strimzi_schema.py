@@ -45,7 +45,8 @@ def removed(resource: DeclaredResource) -> Problems:
 
 
 def _api_version(resource: OperatedResource, code: str, is_removed: bool) -> Problems:
-    version, operator = resource.manifest.version, resource.operator
+    version = resource.manifest.version
+    operator = resource.operator
     release = api_removed_in(resource.manifest.kind, version)
     if release and operator.is_at_least(release) == is_removed:
         origins = (resource.get("apiVersion").place, *(operator.pins if is_removed else ()))
@@ -114,7 +115,8 @@ class _Validator:
                 yield self._invalid_field(child, schema, (*path, key), above)
 
     def _invalid_value(self, field: Field, schema: Schema, path: _Path) -> Iterator[Problem]:
-        item, similar = f"{_dotted(path)}={field.word}", _similar(field.word, schema.values)
+        item = f"{_dotted(path)}={field.word}"
+        similar = _similar(field.word, schema.values)
         if problem := self._of_other_version(field, path, item, field.word):
             yield problem
         elif similar or not _TOKEN.fullmatch(field.word):
@@ -127,7 +129,8 @@ class _Validator:
             )
 
     def _invalid_field(self, field: Field, parent: Schema, path: _Path, above: Field) -> Problem:
-        item, origins = _dotted(path), [field.place]
+        item = _dotted(path)
+        origins = [field.place]
         if problem := self._of_other_version(field, path, item):
             return problem
         if similar := _similar(path[-1], parent.fields):
@@ -139,7 +142,8 @@ class _Validator:
     def _of_other_version(
         self, field: Field, path: _Path, item: str, value: str = ""
     ) -> Problem | None:
-        kind, operator = self.resource.manifest.kind, self.resource.operator
+        kind = self.resource.manifest.kind
+        operator = self.resource.operator
         for api in (self.spec.api, "v1beta2"):
             other = _at(strimzi_operator.spec_schema(kind, api), path)
             if other is None or (value and value not in other.values):
@@ -159,7 +163,8 @@ class _Validator:
         if above.get(key).is_absent:
             owners.insert(0, here[: -2 if here[-1:] == [ITEMS] else -1])
         for owner in owners:
-            schema, target = _at(self.spec, owner), _dotted((*owner, key))
+            schema = _at(self.spec, owner)
+            target = _dotted((*owner, key))
             if schema and key in schema.fields:
                 return target
             if moved := strimzi_operator.v1_replacement(self.resource.manifest.kind, target):

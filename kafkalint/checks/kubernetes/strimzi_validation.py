@@ -62,7 +62,8 @@ def rejected(resource: DeclaredResource) -> Problems:
 
 def unsupported_version(resource: StrimziResource, version: Value[str]) -> Problems:
     """Yield a problem if no operator that may run the resource supports the Kafka version."""
-    operator, api = resource.operator, resource.manifest.version
+    operator = resource.operator
+    api = resource.manifest.version
     if not operator.is_covered or operator.may_run(version.or_else("")):
         return
     if operator.pins:
@@ -86,8 +87,10 @@ def _connect_cluster(spec: Field) -> Problems:
 
 
 def _zookeeper(resource: StrimziKafka) -> Problems:
-    cluster, operator = resource.kafka, resource.operator
-    zookeeper, replicas = cluster.spec.get("zookeeper"), cluster.kafka.get("replicas")
+    cluster = resource.kafka
+    operator = resource.operator
+    zookeeper = cluster.spec.get("zookeeper")
+    replicas = cluster.kafka.get("replicas")
     if not zookeeper.is_known or replicas.is_absent:
         return
     version = cluster.kafka.get("version").text()
@@ -119,7 +122,8 @@ def _kraft(cluster: DescribedKafka) -> Problems:
 
 def _node_pools(cluster: DescribedKafka) -> Problems:
     # Without spec.kafka.replicas, the pools are evidently in files that are not checked.
-    operator, replicas = cluster.operator, cluster.kafka.get("replicas")
+    operator = cluster.operator
+    replicas = cluster.kafka.get("replicas")
     if operator.needs_node_pools and cluster.is_kraft and replicas.is_known and not cluster.pools:
         yield Problem("node-pools-missing", (replicas.place, *operator.pins), release=str(operator))
 
@@ -162,7 +166,8 @@ def _storage(owner: str, storage: Field) -> Problems:
 
 
 def _limits(cluster: DescribedKafka) -> Problems:
-    brokers, cruise_control = cluster.broker_count, cluster.spec.get("cruiseControl")
+    brokers = cluster.broker_count
+    cruise_control = cluster.spec.get("cruiseControl")
     min_isr = cluster.kafka.get("config", "transaction.state.log.min.isr").integer()
     if brokers.is_known and min_isr.is_known and min_isr.data > brokers.data:
         origins = all_origins((min_isr, brokers))
@@ -176,7 +181,8 @@ def _limits(cluster: DescribedKafka) -> Problems:
 
 def _metrics_key(resource: StrimziKafka) -> Problems:
     reference = resource.get("spec", "kafka", "metricsConfig", "valueFrom", "configMapKeyRef")
-    name, key = reference.get("name").text(), reference.get("key").text()
+    name = reference.get("name").text()
+    key = reference.get("key").text()
     if not (name.is_known and key.is_known):
         return
     entries = [
@@ -213,7 +219,8 @@ def _invalid_listeners(listeners: Sequence[StrimziListener]) -> Problems:
     yield from _duplicates("name", [listener.name for listener in listeners])
     yield from _duplicates("port", [listener.port for listener in listeners])
     for listener in listeners:
-        name, port = listener.name.or_else("?"), listener.port
+        name = listener.name.or_else("?")
+        port = listener.port
         if listener.name.is_known and not strimzi_operator.LISTENER_NAME.fullmatch(name):
             yield Problem("listener-name-invalid", listener.name.origins, name)
         if port.is_known and strimzi_operator.is_reserved_port(port.data):

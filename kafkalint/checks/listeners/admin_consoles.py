@@ -53,7 +53,8 @@ def _admin_interface_of(
 def _interface(
     related_service: RelatedService, container: Container, number: Value[int]
 ) -> Value[str]:
-    image, role = container.image, related_service.role
+    image = container.image
+    role = related_service.role
     family = images.recognise(image.repository) if image and image.repository else None
     name = family.name if family else ""
     if role not in INTERFACES["apis"]:
@@ -94,7 +95,8 @@ def admin_interface(port: PublishedPort) -> Value[str]:
     """
     if port.related_service is not None:
         return _admin_interface_of(port.related_service, port.container, port.target)
-    node, number = port.node, port.target
+    node = port.node
+    number = port.target
     if node is None:
         return known("", port.anchor)
     if node.software == "zookeeper":

@@ -100,7 +100,8 @@ def _unusable_addresses(node: Node) -> Problems:
 
 
 def _invalid_host(listener: Listener) -> Problems:
-    host, origins = listener.advertised_host.or_else("") or "", listener.advertised_host.origins
+    host = listener.advertised_host.or_else("") or ""
+    origins = listener.advertised_host.origins
     if host in _WILDCARDS:
         yield Problem("wildcard", origins, listener.name)
     elif _HOST_AND_PORT.fullmatch(host):
@@ -108,7 +109,8 @@ def _invalid_host(listener: Listener) -> Problems:
 
 
 def _shared_address(listener: Listener) -> Problems:
-    node, host = listener.node, listener.advertised_host
+    node = listener.node
+    host = listener.advertised_host
     address = (str(host.data).lower(), listener.advertised_port.data)
     if _addresses(node).get(address) is not listener:
         return
@@ -180,7 +182,8 @@ def _publishes(node: Node, listener: Listener) -> bool:
 
 
 def _loopback_in_container(listener: Listener) -> Problems:
-    node, origins = listener.node, listener.advertised_host.origins
+    node = listener.node
+    origins = listener.advertised_host.origins
     if redirects_brokers(listener):
         yield Problem("localhost-for-brokers", origins, listener.name)
     clients = redirected_containers(node)
@@ -194,7 +197,9 @@ def _loopback_in_container(listener: Listener) -> Problems:
 
 
 def _unreachable_address(listener: Listener) -> Problems:
-    node, host, port = listener.node, listener.advertised_host, listener.advertised_port
+    node = listener.node
+    host = listener.advertised_host
+    port = listener.advertised_port
     if node.pod is not None:
         address = Address(str(host.or_else("")).lower(), port.map(str).or_else(""))
         if (defect := service_defect(address, node.container)).is_known:
@@ -209,7 +214,9 @@ def _unreachable_address(listener: Listener) -> Problems:
 
 
 def _bound_to_loopback(listener: Listener) -> Problems:
-    node, bound, host = listener.node, listener.host, listener.advertised_host
+    node = listener.node
+    bound = listener.host
+    host = listener.advertised_host
     if runs(node) or node.pod is not None or not is_loopback(bound.or_else("") or ""):
         return
     if _is_published(listener):
@@ -228,7 +235,8 @@ def _unknown_name(listener: Listener) -> Problems:
     host = str(listener.advertised_host.or_else("") or "").lower()
     if host in (*container.names, *container.other_hosts, *DOCKER_HOST) or is_loopback(host):
         return
-    names, service = container.resolves, container.service_ports.get(host)
+    names = container.resolves
+    service = container.service_ports.get(host)
     is_unknown = names is not None and host not in names and regex(r"[a-z][\w-]*").fullmatch(host)
     if is_unknown and _is_published(listener):
         reason = f"{host} is not a container, but may be the Docker host; use `kafkalint live`"
@@ -238,7 +246,8 @@ def _unknown_name(listener: Listener) -> Problems:
 
 
 def _container_id(listener: Listener) -> Problems:
-    node, host = listener.node, listener.advertised_host
+    node = listener.node
+    host = listener.advertised_host
     if (
         node.container is None
         or node.pod
@@ -270,10 +279,8 @@ def _not_advertised(node: Node) -> Problems:
 
 def _repaired_advertised(node: Node, problems: list[Problem]) -> str:
     """Return advertised.listeners with reachable hosts and ports, or "" if they are not clear."""
-    written, codes = (
-        written_text(node, ADVERTISED),
-        {problem.item: problem.code for problem in problems},
-    )
+    written = written_text(node, ADVERTISED)
+    codes = {problem.item: problem.code for problem in problems}
     by_name = {listener.name: listener for listener in advertised_listeners(node)}
     ports = node.container.ports if node.container else ()
     entries = []
@@ -308,8 +315,11 @@ def _repaired_listeners(node: Node, new_advertised: str) -> str:
 
 def advertised_port(listener: Listener) -> Problems:
     """Yield a problem if Docker does not forward the advertised port to the listener."""
-    node, container = listener.node, listener.node.container
-    host, number, bound = listener.advertised_host, listener.advertised_port, listener.port
+    node = listener.node
+    container = listener.node.container
+    host = listener.advertised_host
+    number = listener.advertised_port
+    bound = listener.port
     if not (container and has_own_network(container) and number.is_known and bound.is_known):
         return
     if host.is_known and not is_published_host(host.data, container):
@@ -337,7 +347,8 @@ def advertised_port(listener: Listener) -> Problems:
 
 
 def _published_port(listener: Listener, published: list[Port], container: Container) -> Problems:
-    host, number = listener.advertised_host.or_else(""), listener.advertised_port
+    host = listener.advertised_host.or_else("")
+    number = listener.advertised_port
     matching = [port for port in published if _may_be(port, number.data, container)]
     origins = (*number.origins, *(port.origin for port in matching or published))
     if not matching:
@@ -357,7 +368,8 @@ def _is_unheard(listener: Listener, container: Container) -> bool:
 
     On the host, the name may lead to a published port.
     """
-    number, node = listener.advertised_port.data, listener.node
+    number = listener.advertised_port.data
+    node = listener.node
     open_ports = [other.port for other in listeners(node)]
     open_ports += [end for port in container.ports for end in (port.published, port.target)]
     names = map(str.lower, container.names if node.pod is None else ())
@@ -413,7 +425,8 @@ def _local_addresses(node: Node) -> Problems:
 
 
 def _possible_remote_address(node: Node) -> Value[str] | None:
-    advertised, written = advertised_listeners(node), node.settings.get("advertised.listeners")
+    advertised = advertised_listeners(node)
+    written = node.settings.get("advertised.listeners")
     is_complete = written is not None and written.is_known and not unresolved_entry(written.data)
     for listener in advertised if is_complete else listeners(node):
         if listener.advertised_host.is_unknown and not listener.is_controller.or_else(False):
@@ -484,6 +497,7 @@ def _names_in_use(cluster: Cluster) -> frozenset[str]:
 
 def _is_published(listener: Listener) -> bool:
     """Return whether the listener's container port is published on the host."""
-    container, bound = listener.node.container, listener.port.or_else(None)
+    container = listener.node.container
+    bound = listener.port.or_else(None)
     ports = container.ports if container and has_own_network(container) else ()
     return bound is not None and any(port.target.or_else(None) == bound for port in ports)

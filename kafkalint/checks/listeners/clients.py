@@ -115,7 +115,9 @@ def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterat
     # The user who installs a chart without brokers supplies their address.
     is_placeholder = client.cluster.unit is not None and client.cluster.unit.uses_defaults
     for name, value, match, listed in named_addresses(container):
-        variable, written, addresses = Variable(name, value), match["servers"], servers(listed)[0]
+        variable = Variable(name, value)
+        written = match["servers"]
+        addresses = servers(listed)[0]
         defects = [service_defect(address, container) for address in addresses]
         is_described = client.cluster.nodes or (
             not is_placeholder and all(is_loopback(address.host) for address in addresses)
@@ -123,7 +125,8 @@ def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterat
         if any(address.host in {*container.other_hosts} - DOCKER_HOST for address in addresses):
             continue
         if is_described and all(defect.is_known for defect in defects):
-            code, host = defects[0].data, addresses[0].host
+            code = defects[0].data
+            host = addresses[0].host
             values = (
                 {"qualified": f"{host}.{container.service_ports[host].reason.value('namespace')}"}
                 if code == "service-in-other-namespace"
@@ -143,7 +146,9 @@ def _docker_connection(
     match: Match[str],
     addresses: list[Address],
 ) -> Iterator[Problem]:
-    value, written, prefix = variable.value, match["servers"], variable.name[: match.start()]
+    value = variable.value
+    written = match["servers"]
+    prefix = variable.name[: match.start()]
     if value.provenance is Provenance.SUPPLIED and any(
         _is_unknown_to(client, address.host) for address in addresses
     ):
@@ -168,14 +173,16 @@ def _docker_connection(
 
 
 def _connect(address: Address, client: RelatedService, protocol: Value[str]) -> _Connection:
-    cluster, host = client.cluster, address.host
+    cluster = client.cluster
+    host = address.host
     is_on_host = isinstance(client.container, Container) and is_on_host_network(client.container)
     if is_loopback(host) or host in DOCKER_HOST:
         node, port = broker_on_host_port(address.port, cluster)
         if is_loopback(host) and not is_on_host and (node or not cluster.nodes):
             return Problem("localhost")
     else:
-        node, port = broker_by_host(host, cluster), whole_number(address.port)
+        node = broker_by_host(host, cluster)
+        port = whole_number(address.port)
         if node is None:
             return _missing_broker(host, client)
         if is_on_host:
@@ -206,7 +213,9 @@ def _missing_broker(host: str, client: RelatedService) -> _Connection:
 
 
 def _use_listener(listener: Listener, protocol: Value[str], is_on_host: bool) -> Problem | None:
-    node, host, required = listener.node, listener.advertised_host, listener.protocol
+    node = listener.node
+    host = listener.advertised_host
+    required = listener.protocol
     if listener.is_controller.or_else(False):
         return Problem("controller-listener", listener.port.origins, listener=listener)
     if protocol.or_else("") in PROTOCOLS and required.or_else(protocol.data) != protocol.data:
@@ -284,7 +293,8 @@ def _rejected_authentication(
     container: Container, prefix: str, listener: Listener
 ) -> Iterator[Problem]:
     """Yield a problem if the listener rejects the SASL settings in the variables with `prefix`."""
-    used, offered = _own_setting(container, prefix, "SASL_MECHANISM"), mechanisms(listener)
+    used = _own_setting(container, prefix, "SASL_MECHANISM")
+    offered = mechanisms(listener)
     if not str(listener.protocol.or_else("")).startswith("SASL") or used is None:
         return
     if used.is_unknown or offered.is_unknown or placeholder(used.data):
@@ -300,7 +310,8 @@ def _rejected_authentication(
             offered=offered.data,
         )
     elif used.data == "PLAIN" and written and written.is_known:
-        accepted, modules = login_modules(listener, "PLAIN"), jaas.modules(written.data)
+        accepted = login_modules(listener, "PLAIN")
+        modules = jaas.modules(written.data)
         if accepted.or_else(()) and (rejected := rejected_user(modules, accepted.data)):
             yield Problem(
                 "credentials-rejected",
@@ -314,14 +325,17 @@ def _rejected_authentication(
 def _provider_settings(provider: RelatedService) -> Iterator[Problem]:
     """Yield the TLS and SASL settings of a Terraform provider that do not match the port."""
     settings = provider.settings
-    listed, tls = settings.get("bootstrap.servers", absent()), settings["tls_enabled"]
+    listed = settings.get("bootstrap.servers", absent())
+    tls = settings["tls_enabled"]
     if not listed.is_known or tls.or_else("") not in ("true", "false"):
         return
     for host, port, _ in servers(listed.data)[0]:
-        address, needs_tls = f"{host}:{port}", port != "9092"
+        address = f"{host}:{port}"
+        needs_tls = port != "9092"
         if not _OF_MSK.search(host):
             continue
-        mechanism, required = settings.get("sasl_mechanism"), _MECHANISMS.get(port[-2:], "")
+        mechanism = settings.get("sasl_mechanism")
+        required = _MECHANISMS.get(port[-2:], "")
         if (mechanism.or_else(required) if mechanism else "") != required:
             yield Problem("provider-mechanism", listed.origins, address=address, required=required)
         if needs_tls != (tls.data == "true"):
@@ -345,7 +359,8 @@ def _address_problem(
         address: The address as it is written.
         working: The address that should replace it, if there is one.
     """
-    name, text = variable.name, variable.value.data
+    name = variable.name
+    text = variable.value.data
     return Problem(
         cause.code,
         cause.origins,

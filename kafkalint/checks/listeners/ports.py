@@ -85,7 +85,8 @@ def ignored_ports(owner: HostContainer) -> Problems:
 @check
 def external_access(node: Node) -> Problems:
     """Yield the listeners that are meant for clients outside the container network, but fail."""
-    container, advertised = node.container, advertised_listeners(node)
+    container = node.container
+    advertised = advertised_listeners(node)
     if container is None or not has_own_network(container):
         return
     local = next(filter(is_advertised_on_loopback, advertised), None)
@@ -128,7 +129,8 @@ def _unpublished_ports(node: Node, container: Container) -> list[int]:
 @fact
 def is_open(port: PublishedPort) -> Value[bool]:
     """Return whether something in the container listens on the port."""
-    node, number = port.node, port.target
+    node = port.node
+    number = port.target
     if not is_of_known_image(port):
         return unknown(phrase("port.all-unknown"), port.anchor)
     if not number.is_known:
@@ -229,5 +231,6 @@ def exposes_public_listeners(ingress: Ingress) -> Value[bool]:
 @fact
 def port_range(ingress: Ingress) -> str:
     """Return the opened ports: "9094" or "9092-9098"."""
-    first, last = ingress.from_port.or_else(0), ingress.to_port.or_else(_LAST_PORT)
+    first = ingress.from_port.or_else(0)
+    last = ingress.to_port.or_else(_LAST_PORT)
     return str(first) if first == last else f"{first}-{last}"

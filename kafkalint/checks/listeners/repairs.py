@@ -195,7 +195,8 @@ def _is_local_host(host: str, inside: set[str]) -> bool:
 @fact
 def opened_listeners(port: PublishedPort) -> str:
     """Return `listeners` without the port's loopback bind address, or "" if it has none."""
-    own, written = listener(port), written_text(port.node, "listeners") if port.node else ""
+    own = listener(port)
+    written = written_text(port.node, "listeners") if port.node else ""
     if own is None or not is_loopback(own.host.or_else("") or ""):
         return ""
     opened = written.replace(f"{own.name}://{own.host.data}:", f"{own.name}://:")
@@ -205,7 +206,8 @@ def opened_listeners(port: PublishedPort) -> str:
 @fact
 def port_to_lead_to(port: PublishedPort) -> str:
     """Return the container port to which the host port should map, or "" if ambiguous."""
-    node, public = port.node, port.published.or_else(None)
+    node = port.node
+    public = port.published.or_else(None)
     if node is None or public is None:
         return ""
     if node.software == "zookeeper":
@@ -234,14 +236,16 @@ def internal_listener(node: Node) -> Value[Listener]:
 
     Absent if a published listener has an address for other clients, or if none is published.
     """
-    container, internal = node.container, []
+    container = node.container
+    internal = []
     if container is None or not has_own_network(container):
         return absent(node.anchor)
     published = {port.target.or_else(None): port for port in container.ports}
     inside = {name.lower() for name in container.names}
     for candidate in advertised_listeners(node):
         bound = candidate.port if candidate.port.is_known else candidate.advertised_port
-        port, host = published.get(bound.or_else(-1)), candidate.advertised_host
+        port = published.get(bound.or_else(-1))
+        host = candidate.advertised_host
         if port is None:
             continue
         if CONTAINER_ADDRESS_INPUT in host.reason.inputs:
@@ -262,7 +266,8 @@ def internal_listener(node: Node) -> Value[Listener]:
 @once
 def split(node: Node) -> ListenerSplit | None:
     """Plan a second listener for clients on the host; None if unnecessary or ambiguous."""
-    shown, container = advertised_listeners(node), node.container
+    shown = advertised_listeners(node)
+    container = node.container
     is_inside = internal_listener(node).is_known
     if container is None or not host_name(node) or not (is_inside or redirects_containers(node)):
         return None
@@ -317,7 +322,8 @@ def split_protocol_map(node: Node) -> str:
 @fact
 def split_port(node: Node) -> str:
     """Return the host port that must be mapped to another listener, or "" if none."""
-    parts, stray = split(node), misdirected_port(node)
+    parts = split(node)
+    stray = misdirected_port(node)
     if parts is not None:
         return str(parts.present.advertised_port.data)
     return str(stray.published.data) if stray is not None else ""
@@ -326,7 +332,8 @@ def split_port(node: Node) -> str:
 @fact
 def port_of_host_listener(node: Node) -> str:
     """Return the container port to which `split_port` must be mapped, or "" if none."""
-    parts, stray = split(node), misdirected_port(node)
+    parts = split(node)
+    stray = misdirected_port(node)
     if parts is not None:
         return str(parts.port)
     if stray is None:

@@ -69,10 +69,8 @@ def listener_config(node: Node) -> Problems:
     """Yield the problems of the node's listeners and protocol map."""
     if node.software != "kafka" or node.cluster.managed is not None or runs(node):
         return
-    list_errors, map_errors = (
-        [*_empty_lists(node), *_malformed_lists(node)],
-        [*_malformed_map(node)],
-    )
+    list_errors = [*_empty_lists(node), *_malformed_lists(node)]
+    map_errors = [*_malformed_map(node)]
     yield from (*list_errors, *map_errors)
     yield from _duplicate_ports(node)
     yield from _invalid_protocols(node)
@@ -202,7 +200,8 @@ def _unmapped_names(node: Node) -> Problems:
 
 
 def _unopened_listeners(node: Node) -> Problems:
-    bound, advertised = listeners_setting(node), advertised_setting(node)
+    bound = listeners_setting(node)
+    advertised = advertised_setting(node)
     if not is_broker(node).or_else(False) or advertised.is_absent:
         return
     controllers = controller_listener_names(node)
@@ -224,7 +223,8 @@ def _unopened_listeners(node: Node) -> Problems:
 
 
 def _advertised_entries(node: Node) -> Problems:
-    value, names = _written(node, ADVERTISED), controller_listener_names(node)
+    value = _written(node, ADVERTISED)
+    names = controller_listener_names(node)
     if value is None or not names.is_known:
         return
     points = endpoints(value.data)
@@ -240,7 +240,8 @@ def _advertised_entries(node: Node) -> Problems:
 
 def _early_listeners(node: Node) -> Problems:
     key = "early.start.listeners"
-    value, bound = _written(node, key), listeners_setting(node)
+    value = _written(node, key)
+    bound = listeners_setting(node)
     if value is None or not bound.is_known or placeholder(bound.data) or not _since(node, "3.3"):
         return
     opened = {point.name for point in endpoints(bound.data)}
@@ -250,11 +251,13 @@ def _early_listeners(node: Node) -> Problems:
 
 
 def _control_plane(node: Node) -> Problems:
-    value, kraft = _written(node, "control.plane.listener.name"), is_kraft(node)
+    value = _written(node, "control.plane.listener.name")
+    kraft = is_kraft(node)
     may_be_removed = versions.at_least(node.version, "4.0").or_else(True)
     if value is None or not value.data.strip() or not kraft.is_known or may_be_removed:
         return
-    name, advertised = value.data.strip().upper(), advertised_setting(node)
+    name = value.data.strip().upper()
+    advertised = advertised_setting(node)
     if advertised.is_absent:
         advertised = listeners_setting(node)
     if kraft.data:
@@ -396,12 +399,16 @@ def _invalid_name(node: Node) -> Problems:
 
 
 def _not_advertised(node: Node) -> Problems:
-    broker, controllers = is_broker(node), controller_listener_names(node)
+    broker = is_broker(node)
+    controllers = controller_listener_names(node)
     if not broker.or_else(True):
         return
-    chosen, key, advertised = inter_broker_listener(node), ADVERTISED, advertised_setting(node)
+    chosen = inter_broker_listener(node)
+    key = ADVERTISED
+    advertised = advertised_setting(node)
     if advertised.is_absent:
-        key, advertised = "listeners", listeners_setting(node)
+        key = "listeners"
+        advertised = listeners_setting(node)
     if unknowns := [
         value for value in (broker, chosen, advertised, controllers) if value.is_unknown
     ]:
@@ -421,7 +428,8 @@ def _not_advertised(node: Node) -> Problems:
 
 
 def _other_protocol(node: Node) -> Problems:
-    chosen, mapping = inter_broker_listener(node), protocol_map(node)
+    chosen = inter_broker_listener(node)
+    mapping = protocol_map(node)
     if _is_written(node, _NAME) or not (chosen.is_known and mapping.is_known):
         return
     protocol = mapping.data.get(chosen.data, "")
@@ -440,7 +448,8 @@ def _only_listener(node: Node) -> str:
 
 def _extended_advertised(node: Node) -> str:
     """Return advertised.listeners plus the inter-broker listener, or "" if that is not clear."""
-    written, name = written_text(node, ADVERTISED), written_text(node, _NAME).strip().upper()
+    written = written_text(node, ADVERTISED)
+    name = written_text(node, _NAME).strip().upper()
     if (
         not written
         or not host_name(node)

@@ -62,7 +62,8 @@ def memory(node: Node) -> Problems:
 
 
 def _limit_problems(node: Node, heap: Value[int]) -> Problems:
-    size, limit = heap.need(), memory_limit(node)
+    size = heap.need()
+    limit = memory_limit(node)
     if limit.is_unknown:
         yield limit
     if not limit.is_known:
@@ -97,7 +98,8 @@ def _heap_problems(node: Node, heap: Value[int]) -> Problems:
 
 def _problem(code: str, node: Node, *causes: Value[object], **values: Any) -> Problem:
     """Return a problem with the heap and limit to set, which all problems of a broker share."""
-    heap, target = heap_bytes(node).or_else(_PRODUCTION_HEAP), _suitable_heap(node)
+    heap = heap_bytes(node).or_else(_PRODUCTION_HEAP)
+    target = _suitable_heap(node)
     keeps_limit = target != heap and _fits(target + _HEAP_OF_TOOL, memory_limit(node))
     if any(tool_probes(node)) and memory_limit(node).or_else(2 * target) < 2 * target:
         keeps_limit = False  # The health check inherits the new heap.

@@ -75,7 +75,8 @@ class Hazard(NamedTuple):
 
     def holds_for(self, value: float, topic: Topic) -> bool:
         """Return whether a topic-level value is beyond the hazard's bound."""
-        low, high = self.below, self.above
+        low = self.below
+        high = self.above
         if low in _TOPIC_KEYS:
             low = topic_setting(topic, _TOPIC_KEYS[str(low)]).or_else(0) - _OVERHEAD
         is_below = isinstance(low, (int, float)) and self.least <= value < low

@@ -82,8 +82,10 @@ def topic_key(setting: Setting) -> Problems:
 @check
 def missing_in_version(setting: Setting) -> Problems:
     """Yield why the node's version lacks the key. An unknown version is assumed to be recent."""
-    key, node = setting.name, setting.node
-    since, removed = kafka_settings.since(key), unknown_keys.removed_in(key)
+    key = setting.name
+    node = setting.node
+    since = kafka_settings.since(key)
+    removed = unknown_keys.removed_in(key)
     exists = kafka_settings.exists_in_any_version(key) or unknown_keys.predates_data(key)
     if not (exists and (since or removed)) or _is_exempt(setting):
         return
@@ -104,7 +106,8 @@ def missing_in_version(setting: Setting) -> Problems:
 
 
 def _is_exempt(setting: Setting) -> bool:
-    key, node = setting.name, setting.node
+    key = setting.name
+    node = setting.node
     return (
         key in _ELSEWHERE
         # Other rules report a node that needs ZooKeeper, and keys that MSK rejects.
@@ -119,7 +122,8 @@ def _is_exempt(setting: Setting) -> bool:
 def deprecated_key(setting: Setting) -> Problems:
     """Yield a problem if the key is deprecated, unless it is known to be removed already."""
     possible = possible_versions(setting.node)
-    since, removed = unknown_keys.deprecated_in(setting.name), unknown_keys.removed_in(setting.name)
+    since = unknown_keys.deprecated_in(setting.name)
+    removed = unknown_keys.removed_in(setting.name)
     if not since or (removed and is_at_least(possible[0], removed)):
         return
     verdicts = [since if is_at_least(version, since) else "" for version in possible]
@@ -152,7 +156,8 @@ def is_unknown_key(setting: Setting) -> bool:
     Unknown images and MSK have settings of their own. Another image's prefix, which
     makes a key "cfg.…", and a colon in a variable's name have a rule of their own.
     """
-    key, container = setting.name, setting.node.container
+    key = setting.name
+    container = setting.node.container
     is_elsewhere = (
         key.startswith("cfg.")
         or ":" in key
@@ -168,7 +173,9 @@ def is_unknown_key(setting: Setting) -> bool:
 @fact
 def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
     """Return whether another program may read the key; false for a misspelled one."""
-    key, node, variable = setting.name, setting.node, variable_of(setting)
+    key = setting.name
+    node = setting.node
+    variable = variable_of(setting)
     if _similar_key(setting) or unknown_keys.clients(key) or _OPTION.match(key):
         return known(False, setting.anchor)
     other = f"something else in the container may read {variable.name}" if variable else ""
@@ -227,7 +234,8 @@ def broker_key(setting: Setting) -> str:
 @fact
 def replacing_keys(setting: Setting) -> Value[str]:
     """Return the comma-separated replacement keys; absent if they cannot take the value."""
-    keys, text = _successor_keys(setting), replacing_value(setting).need()
+    keys = _successor_keys(setting)
+    text = replacing_value(setting).need()
     is_free = not any(is_set(setting.node, key) for key in keys)
     if keys and is_free and all(_accepts_value(setting, key, text) for key in keys):
         return known(",".join(keys), setting.anchor)
@@ -257,7 +265,8 @@ def _accepts_value(setting: Setting, key: str, text: str) -> bool:
 @fact
 def replacing_value(setting: Setting) -> Value[str]:
     """Convert the value for the replacement key: to its unit, or from a host to a listener."""
-    instead, text = _replacement(setting), setting.value
+    instead = _replacement(setting)
+    text = setting.value
     if instead.endswith("listeners") and "://" not in text.or_else(""):
         return _address(setting, instead)
     ours, theirs = (_MILLISECONDS.get(key.rpartition(".")[2], 1) for key in (setting.name, instead))
@@ -276,7 +285,8 @@ def _address(setting: Setting, key: str) -> Value[str]:
 
     Source: KafkaConfig.advertisedListeners and KafkaConfig.listeners of Kafka 2.8.
     """
-    written, newest = setting.node.settings, possible_versions(setting.node)[-1]
+    written = setting.node.settings
+    newest = possible_versions(setting.node)[-1]
     if "listeners" in written or kafka_settings.definition(setting.name, newest) is not None:
         return absent(setting.anchor)
     start = "advertised." if key.startswith("advertised.") else ""

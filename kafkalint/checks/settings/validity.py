@@ -222,7 +222,8 @@ def _check_overrides(_: Node, text: str | None) -> Conflict | None:
 
 
 def _check_acks(_: Node, acks: int, factor: int) -> Conflict | None:
-    key, other = "offsets.commit.required.acks", f"offsets.topic.replication.factor={factor}"
+    key = "offsets.commit.required.acks"
+    other = f"offsets.topic.replication.factor={factor}"
     if acks < -1:
         return Conflict("out-of-range", key, acks, (f"-1..{factor}",))
     return Conflict("too-high-for-setting", key, acks, (other,)) if acks > factor else None
@@ -316,7 +317,8 @@ def conflict(setting: Setting) -> Value[Conflict]:
     Of two settings in conflict, only the first that is written is reported. Settings that an
     incomplete file leaves out are assumed to fit.
     """
-    node, unclear = setting.node, None
+    node = setting.node
+    unclear = None
     if node.defaults is not None:  # a running node started with these values
         return absent(*setting.value.origins)
     for keys, validate, at_start in _BY_KEY.get(setting.name, ()):

@@ -69,7 +69,8 @@ _BUILT_IN_PROVIDERS = {
 @check
 def invalid_value(setting: Setting) -> Problems:
     """Yield why Kafka rejects the value. An unknown version is assumed to have the setting."""
-    key, value = setting.name, setting.value
+    key = setting.name
+    value = setting.value
     open_part = placeholder(value.or_else(""))
     if not value.is_known or open_part:
         if any(validation.is_restricted(key, one) for one in possible_versions(setting.node)):
@@ -88,7 +89,8 @@ def invalid_value(setting: Setting) -> Problems:
 
 
 def _literal_value(setting: Setting, text: str) -> Problems:
-    key, possible = setting.name, possible_versions(setting.node)
+    key = setting.name
+    possible = possible_versions(setting.node)
     code, intended = address_typo(key, text)
     if code:
         yield _rejected(setting, validation.Rejection(code), intended)
@@ -203,7 +205,8 @@ def _is_written(node: Node, key: str) -> bool:
 @check
 def undefined_provider(reference: ConfigReference) -> Problems:
     """Yield the first missing part of the provider's definition, whose fix adds the rest."""
-    owner, name = reference.owner, reference.name
+    owner = reference.owner
+    name = reference.name
     origins = all_origins(reference.values.values())
     for key, code in ((_KEY, "not-listed"), (f"{_KEY}.{name}.class", "class-missing")):
         value = owner.settings.get(key)
@@ -221,7 +224,8 @@ def undefined_provider(reference: ConfigReference) -> Problems:
 
 def _hidden(owner: Node | RelatedService) -> Reason:
     """Why the process may have settings that are not here."""
-    container, partial = owner.container, owner.partial if isinstance(owner, Node) else NO_REASON
+    container = owner.container
+    partial = owner.partial if isinstance(owner, Node) else NO_REASON
     if partial or container is None:
         return partial
     is_strange = container.image is None or not container.image.family or container.is_built
@@ -234,7 +238,8 @@ def common_value(config_mismatch: ConfigMismatch) -> Value[str]:
 
     For unclean leader election, which can lose records, the value is always "false".
     """
-    key, sides = config_mismatch.name, config_mismatch.sides
+    key = config_mismatch.name
+    sides = config_mismatch.sides
     if key == "unclean.leader.election.enable":
         return known("false", config_mismatch.anchor)
     if key in _MANUAL_KEYS or key.startswith(("sasl.", "authorizer.", "allow.")):
@@ -302,7 +307,8 @@ def _listed_providers(owner: Node | RelatedService) -> list[str]:
 @fact
 def provider_class(config_reference: ConfigReference) -> str:
     """Return Kafka's class for a provider of this name; "" if it is set, or Kafka has none."""
-    owner, name = config_reference.owner, config_reference.name
+    owner = config_reference.owner
+    name = config_reference.name
     if name not in _BUILT_IN_PROVIDERS or f"{_KEY}.{name}.class" in owner.settings:
         return ""
     short, since = _BUILT_IN_PROVIDERS[name]

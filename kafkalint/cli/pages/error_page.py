@@ -151,7 +151,8 @@ def _advertised(line: str, reports: Sequence[Report], paint: Paint) -> Iterator[
     """Yield the locations of listeners that advertise the address in a log line."""
     nodes = [node for report in reports for cluster in report.clusters for node in cluster.nodes]
     for listener in (listener for node in nodes for listener in advertised_listeners(node)):
-        host, port = listener.advertised_host, listener.advertised_port.or_else(0)
+        host = listener.advertised_host
+        port = listener.advertised_port.or_else(0)
         if host.or_else("") and _mentions_address(line, str(host.data), port):
             origin = host.origins[0]
             text = f"{listener.node.name} advertises {host.data}:{port} on {listener.name}"

@@ -109,9 +109,12 @@ def _rows(key: str, scope: str) -> Iterator[tuple[str, tuple[str, ...]]]:
 
 def _status(aspect: Aspect, wanted: str) -> Iterator[tuple[str, str]]:
     """Yield table rows for the setting's introduction, deprecation, removal and replacement."""
-    key, scope = aspect.definition.key, aspect.scope
-    gone, deprecated = settings.removed_in(key, scope), unknown_keys.deprecated_in(key, scope)
-    since, advice = settings.since(key, scope), unknown_keys.replacement_advice(key, scope)
+    key = aspect.definition.key
+    scope = aspect.scope
+    gone = settings.removed_in(key, scope)
+    deprecated = unknown_keys.deprecated_in(key, scope)
+    since = settings.since(key, scope)
+    advice = unknown_keys.replacement_advice(key, scope)
     if wanted and aspect.version != wanted:
         after = (versions.parts(aspect.version) or (0, 0)) > (versions.parts(wanted) or (0, 0))
         yield "in " + wanted, f"not yet: added in Kafka {since}" if after else "no longer"
@@ -162,7 +165,8 @@ def _deployments(
     if not all_aspects:
         yield from _images(image_defaults.image_defaults(key, "", role="zookeeper"), "", paint)
     elif all_aspects[0].version == (wanted or all_aspects[0].version):
-        version, platform_lines = all_aspects[0].version, []
+        version = all_aspects[0].version
+        platform_lines = []
         if all_aspects[0].scope == "broker":
             yield from _images(
                 image_defaults.image_defaults(key, version, bool(wanted)), version, paint

@@ -129,9 +129,11 @@ def _mechanism(listener: Listener) -> str:
 
 
 def _address(listener: Listener) -> str:
-    host, port = listener.advertised_host.or_else(""), listener.advertised_port.or_else(0)
+    host = listener.advertised_host.or_else("")
+    port = listener.advertised_port.or_else(0)
     if not host:  # Any name of the node serves to bootstrap.
-        host, port = host_of(listener.node), listener.port.or_else(0)
+        host = host_of(listener.node)
+        port = listener.port.or_else(0)
     return f"{host}:{port}" if _is_remote(host) and port else ""
 
 

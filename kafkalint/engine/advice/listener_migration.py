@@ -91,7 +91,8 @@ def moves_in_place(cluster: Cluster) -> tuple[ListenerMigration, ...]:
     for old in (listener for listener in present if not _is_secure(listener)):
         if names[old.name] == old.name and _needs_new_name(old):
             names[old.name] = next(name for name in _names(old) if name not in names.values())
-        port, has_sasl = _port(old), old.protocol.data == "SASL_PLAINTEXT"
+        port = _port(old)
+        has_sasl = old.protocol.data == "SASL_PLAINTEXT"
         result.append(ListenerMigration(old, port, names[old.name], port, None, has_sasl))
     return tuple(result)
 

@@ -104,11 +104,13 @@ def _plan(topic: Topic) -> Iterator[tuple[_Plan, int]]:
         return
     sizes = [*zone_sizes(topic.cluster).or_else({}).values()]
     held = worst_rack(topic).or_else(()) if len(sizes) > 1 else ()
-    rf, there = min(counts), len(brokers(topic.cluster))
+    rf = min(counts)
+    there = len(brokers(topic.cluster))
     fails_broker = rf < 2 or not failure.writes_continue(rf, least, 1)
     fails_rack = not failure.writes_survive_zone(held, least)
     survives = ("broker",) * fails_broker + ("rack",) * fails_rack
-    worst, m = max((spread.lost for spread in held), default=0), min(least, rf)
+    worst = max((spread.lost for spread in held), default=0)
+    m = min(least, rf)
 
     def works(replicas: int, enforced: int) -> bool:
         lost = max(failure.predicted_spread(replicas, sizes).lost, 1) if fails_rack else 1

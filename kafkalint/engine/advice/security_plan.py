@@ -120,7 +120,8 @@ class NodePlan:
     @property
     def certificate_names(self) -> str:
         """The subjectAltName extension with every name under which the node is reached."""
-        container, hosts = self.node.container, []
+        container = self.node.container
+        hosts = []
         is_compose = container is not None and platform_of(self.node.cluster).is_single_host
         for listener in listeners(self.node):
             if not listener.is_controller.data:
@@ -558,7 +559,8 @@ def security_plan(cluster: Cluster) -> SecurityPlan | None:
 
 def compose_tool(node: Node, tool: str) -> str:
     """Return the command that runs a Kafka tool, in the node's container if its path is known."""
-    family, container = image_family(node), node.container
+    family = image_family(node)
+    container = node.container
     if not (family and family.tools and container):
         return f"{tool}.sh"
     path = family.tools + (tool if family.tools == "/usr/bin/" else f"{tool}.sh")

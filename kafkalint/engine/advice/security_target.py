@@ -131,7 +131,8 @@ def _unmapped(node: Node) -> set[str]:
 
 def security_target(cluster: Cluster) -> SecurityPlan | None:
     """Return the plan that consists of the `node_targets`, or None without them."""
-    plan, targets = security_plan(cluster), node_targets(cluster)
+    plan = security_plan(cluster)
+    targets = node_targets(cluster)
     moves = tuple(move for target in targets.values() for move in target.moves)
     return replace(plan, nodes=targets, moves=moves) if plan and targets else None
 

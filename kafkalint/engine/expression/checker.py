@@ -53,7 +53,10 @@ class Type:
 
 
 ANY = Type("any")
-INT, DOUBLE, STRING, BOOL = Type("int"), Type("double"), Type("string"), Type("bool")
+INT = Type("int")
+DOUBLE = Type("double")
+STRING = Type("string")
+BOOL = Type("bool")
 NULL = Type("null")
 _PLAIN: dict[Any, Type] = {int: INT, float: DOUBLE, str: STRING, bool: BOOL, None: NULL}
 _PLAIN |= {type(None): NULL, object: ANY, Reason: STRING}
@@ -231,7 +234,8 @@ def _select(tree: syntax.Select, names: Scope) -> Type:
 
 
 def _index(tree: syntax.Index, names: Scope) -> Type:
-    owner, key = _type(tree.target, names), _type(tree.key, names)
+    owner = _type(tree.target, names)
+    key = _type(tree.key, names)
     if owner.kind == "list":
         _expect(key, "int", tree.key)
         return owner.item
@@ -352,7 +356,8 @@ def _logic(tree: syntax.Logic, names: Scope) -> Type:
 
 def _conditional(tree: syntax.Conditional, names: Scope) -> Type:
     _expect(_type(tree.condition, names), "bool", tree.condition)
-    yes, no = _type(tree.yes, names), _type(tree.no, names)
+    yes = _type(tree.yes, names)
+    no = _type(tree.no, names)
     if yes == NULL:
         return no
     return yes if no in (yes, NULL) else ANY

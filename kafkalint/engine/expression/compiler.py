@@ -21,7 +21,8 @@ from kafkalint.engine.expression.tree import ExpressionError, suggest_name
 BUDGET = 200_000
 """Elements that the comprehensions of one evaluation may look at."""
 
-_ABSENT, _UNKNOWN = Provenance.ABSENT, Provenance.UNKNOWN
+_ABSENT = Provenance.ABSENT
+_UNKNOWN = Provenance.UNKNOWN
 _SEQUENCES = (tuple, list, frozenset, set)
 _TOO_MUCH = unknown(f"more than {BUDGET} evaluation steps")
 
@@ -92,10 +93,12 @@ def _getter(tree: syntax.Select, kind: type) -> field_access.Getter:
 
 
 def _index(tree: syntax.Index) -> syntax.Run:
-    target, key = compile_tree(tree.target), compile_tree(tree.key)
+    target = compile_tree(tree.target)
+    key = compile_tree(tree.key)
 
     def raw(environment: syntax.Environment) -> Any:
-        owner, at = target(environment), key(environment)
+        owner = target(environment)
+        at = key(environment)
         kind = type(owner)
         if kind is dict and type(at) is not Value:
             return owner.get(at, operations.ABSENT)
@@ -135,7 +138,8 @@ def _not_bool(sign: str, value: Any) -> Value[Any]:
 
 def _conditional(tree: syntax.Conditional) -> syntax.Run:
     condition = compile_tree(tree.condition)
-    yes, no = compile_tree(tree.yes), compile_tree(tree.no)
+    yes = compile_tree(tree.yes)
+    no = compile_tree(tree.no)
 
     def run(environment: syntax.Environment) -> Any:
         value = condition(environment)
@@ -206,7 +210,9 @@ def _raw_call(tree: syntax.Call, function: Callable[[Any], Any]) -> syntax.Run:
 
 
 def _is_set_setting(argument: syntax.Index, function: Callable[[Any], Any]) -> syntax.Run:
-    target, key, raw = argument.target.run, argument.key.run, argument.raw
+    target = argument.target.run
+    key = argument.key.run
+    raw = argument.raw
 
     def run(environment: syntax.Environment) -> Any:
         owner = target(environment)
@@ -240,8 +246,11 @@ _RESULT: dict[str, Callable[[list[Any]], Any]] = {
 
 def _macro(tree: syntax.Macro) -> syntax.Run:
     """Compile a macro. An unknown element makes it unknown, unless another one decides it."""
-    target, body, variable = compile_tree(tree.target), compile_tree(tree.body), tree.variable
-    result, is_map = _RESULT[tree.kind], tree.kind == "map"
+    target = compile_tree(tree.target)
+    body = compile_tree(tree.body)
+    variable = tree.variable
+    result = _RESULT[tree.kind]
+    is_map = tree.kind == "map"
     decisive = {"all": False, "exists": True}.get(tree.kind, tree)
 
     def run(environment: syntax.Environment) -> Any:

@@ -106,7 +106,8 @@ class Template:
             expression = placeholder.expression
             self.expressions.append((expression, match.start(1)))
             shown = _Placeholder(expression)
-            before, after = text[: match.start()].rpartition("\n"), text[match.end() :][:1]
+            before = text[: match.start()].rpartition("\n")
+            after = text[match.end() :][:1]
             is_alone = not before[2].strip() and after in ("\n", "")
             if before[1] and is_alone:
                 self._margins[shown] = before[2]

@@ -20,7 +20,8 @@ _NOT_KNOWN = (Provenance.ABSENT, Provenance.UNKNOWN)
 _SEQUENCES = (tuple, list, frozenset, set)
 _ORDERED = frozenset({(int, int), (float, float), (int, float), (float, int), (str, str)})
 _ORDERED_BOOLS = (bool, bool)
-_LOWEST, _HIGHEST = -(2**63), 2**63 - 1
+_LOWEST = -(2**63)
+_HIGHEST = 2**63 - 1
 
 NOT_SET = unknown(phrase("unknown.not-set"))
 OVERFLOW = unknown("a number larger than 64 bits")

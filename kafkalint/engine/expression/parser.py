@@ -244,7 +244,8 @@ def _tokenize(text: str) -> list[Token]:
     if len(text) > MAX_LENGTH:
         raise ExpressionError(f"longer than {MAX_LENGTH} characters", 0)
     result: list[Token] = []
-    position, size = 0, len(text)
+    position = 0
+    size = len(text)
     while position <= size:
         match = _TOKEN.match(text, position)
         if match is None:

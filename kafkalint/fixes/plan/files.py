@@ -72,7 +72,8 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
         code=lambda text: "`" + visible(text).replace("`", r"\x60").replace("|", r"\x7c") + "`",
         connected=lambda command: visible(with_connection(command, running, '"$BOOTSTRAP"')),
     )
-    load, moves = broker_load(plan.cluster), plan.placement.moves
+    load = broker_load(plan.cluster)
+    moves = plan.placement.moves
     replicas = load.replicas + Counter(n for move in moves for n in move.target)
     leaders = load.preferred + Counter(move.target[0] for move in moves)
     nodes = sorted(brokers(plan.cluster), key=broker_id)

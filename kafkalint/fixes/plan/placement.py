@@ -57,7 +57,8 @@ class Placement:
 def place(cluster: Cluster) -> Placement:
     """Return the moves that give every partition three replicas in as many racks as possible."""
     pool = _Brokers(cluster)
-    moves, deferred = [], defaultdict(list)
+    moves = []
+    deferred = defaultdict(list)
     # Large partitions go first, while most brokers still have space for them.
     for move in sorted(_candidates(cluster, pool), key=lambda move: -(move.size or 0)):
         if obstacle := pool.obstacle(move):
@@ -175,7 +176,8 @@ class _Brokers:
         )
 
     def _least_loaded(self, replicas: list[int], size: int, needs_rack: bool) -> int | None:
-        used, fallback = {self._rack[n] for n in replicas}, None
+        used = {self._rack[n] for n in replicas}
+        fallback = None
         for n in sorted(self._with_rack if needs_rack else self.space, key=self._load.__getitem__):
             if self.space[n] >= size and n not in replicas:
                 if self._rack[n] not in used:

@@ -131,7 +131,8 @@ class Plan:
 
 def build(cluster: Cluster, checklist: Checklist, findings: Sequence[Finding]) -> Plan:
     """Return the plan for a running cluster with these statuses and high or critical findings."""
-    placement, platform = place(cluster), _platform(cluster)
+    placement = place(cluster)
+    platform = _platform(cluster)
     topics = _topic_plans(cluster, placement)
     in_files = cluster.described.declared_topics if cluster.described else ()
     declared = {topic.name: topic for topic in in_files if topic.manager}
@@ -145,7 +146,8 @@ def build(cluster: Cluster, checklist: Checklist, findings: Sequence[Finding]) -
         incomplete = phrase("unknown.brokers")
     has_brokers = len(placement.live_brokers) >= REPLICATION_FACTOR
     defaults = broker_defaults(cluster) if has_brokers else {}
-    final, fixes_defaults = [], bool(defaults)
+    final = []
+    fixes_defaults = bool(defaults)
     if incomplete or not all(topic.is_ready or topic.after.is_set for topic in topics):
         fixes_defaults &= defaults.pop(MIN_ISR, None) is None
     if MIN_ISR in defaults:  # a lower default must not weaken topics with more replicas
@@ -163,7 +165,8 @@ def build(cluster: Cluster, checklist: Checklist, findings: Sequence[Finding]) -
             for t in topics
         ]
     exposed = [t for f in findings if f.rule.id == _UNCLEAN_RULE for t in f.entities("topic")]
-    enabled, disabled = Setting(True), Setting(False)
+    enabled = Setting(True)
+    disabled = Setting(False)
     overriding = sorted(topic.name for topic in exposed if UNCLEAN in topic.settings)
     unclean = [*_grouped(UNCLEAN, ((name, enabled, disabled) for name in overriding), declared)]
     if len(overriding) < len(exposed):
@@ -300,7 +303,8 @@ def _topic_plan(topic: Topic, moves: dict[int, Move], racks: dict[int, str]) -> 
     fewest = min((len(move.partition.replicas) for move in moves.values()), default=0)
     if 0 < fewest < (before.value or 2):
         during = Setting(fewest)
-    spreads, in_sync = [], []
+    spreads = []
+    in_sync = []
     for part in topic.placement.or_else(()):
         target = {*(moves[part.id].target if part.id in moves else part.replicas)} - {
             *part.removing
@@ -335,9 +339,11 @@ def broker_defaults(cluster: Cluster) -> dict[str, int]:
 
 def _dynamic_default(cluster: Cluster, key: str) -> Setting | None:
     """Return the cluster-wide value, or None if brokers differ in it or override it."""
-    states, is_stored = set(), key == MIN_ISR and uses_eligible_replicas(cluster)
+    states = set()
+    is_stored = key == MIN_ISR and uses_eligible_replicas(cluster)
     for node in brokers(cluster):
-        value, is_dynamic = effective(node, key), key in node.changed
+        value = effective(node, key)
+        is_dynamic = key in node.changed
         if not value.is_known or (is_dynamic and not is_set_for_all_brokers(value)):
             return None
         states.add(Setting(value.data, is_dynamic or is_stored))

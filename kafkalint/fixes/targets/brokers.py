@@ -100,7 +100,8 @@ def _write_storage(cluster: Cluster, draft: Draft) -> None:
     settings: dict[Node, dict[str, str]] = {}
     disks = []
     for directory in all_directories(cluster):
-        node, path = directory.node, _persistent_path(directory)
+        node = directory.node
+        path = _persistent_path(directory)
         if path == directory.name:
             continue
         key = _DIRECTORY_KEYS[directory.purpose]
@@ -122,7 +123,8 @@ def _write_storage(cluster: Cluster, draft: Draft) -> None:
 def _persistent_path(directory: Directory) -> str:
     if not (directory.path.is_known and is_temporary(directory).or_else(False)):
         return directory.name
-    node, usual = directory.node, usual_path(directory)
+    node = directory.node
+    usual = usual_path(directory)
     if node.container and mount_of(directory):
         return directory.name  # Only the user knows a better directory on the host.
     # Nodes with different paths may share a machine.
@@ -136,13 +138,15 @@ def _persistent_path(directory: Directory) -> str:
 def _write_volumes(cluster: Cluster, draft: Draft) -> None:
     """Add the volumes that the rules' edits cannot, such as to a shared or a flow-style list."""
     for directory in all_directories(cluster):
-        mount, volume = mount_of(directory), new_mount(directory).or_else("")
+        mount = mount_of(directory)
+        volume = new_mount(directory).or_else("")
         if volume and (mount is None or mount.kind == "anonymous"):
             Service(draft, directory.node).mount(volume)
 
 
 def _write_security(cluster: Cluster, draft: Draft) -> None:
-    plan, targets = security_target(cluster), node_targets(cluster)
+    plan = security_target(cluster)
+    targets = node_targets(cluster)
     if plan is None:
         raise EditError("the files do not show the listeners and protocols of every node")
     if plan.lacks_controllers:
@@ -200,7 +204,8 @@ def _settings(draft: Draft, target: NodeTarget, authorizer: Values) -> Values:
 def _provide_files(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> None:
     if not (commands := plan.file_commands):
         return
-    directory, is_mounted = plan.files.directory, cluster.platform == "compose"
+    directory = plan.files.directory
+    is_mounted = cluster.platform == "compose"
     if is_mounted and not plan.files.uses_variable:  # The other services still need it.
         command = fragment("brokers", "password-variable", variable=PASSWORD_VARIABLE)
         commands += in_project_directory(cluster, command)

@@ -87,7 +87,8 @@ def _connect(
     moves = {name: move for name, text in texts.items() if (move := _dialled(plan, text))}
     if not moves:
         return False
-    files, service = replace(plan.files, uses_variable=True), Service(draft, client)
+    files = replace(plan.files, uses_variable=True)
+    service = Service(draft, client)
     has_files = any(change.needs_keystore for change in plan.nodes.values())
     variables: dict[str, str] = {}
     for name, move in moves.items():

@@ -87,7 +87,8 @@ class _Service:
     def _binds(self) -> Iterator[tuple[str, str]]:
         for volume in self.get("volumes", []):
             if isinstance(volume, dict):
-                source, target = volume.get("source", ""), volume.get("target", "")
+                source = volume.get("source", "")
+                target = volume.get("target", "")
             else:
                 source, target, *_ = f"{volume}:".split(":")
             source = source.replace("${PWD}", ".").replace("$PWD", ".")
@@ -185,7 +186,8 @@ def _add_agents(cluster: Cluster, draft: Draft) -> dict[Node, int]:
             files[service.directory] = basename(draft.create(path, fragment("agent-configuration")))
             directory = shell_words.quote(service.directory or ".")
             draft.ask(instruction("agent-compose", directory=directory))
-        file, default = files[service.directory], monitoring.SERVER_ARGUMENTS
+        file = files[service.directory]
+        default = monitoring.SERVER_ARGUMENTS
         value = fragment("agent-arguments", arguments=default, port=monitoring.JMX_PORT, file=file)
         variables[node] = {"EXTRA_ARGS": value}
         for volume in yaml.safe_load(fragment("agent-volumes", file=file)):
@@ -196,7 +198,8 @@ def _add_agents(cluster: Cluster, draft: Draft) -> dict[Node, int]:
 
 def _takes_agent(node: Node) -> bool:
     """Return whether a known image starts a JVM, with EXTRA_ARGS still unused."""
-    container, family = node.container, image_family(node)
+    container = node.container
+    family = image_family(node)
     if container is None or container.image is None or family is None or not family.is_known:
         return False
     is_unused = all(variable.name != "EXTRA_ARGS" for variable in container.variables)

@@ -77,7 +77,8 @@ class Draft:
 
     def create(self, path: str, text: str) -> str:
         """Add a file to an existing directory, and return its path. A taken name gets a number."""
-        wanted, numbers = PurePosixPath(path), count(2)
+        wanted = PurePosixPath(path)
+        numbers = count(2)
         path = str(wanted)
         while self.exists(path):
             path = str(wanted.with_stem(f"{wanted.stem}-{next(numbers)}"))

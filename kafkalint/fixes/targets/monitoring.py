@@ -33,8 +33,10 @@ from kafkalint.model.facts.settings import text_of
 fragment = partial(targets.fragment, "prometheus")
 instruction = partial(targets.instruction, "prometheus")
 
-JMX, LAG_EXPORTER = "jmx", "kafka_exporter"
-JMX_PORT, LAG_EXPORTER_PORT = 7071, 9308
+JMX = "jmx"
+LAG_EXPORTER = "kafka_exporter"
+JMX_PORT = 7071
+LAG_EXPORTER_PORT = 9308
 AGENT_FILE = "kafka-jmx-exporter.yml"
 RULE_FILE = "kafka-alerts.yml"
 SERVER_ARGUMENTS = "-name kafkaServer -loggc"
@@ -91,7 +93,8 @@ def exporter_connection(cluster: Cluster) -> Connection:
 
 def ask_for_credentials(connection: Connection, draft: Draft, **locations: str) -> None:
     """List the exporter's certificates, password and ACLs. `locations` complete the wording."""
-    user, listener = lag_exporter.NAME, connection.listener
+    user = lag_exporter.NAME
+    listener = connection.listener
     has_certificate = "cert-file" in connection.files
     principal = user if connection.mechanism else f"CN={user}" if has_certificate else "ANONYMOUS"
     values = locations | {
@@ -115,7 +118,8 @@ def ask_for_credentials(connection: Connection, draft: Draft, **locations: str) 
 
 def _admin_command(connection: Connection, tool: str) -> str:
     """Return the start of a command, with the client settings that the security steps create."""
-    node, file = connection.listener.node, "tls/admin.properties"
+    node = connection.listener.node
+    file = "tls/admin.properties"
     if node.container:
         directory = dirname(text_of(node, "ssl.keystore.location").or_else(""))
         is_issued = directory and not connection.mechanism
@@ -273,7 +277,8 @@ def _agents(cluster: Cluster, nodes: Sequence[Node], draft: Draft, directory: st
         by_port.setdefault(JMX_PORT + per_host[host_of(node)], []).append(node)
         per_host[host_of(node)] += 1
     for port, members in by_port.items():
-        file, default = basename(path), SERVER_ARGUMENTS
+        file = basename(path)
+        default = SERVER_ARGUMENTS
         arguments = fragment("agent-arguments", arguments=default, port=port, file=file)
         hosts = ", ".join(node.name for node in members) if len(by_port) > 1 else "every node"
         draft.ask(
@@ -285,7 +290,8 @@ def _agents(cluster: Cluster, nodes: Sequence[Node], draft: Draft, directory: st
 def _lag_exporter(cluster: Cluster, draft: Draft, directory: str | None) -> None:
     """Write a systemd unit into the directory, or list the arguments for an existing exporter."""
     connection = exporter_connection(cluster)
-    arguments, home = " \\\n    ".join(connection.arguments), lag_exporter.DIRECTORY
+    arguments = " \\\n    ".join(connection.arguments)
+    home = lag_exporter.DIRECTORY
     if directory is None or draft.exists(join(directory, _UNIT)):
         draft.ask(instruction("exporter-arguments", arguments=arguments))
     else:

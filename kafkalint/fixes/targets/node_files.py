@@ -199,7 +199,8 @@ def _property_file(node: Node) -> str:
 def _write_properties(draft: Draft, path: str, values: Values) -> None:
     source = draft.source(path)
     entries = properties.read(Text(path, source.content))
-    replacements, separator = [], "="
+    replacements = []
+    separator = "="
     for entry in entries:
         whole, old = text_ranges([entry.origin, entry.value_origin], draft.source)
         separator = " = " if old.before.endswith(" = ") else "="

@@ -63,7 +63,8 @@ class _Deployment:
         self.manifests = Manifests(draft, self.described.resource)
         self._draft = draft
         self.is_new = draft.is_new
-        resource, label = self.described.resource, self.kafka.get("rack", "topologyKey").word
+        resource = self.described.resource
+        label = self.kafka.get("rack", "topologyKey").word
         values = {
             "name": resource.name,
             "namespace": resource.namespace,
@@ -111,7 +112,8 @@ class _Deployment:
 
 
 def _quorum(deployment: _Deployment) -> None:
-    required, pools = deployment.target("controllers")["spec"]["replicas"], deployment.pools()
+    required = deployment.target("controllers")["spec"]["replicas"]
+    pools = deployment.pools()
     counts = {pool.name: pool.replicas.or_else(required) for pool, _ in pools}
     for role in ("controller", "broker"):
         members = [(pool, node) for pool, node in pools if role in pool.roles.or_else(())]
@@ -175,9 +177,11 @@ def _is_pinned(node: Node) -> bool:
 
 def _spread(deployment: _Deployment, pool: Pool, software: Software, fragments: list[str]) -> None:
     """Add spread constraints to the pod template that applies to a pool."""
-    shared, operator = deployment.spec.get(software), deployment.described.operator
+    shared = deployment.spec.get(software)
+    operator = deployment.described.operator
     owner = shared if pool.field.get("template").is_absent else pool.field
-    pod, shared_pod = owner.get("template", "pod"), shared.get("template", "pod")
+    pod = owner.get("template", "pod")
+    shared_pod = shared.get("template", "pod")
     if pod.is_absent and shared_pod.is_filled and not operator.is_at_most("0.48"):
         pod = shared_pod  # Since 0.49, a pool inherits each key that its template omits.
         deployment.manifests.set(owner, ("template", "pod"), _data_of(pod.node))
@@ -200,7 +204,8 @@ def _spread(deployment: _Deployment, pool: Pool, software: Software, fragments: 
 
 
 def _storage(deployment: _Deployment) -> None:
-    target, manifests = deployment.target("storage")["spec"]["storage"], deployment.manifests
+    target = deployment.target("storage")["spec"]["storage"]
+    manifests = deployment.manifests
     for pool, node in deployment.pools():
         needed = needed_bytes(node).or_else(0) if "broker" in pool.roles.or_else(()) else 0
         sizes = target["size"], f"{(needed >> 30) + 1}Gi"
@@ -272,7 +277,8 @@ def _require_users(deployment: _Deployment, authentication: str) -> None:
 def _acls(deployment: _Deployment) -> None:
     kinds = [listener.authentication for listener in deployment.described.listeners]
     target = deployment.target("authorization")["spec"]
-    manifests, kafka = deployment.manifests, deployment.kafka
+    manifests = deployment.manifests
+    kafka = deployment.kafka
     was_open = manifests.complete(deployment.spec, target, "kafka", "authorization")
     if kafka.get(*_ALLOW_EVERYONE).word.lower() == "true":
         manifests.set(kafka, _ALLOW_EVERYONE, False)
@@ -319,8 +325,10 @@ def _uses_operator_secrets(listener: StrimziListener) -> bool:
 
 
 def _monitoring(deployment: _Deployment) -> None:
-    manifests, name = deployment.manifests, deployment.described.resource.name
-    target, resources = deployment.target("metrics")["spec"], []
+    manifests = deployment.manifests
+    name = deployment.described.resource.name
+    target = deployment.target("metrics")["spec"]
+    resources = []
     reference = target["kafka"]["metricsConfig"]["valueFrom"]["configMapKeyRef"]
     config_map = _resource("v1", "ConfigMap", reference["name"])
     reference["name"] = manifests.deployed_name(reference["name"])
@@ -454,7 +462,8 @@ class Manifests:
 
     def set(self, parent: Field, path: KeyPath, value: object) -> None:
         """Set a value below a field that exists. None removes it."""
-        owner, path = parent.owner, (*_path_of(parent), *path)
+        owner = parent.owner
+        path = (*_path_of(parent), *path)
         # A merge patch replaces a whole list, so the list decides where the edit goes.
         keys = tuple(map(str, takewhile(lambda key: isinstance(key, str), path)))
         field = root(owner).get(*keys)

@@ -94,9 +94,11 @@ def _converted(key: str, number: str, unit: str) -> list[str]:
     """Convert an amount to the key's unit; empty unless the result is an integer."""
     ending = key.rpartition(".")[2]
     if ending in _UNITS:
-        factor, key_factor = _MILLISECONDS.get(unit.lower(), 0), _UNITS[ending]
+        factor = _MILLISECONDS.get(unit.lower(), 0)
+        key_factor = _UNITS[ending]
     elif ending in ("bytes", "size"):
-        factor, key_factor = _BYTES.get(unit.lower(), 0), 1
+        factor = _BYTES.get(unit.lower(), 0)
+        key_factor = 1
     else:
         return []
     whole, _, part = number.partition(".")

@@ -73,7 +73,8 @@ def nearest(key: str, scope: str = "broker") -> str:
         return f"listener.name.{start}.{similar}" if similar else ""
     words = _SEPARATORS.sub(".", key.strip(".")).lower().replace("..", ".").split(".")
     typos: dict[str, int] = {}
-    longer, shorter = [], []
+    longer = []
+    shorter = []
     for name, parts in _words_by_key(scope).items():
         extra = [word for word in words if word not in parts]
         missing = [word for word in parts if word not in words]
@@ -110,7 +111,9 @@ def edit_distance(name: str, other: str, limit: int) -> int:
     before: list[int] = []
     line = list(range(len(other) + 1))
     for i, letter in enumerate(name, 1):
-        earlier, before, line = before, line, [i]
+        earlier = before
+        before = line
+        line = [i]
         for j, wanted in enumerate(other, 1):
             best = min(before[j] + 1, line[j - 1] + 1, before[j - 1] + (letter != wanted))
             if i > 1 and j > 1 and letter == other[j - 2] and name[i - 2] == wanted:

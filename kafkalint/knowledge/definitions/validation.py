@@ -154,7 +154,8 @@ def _validate_list(
     if definition.key.endswith(".throttled.replicas"):
         fits = items == ("*",) or all(map(_REPLICA.fullmatch, items))
         return None if fits else Rejection("not-allowed", ("*", "PARTITION:BROKER"))
-    allowed, lists = choices(definition.valid), _is_within(version, "4.2", "")
+    allowed = choices(definition.valid)
+    lists = _is_within(version, "4.2", "")
     never = definition.key in _NEVER_EMPTY or (lists and definition.key in _NEVER_EMPTY_SINCE_4_2)
     if never and not any(items):
         return Rejection("empty")

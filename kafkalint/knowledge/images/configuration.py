@@ -166,7 +166,8 @@ class ImageConfiguration:
 
     def check_myid_location(self, directory: str, variable: str) -> None:
         """Record a startup error if an ensemble member's myid is written outside `dataDir`."""
-        identity, data = self.first_set(variable), self.settings.get("dataDir")
+        identity = self.first_set(variable)
+        data = self.settings.get("dataDir")
         others = [key for key in self.settings if key.startswith("server.")]
         is_elsewhere = data and data.is_known and data.data.rstrip("/") != directory.rstrip("/")
         if identity and data and is_elsewhere and len(others) > 1:

@@ -96,7 +96,8 @@ class Family(NamedTuple):
 
     def is_discontinued(self, tag: str) -> bool:
         """Return whether a tag belongs to a release for which the image was never published."""
-        version, end = versions.parts(tag), versions.parts(self.discontinued_at)
+        version = versions.parts(tag)
+        end = versions.parts(self.discontinued_at)
         return bool(version and end and version >= end)
 
     def runs_start_script(self, command: str) -> bool:
@@ -144,7 +145,8 @@ def family_by_markers(
     role: ServerRole, variables: Iterable[str], targets: Iterable[str]
 ) -> Family | None:
     """Return the family that one of the variables or mount targets identifies, or None."""
-    variables, targets = tuple(variables), tuple(targets)
+    variables = tuple(variables)
+    targets = tuple(targets)
     for name, marks in _index()["marks"].items():
         for mark in marks:
             texts = targets if mark.startswith("/") else variables

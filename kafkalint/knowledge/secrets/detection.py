@@ -190,7 +190,8 @@ def _resembles_secret_word(word: str) -> bool:
 @lru_cache(maxsize=65536)
 def _ends_like(joined: str, end: str) -> bool:
     """Return whether `joined` ends with `end`, allowing one typo."""
-    length, half = len(end), len(end) // 2
+    length = len(end)
+    half = len(end) // 2
     if end[: half - 1] not in joined[-length - 1 :] and not joined.endswith(end[half + 1 :]):
         return False
     return any(

@@ -169,7 +169,8 @@ def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
     """Yield the spans of password list items and of random words in free text and comments."""
     margin, is_list = -1, False  # the column of the key, -1 where there is none above
     for number, line in enumerate(lines):
-        column, start = _indent(line), 0
+        column = _indent(line)
+        start = 0
         is_item = line.startswith("- ", column)
         if margin < 0 or (line.strip() and column + is_item <= margin):
             key = _FREE_TEXT.search(line) or _PASSWORDS.search(line)
@@ -211,7 +212,8 @@ def _misplaced(text: str) -> Iterator[str]:
 
 def _near_secret_words(text: str) -> str:
     """Return the lines that may contain a sensitive key, each with the line after it."""
-    folded, numbers = text.casefold().split("\n"), set[int]()
+    folded = text.casefold().split("\n")
+    numbers = set[int]()
     for number, line in enumerate(folded):
         if SENSITIVE_WORD.search(line):
             numbers.update((number, number + 1))
@@ -294,7 +296,8 @@ def _block(lines: Sequence[str], number: int, margin: int, step: int) -> Iterato
 
 def _continuation(value: str, column: int) -> Continues:
     """Return a predicate for the continuation lines of a value whose key is at `column`."""
-    heredoc, quote = _HEREDOC.match(value), value[:1]
+    heredoc = _HEREDOC.match(value)
+    quote = value[:1]
     if heredoc is not None:
         return _next_while(lambda line: line.strip() != heredoc[1])
     if quote in ("'", '"') and quote not in value[1:].replace(f"\\{quote}", ""):
@@ -312,7 +315,8 @@ def _next_while(goes_on: Callable[[str], bool]) -> Continues:
 
     def continues(line: str) -> bool:
         nonlocal is_open
-        was_open, is_open = is_open, goes_on(line)
+        was_open = is_open
+        is_open = goes_on(line)
         return was_open
 
     return continues

@@ -122,7 +122,8 @@ def only_running(name: str, entity: Entity, kind: DifferenceKind) -> Difference:
 
 def deployment_tool(written: Entity) -> str:
     """Return the tool that applies the entity to the cluster, or "" if none is known."""
-    path, cluster = written.anchor.path, getattr(written, "cluster", None)
+    path = written.anchor.path
+    cluster = getattr(written, "cluster", None)
     if path.endswith((".tf", ".tf.json", ".hcl")):
         return "terraform"
     if cluster is not None and cluster.platform == "strimzi":
@@ -213,7 +214,8 @@ def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Differ
 
 def _pod_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
     """Yield differences in the count and shared settings of operator-managed brokers."""
-    wanted, actual = broker_count(described), broker_count(running)
+    wanted = broker_count(described)
+    actual = broker_count(running)
     if differs(wanted, actual):
         yield difference("the number of brokers", UNAPPLIED, wanted, actual, kind="broker-count")
     for node in brokers(running) if brokers(described) else ():
@@ -308,7 +310,8 @@ def _setting_differences(
     actual = actual or _effective_setting(synonyms, running.defaults or {})
     if actual is None:
         if not running.partial:
-            name, nothing = f"{wanted.key} of {running.name}", absent(running.anchor)
+            name = f"{wanted.key} of {running.name}"
+            nothing = absent(running.anchor)
             yield difference(name, UNAPPLIED, wanted.value, nothing, tool=_restart_tool(written))
     elif actual.value.is_known and actual.amount != wanted.amount:
         yield from _differing(wanted, actual, written, running)
@@ -331,7 +334,8 @@ def _restart_tool(written: Node) -> str:
 def _differing(
     wanted: _EffectiveSetting, actual: _EffectiveSetting, written: Node, running: Node
 ) -> Iterator[Difference]:
-    key, text = actual.key, wanted.value
+    key = actual.key
+    text = wanted.value
     if wanted.key != key:
         text = text.map(lambda value: f"{value} ({wanted.key})")
     how = UNAPPLIED
@@ -341,7 +345,8 @@ def _differing(
             return
         more = {"kind": "stored-min-isr", "key": key, "target": _ALL_BROKERS_TARGET}
     elif key in running.changed:
-        how, more = CHANGED, _revert_arguments(actual, running)
+        how = CHANGED
+        more = _revert_arguments(actual, running)
     yield difference(f"{key} of {running.name}", how, text, actual.value, **more)
 
 
@@ -372,8 +377,10 @@ def _unwritten(
     how = ONLY_RUNNING
     more: _Details = {"kind": "stored-min-isr" if is_kept else "broker-setting"}
     if not is_kept and actual.key in running.changed:
-        how, more = CHANGED, _revert_arguments(actual, running)
-    name, nothing = f"{actual.key} of {running.name}", absent(written.anchor)
+        how = CHANGED
+        more = _revert_arguments(actual, running)
+    name = f"{actual.key} of {running.name}"
+    nothing = absent(written.anchor)
     yield difference(name, how, nothing, actual.value, **more)
 
 

@@ -98,7 +98,8 @@ def effective_for(listener: Listener, key: str, mechanism: str = "") -> Value[An
     (AbstractConfig.valuesWithPrefixOverride). A mechanism's key has no other form than
     `listener.name.<name>.<mechanism>.<key>`, so nothing stands in for it (ChannelBuilders).
     """
-    node, own = listener.node, f"{listener.prefix}{mechanism.lower()}{mechanism and '.'}{key}"
+    node = listener.node
+    own = f"{listener.prefix}{mechanism.lower()}{mechanism and '.'}{key}"
     if mechanism:
         is_open = own in node.settings or node.partial
         return effective(node, own) if is_open else absent(listener.anchor)

@@ -122,7 +122,8 @@ class Field(NamedTuple):
 
     def _of(self, entry: Entry) -> Field:
         reason = NO_REASON
-        line, conditional = entry.key.span.line, self.owner.conditional
+        line = entry.key.span.line
+        conditional = self.owner.conditional
         is_empty = isinstance(entry.value, Scalar) and entry.value.is_null
         if line in conditional or (is_empty and line + 1 in conditional):
             reason = _CONDITION
@@ -156,7 +157,8 @@ class Field(NamedTuple):
     @property
     def is_open(self) -> bool:
         """Whether a template may add keys or items."""
-        conditional, node = self.owner.conditional, self.node
+        conditional = self.owner.conditional
+        node = self.node
         if isinstance(node, Mapping) and MORE_ENTRIES in node.entries:
             return True
         if isinstance(node, Sequence) and any(map(_is_unrendered, node)):

@@ -31,7 +31,8 @@ def _has_label(labels: Mapping[str, str], key: str, wanted: Field) -> Value[bool
 
 
 def _holds(expression: Field, labels: Mapping[str, str]) -> Value[bool]:
-    key, values = expression.get("key"), expression.get("values")
+    key = expression.get("key")
+    values = expression.get("values")
     if reason := key.reason or values.reason:
         return unknown(reason, expression.place)
     operator: str = expression.get("operator").text().or_else("In")

@@ -188,7 +188,8 @@ def distance(one: KubernetesObject, other: KubernetesObject) -> int:
     """
     if one.root.path == other.root.path and one.unit is other.unit:
         return 0
-    own, others = _location(one), _location(other)
+    own = _location(one)
+    others = _location(other)
     return 1 + own.count("/") + others.count("/") - 2 * _shared_depth(own, others)
 
 

@@ -177,13 +177,16 @@ class _Rule(NamedTuple):
 
 def _rules(node: tree_node.Mapping) -> Iterator[_Rule]:
     """Yield the expressions of a Prometheus rule, Grafana rule or Datadog monitor."""
-    name, expression = node.scalar("name"), node.scalar("query")
+    name = node.scalar("name")
+    expression = node.scalar("query")
     if name and expression and node.word("type") in ("query alert", "metric alert"):
         yield _Rule("datadog", name, expression, node)
-    name, expression = node.scalar("alert"), node.scalar("expr")
+    name = node.scalar("alert")
+    expression = node.scalar("expr")
     if name is not None and expression is not None:
         yield _Rule("prometheus", name, expression, node)
-    name, queries = node.scalar("title"), node.sequence("data")
+    name = node.scalar("title")
+    queries = node.sequence("data")
     if name is None or queries is None or "condition" not in node:
         return
     conditions = [condition for query in queries if (condition := _condition(query))]
@@ -266,7 +269,8 @@ def _enabled(rule: tree_node.Mapping) -> Value[bool]:
 
 def _routing_trees(node: tree_node.Mapping) -> Iterator[_Routes]:
     """Yield the routing trees of an Alertmanager or Grafana configuration."""
-    route, receivers = node.mapping("route"), node.sequence("receivers")
+    route = node.mapping("route")
+    receivers = node.sequence("receivers")
     if route is not None and receivers is not None:
         yield _Routes("prometheus", node.path, route, _receivers_by_name(receivers))
     contacts = node.sequence("contactPoints")

@@ -36,7 +36,8 @@ def scrape_targets(node: Mapping) -> Iterator[ScrapeTarget]:
 
 
 def _monitor_targets(kind: str, node: Mapping) -> Iterator[ScrapeTarget]:
-    name, selector = node.scalar("metadata", "name"), node.mapping("spec", "selector")
+    name = node.scalar("metadata", "name")
+    selector = node.mapping("spec", "selector")
     endpoints = node.sequence("spec", "endpoints") or node.sequence("spec", "podMetricsEndpoints")
     if name is None or selector is None or endpoints is None:
         return

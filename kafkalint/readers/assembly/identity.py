@@ -143,7 +143,8 @@ def matching_cluster(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
     if not kafka:
         raise UsageError("these files describe no Kafka cluster to compare with the running one")
     likeness = {cluster: _similarity(cluster, running) for cluster in kafka}
-    theirs, ours = _cluster_id(kafka[0]), _cluster_id(running)
+    theirs = _cluster_id(kafka[0])
+    ours = _cluster_id(running)
     if len(kafka) == 1 and theirs and ours and theirs != ours:
         raise UsageError(
             f"these files describe cluster {theirs}, but the running cluster is {ours}",

@@ -104,7 +104,8 @@ def _join_voters(clusters: Iterable[Cluster]) -> list[Cluster]:
 def _merge_quorum(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
     """Merge `parts` and set each node's host from its voter address."""
     machines = {voter.id: voter.host for voter in cluster_identity.quorum(parts[0]) if voter.id}
-    joined, nodes = _merge(parts), []
+    joined = _merge(parts)
+    nodes = []
     for node, number in zip(joined.nodes, ids, strict=True):
         host: Value[str] = unknown(phrase("placement.voter-addresses"), node.anchor)
         host = known(machines[number], node.anchor) if number in machines else host
@@ -280,7 +281,8 @@ def _are_sibling_roles(*parts: Cluster) -> bool:
 
 def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:
     """Merge an ensemble into a cluster, on separate hosts unless they share a network."""
-    identity, names = cluster_identity.identify(cluster), cluster_identity.container_names(ensemble)
+    identity = cluster_identity.identify(cluster)
+    names = cluster_identity.container_names(ensemble)
     parts = [cluster, ensemble]
     if identity is not None and not identity.ensemble_hosts <= names:
         parts = [_with_host(cluster, identity.hosts), _with_host(ensemble)]
@@ -370,7 +372,8 @@ def _mirrors(
         )
         if copied is None or home is not cluster:
             continue
-        name, nothing = f"{source}->{target}", absent(service.anchor)
+        name = f"{source}->{target}"
+        nothing = absent(service.anchor)
         limit = service.settings.get(f"{target}.producer.max.request.size", nothing)
         limit = service.settings.get(f"{name}.producer.override.max.request.size", limit)
         yield Mirror(name, service.anchor, source=copied, largest_request=limit)

@@ -86,7 +86,8 @@ def select_audited(
     ZooKeeper, alerts and consoles may belong to another system, so without a cluster they are
     audited only if one of their files is in `named_files`.
     """
-    audited, notices = [], []
+    audited = []
+    notices = []
     for cluster in assembled:
         subject = "" if cluster.is_kafka else _foreign_subject(cluster)
         if not subject or not named_files.isdisjoint(cluster.used_files):

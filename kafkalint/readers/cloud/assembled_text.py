@@ -128,7 +128,9 @@ def concatenate(
     if len(parts) == 1 and isinstance(parts[0][0].data, Reference):
         return Value(parts[0][0].data, origins)
     pieces_: list[Piece] = []
-    reason, how, where = NO_REASON, Provenance.EXPLICIT, [*origins]
+    reason = NO_REASON
+    how = Provenance.EXPLICIT
+    where = [*origins]
     for value, placeholder in parts:
         pieces_.extend(value_pieces(value, placeholder, at))
         if placeholder:

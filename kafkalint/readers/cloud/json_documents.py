@@ -16,7 +16,8 @@ _OBJECT = regex(r'"(?:attributes|inputs|outputs|values)"\s*:\s*(?=\{)')
 
 def load(text: Text) -> Any:
     """Parse JSON into plain data. Raises SyntaxProblem."""
-    line, column = 1, 0
+    line = 1
+    column = 0
     try:
         return json.loads(text.content)
     except json.JSONDecodeError as error:
@@ -45,7 +46,8 @@ def as_list(data: Any) -> Sequence[Any]:
 def object_sources(text: Text, wanted: Sequence[Any]) -> list[Text]:
     """Return the source text and position of each `wanted` object in a JSON document."""
     slices: list[Text | None] = [None] * len(wanted)
-    lines, decoder = Lines(text), json.JSONDecoder()
+    lines = Lines(text)
+    decoder = json.JSONDecoder()
     for match in _OBJECT.finditer(text.content):
         data, end = decoder.raw_decode(text.content, match.end())
         for index, target in enumerate(wanted):

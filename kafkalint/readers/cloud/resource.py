@@ -201,7 +201,8 @@ def used_at(value: Value[Any], *origins: Origin) -> Value[Any]:
 
 def merge_alternatives(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
     """Merge two alternatives: equal parts stay known, others get the unknown reason of `why`."""
-    left, right = one.data, other.data
+    left = one.data
+    right = other.data
     if one.is_known and other.is_known and isinstance(left, bool) == isinstance(right, bool):
         if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
             return one.with_data(

@@ -73,18 +73,16 @@ def clusters(
         cluster_groups(members, names), members, deployment.programs, names, notices
     )
     if not groups:
-        platform, clients, reason = deployment.platform, members, NO_BROKERS_REASON
+        platform = deployment.platform
+        clients = members
+        reason = NO_BROKERS_REASON
         if not any(_needs_audit_without_brokers(member, platform) for member in members):
-            clients, reason = (
-                [member for member in members if _connects_to_docker_host(member)],
-                HOST_BROKER_REASON,
-            )
+            clients = [member for member in members if _connects_to_docker_host(member)]
+            reason = HOST_BROKER_REASON
             clients = clients if platform == "compose" else []
         if not clients and any(map(_is_exposed_console, members)):
-            clients, reason = (
-                [member for member in members if _is_exposed_console(member)],
-                NO_BROKERS_REASON,
-            )
+            clients = [member for member in members if _is_exposed_console(member)]
+            reason = NO_BROKERS_REASON
         services = [related_services.read(client) for client in clients]
         return (
             [client_only_cluster(services, platform, deployment.files, reason)] if services else []
@@ -126,7 +124,8 @@ def client_only_cluster(
     reason: Reason = NO_BROKERS_REASON,
 ) -> Cluster:
     """Return a cluster without nodes for clients whose brokers are defined elsewhere."""
-    names, anchor = ", ".join(service.name for service in services), services[0].anchor
+    names = ", ".join(service.name for service in services)
+    anchor = services[0].anchor
     return Cluster(
         names,
         anchor,

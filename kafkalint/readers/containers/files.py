@@ -74,7 +74,8 @@ class ContainerFiles:
 
     def source(self, path: str) -> str:
         """Return the project path that provides the container's file at `path`, or ""."""
-        deepest, sources = 0, [""]
+        deepest = 0
+        sources = [""]
         for target, source in self._provided:
             directory = target.rstrip("/")
             if directory == path:

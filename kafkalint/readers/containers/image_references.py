@@ -51,7 +51,8 @@ def _image_parts(text: str) -> _Parts:
     name = text[: digest.start()] if digest else text
     head, colon, tag = name.rpartition(":")
     if not colon or "/" in tag or "}" in tag.split("{", 1)[0]:
-        head, tag = name, ""
+        head = name
+        tag = ""
     repository = "" if placeholder(head) == head else _without_registry(head)
     is_unresolved = placeholder(head) == head or placeholder(head.rpartition("/")[2])
     unresolved = head if is_unresolved else ""

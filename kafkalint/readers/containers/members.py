@@ -278,7 +278,8 @@ def _split_quorums(
     """Return, by shared cluster ID, nodes with distinct IDs that are their own only voter."""
     alone: dict[str, list[ContainerMember]] = {}
     for member in brokers:
-        identity, voters = member.metadata.get("cluster.id"), _quorum_addresses(member)
+        identity = member.metadata.get("cluster.id")
+        voters = _quorum_addresses(member)
         is_alone = len(voters) == 1 and names.find(voters[0], member) == [member]
         if is_alone and identity is not None and identity.is_known and not identity.is_default:
             alone.setdefault(identity.data, []).append(member)
@@ -343,7 +344,8 @@ def _split_by_profile(group: Group) -> list[Group]:
     for member in group.members:
         identity = next((text for key in _ID_KEYS if (text := text_of(member, key))), "")
         other = seen.setdefault(identity, member) if identity else member
-        one, two = set(member.container.profiles), set(other.container.profiles)
+        one = set(member.container.profiles)
+        two = set(other.container.profiles)
         clash = clash or (other is not member and bool(one and two) and not one & two)
     if not clash:
         return [group]

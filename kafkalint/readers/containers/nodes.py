@@ -82,7 +82,8 @@ def build(
     if place := _random_id(described):
         applied.metadata.setdefault("cluster.id", unknown(RANDOM_ID, *place))
     login = _jaas(described, applied)
-    partial, open_keys = described.missing or applied.partial, None
+    partial = described.missing or applied.partial
+    open_keys = None
     if not partial and not _shows_dockerfile(described) and _is_guessed(described.family):
         partial = phrase("image.unknown-may-set", image=described.written_image or "its image")
         open_keys = _NEEDED_AT_START
@@ -136,7 +137,8 @@ def _start_of_only_file(applied: ImageConfiguration) -> Origin | None:
 
 
 def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
-    start, files = described.start, described.files
+    start = described.start
+    files = described.files
     sourced = command_lines.sourced_files(start)
     for script in (start.script, *(path for path in sourced if not files.has(path))):
         if script:
@@ -203,7 +205,8 @@ def _not_found(
 
 def _identified(described: DescribedContainer) -> DescribedContainer:
     """Infer the image family from variables and mounts if the image name is inconclusive."""
-    family, image = described.family, described.image
+    family = described.family
+    image = described.image
     name = image.repository.rpartition("/")[2] if image else ""
     is_named = name not in ("", "kafka", "zookeeper") or bool(family and family.is_known)
     if is_named or _shows_dockerfile(described):
@@ -231,7 +234,8 @@ def _without_guesses(
     This covers values that Kafka rejects, and the inferred default data directory when a volume
     is mounted elsewhere.
     """
-    family, key = described.family, "log.dirs" if described.role == "kafka" else "dataDir"
+    family = described.family
+    key = "log.dirs" if described.role == "kafka" else "dataDir"
     if described.role == "kafka" and _is_guessed(family):
         settings = {
             name: unknown(
@@ -271,7 +275,8 @@ def _with_command_line(
 
 
 def _image_configuration(described: DescribedContainer, version: Value[str]) -> ImageConfiguration:
-    family, start = described.family, described.start
+    family = described.family
+    start = described.start
     environment = {**described.environment, **_exported(start)}
     if start.runs in ("kafka", "zookeeper"):
         return _manual_configuration(described, environment, version)
@@ -368,7 +373,8 @@ def _generic_family(described: DescribedContainer) -> Family:
 
 
 def _version(described: DescribedContainer) -> Value[str]:
-    family, image = described.family, described.image
+    family = described.family
+    image = described.image
     if family is not None and not (family.is_known and _uses_family_tags(image, family)):
         family = None
     if family is None:

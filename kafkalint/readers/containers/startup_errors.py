@@ -73,7 +73,8 @@ def _delegates_to_image(line: str) -> bool:
 
 def mount_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for files that the start script cannot write."""
-    family, tag = described.family, _tag(described)
+    family = described.family
+    tag = _tag(described)
     if family is None:
         return
     for mount in described.mounts:
@@ -117,13 +118,15 @@ def missing_store_errors(
         if not any(
             path == target or path.startswith(f"{target}/") for path in paths for target in holding
         ):
-            origins, details = (elsewhere or file).origins, {"directory": _CERTIFICATES[0]}
+            origins = (elsewhere or file).origins
+            details = {"directory": _CERTIFICATES[0]}
             yield StartupError("store-not-mounted", file.data, origins, details)
 
 
 def secret_file_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for TLS files missing from a secrets directory that has the other ones."""
-    family, variables = described.family, described.environment
+    family = described.family
+    variables = described.environment
     advertised, wanted = (
         str(variables[name].or_else("")) if name in variables else ""
         for name in ("KAFKA_ADVERTISED_LISTENERS", "KAFKA_SSL_CLIENT_AUTH")
@@ -158,7 +161,8 @@ def missing_class_errors(
     described: DescribedContainer, settings: Mapping[str, Value[str]]
 ) -> Iterator[StartupError]:
     """Yield an error for a third-party metrics reporter, which only Confluent Server includes."""
-    family, reporters = described.family, settings.get("metric.reporters")
+    family = described.family
+    reporters = settings.get("metric.reporters")
     has_classes = family is not None and family.name in ("cp-server", "cp-enterprise-kafka")
     targets = " ".join(str(mount.target.or_else("")) for mount in described.mounts)
     if has_classes or "CLASSPATH" in described.environment or _JARS.search(targets):
@@ -174,7 +178,8 @@ def zookeeper_jaas_errors(
 
     Confluent's readiness check waits for SASL authentication whenever a JAAS file is set.
     """
-    family, options = described.family, described.environment.get("KAFKA_OPTS")
+    family = described.family
+    options = described.environment.get("KAFKA_OPTS")
     sasl_enabled = described.environment.get("ZOOKEEPER_SASL_ENABLED")
     zookeeper_tls = settings.get("zookeeper.ssl.client.enable")
     if family is None or family.behaviour != "cp_kafka" or "zookeeper.connect" not in settings:

@@ -67,7 +67,8 @@ def _commands(text: str) -> Iterator[tuple[int, str, dict[str, str], list[str]]]
         options, configs = _options(command.text[tool.end() :])
         name = options.get("topic", "") if "create" in options else ""
         if "alter" in options and options.get("entity-type") == "topics":
-            name, configs = options.get("entity-name", ""), options.get("add-config", "").split(",")
+            name = options.get("entity-name", "")
+            configs = options.get("add-config", "").split(",")
         variable = _VARIABLE.match(name)
         for topic in words.get(variable[1], ()) if variable else (name,):
             if _NAME.match(topic):

@@ -102,7 +102,8 @@ def definition(kind: str, owner: KubernetesObject, parts: Mapping[str, Field]) -
 
 def _listener(node: Node, spec: ListenerSpec) -> Listener:
     """Build a listener that binds all addresses and advertises the pod's name."""
-    place, purpose = spec.place, spec.purpose
+    place = spec.place
+    purpose = spec.purpose
     is_outside = known(purpose == "external", place)
     return Listener(
         spec.name.upper(),
@@ -152,7 +153,8 @@ def join_pairs(colon: str, values: Iterable[tuple[str, Value[object]]]) -> Value
 
 def kafka_version(image: Image) -> Value[str]:
     """Return the Kafka version that the image tag identifies."""
-    tag, family = image.tag, images.recognise(image.repository)
+    tag = image.tag
+    family = images.recognise(image.repository)
     version = images.kafka_version(family, tag.or_else("latest")) if family else None
     if version is None:
         what = f"the tag {tag.data}" if tag.is_known else "the image"

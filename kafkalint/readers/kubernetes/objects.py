@@ -126,7 +126,8 @@ def _add(
             pending.extend(reversed(root.items))
         if not isinstance(root, Mapping):
             continue
-        kind, items = root.word("kind"), root.sequence("items")
+        kind = root.word("kind")
+        items = root.sequence("items")
         if kind.endswith("List") and items is not None:
             pending.extend(reversed(items.items))
         elif kind and "apiVersion" in root and not _is_helm_test(root):

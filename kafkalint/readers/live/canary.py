@@ -152,7 +152,8 @@ def _client_config(settings: Settings) -> dict[str, Any]:
             config["sasl.kerberos.service.name"] = sasl.kerberos.service
             config["sasl.kerberos.min.time.before.relogin"] = 0  # kinit would replace the cache
         if tokens := sasl.tokens:
-            token, expiry = bearer_token(tokens), time.time() + TOKEN_LIFETIME
+            token = bearer_token(tokens)
+            expiry = time.time() + TOKEN_LIFETIME
             config["oauth_cb"] = lambda _: (token, expiry, "kafkalint", tokens.extensions)
     return {key: value for key, value in config.items() if value not in (None, "")}
 
@@ -161,7 +162,8 @@ class Client:
     """Writes one record to each partition of a topic, and reads it back."""
 
     def __init__(self, settings: Settings, topic: str, seconds: float) -> None:
-        self._topic, self._seconds = topic, seconds
+        self._topic = topic
+        self._seconds = seconds
         self._payload = f"kafkalint canary {uuid4()}".encode()
         self._errors: list[Any] = []
         self._brokers: dict[int, Any] = {}

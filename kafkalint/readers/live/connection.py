@@ -38,7 +38,8 @@ SECONDS = 3.0
 AT_ONCE = 50  # brokers that are tested concurrently
 METADATA = 3
 MAX_NAME = 253  # characters of a host in DNS
-UNSUPPORTED_MECHANISM, ILLEGAL_STATE = 33, 34
+UNSUPPORTED_MECHANISM = 33
+ILLEGAL_STATE = 34
 _BY_STRENGTH = ("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512")
 # Only TLS 1.3 has an alert for a missing client certificate (RFC 8446); servers also send the
 # others.

@@ -14,7 +14,8 @@ from kafkalint.readers.live.client.single_connection import Address, UnresolvedE
 from kafkalint.readers.live.snapshot import CONNECTION_TIMEOUT
 
 # OpenSSL's X509_V_ERR_* verification codes.
-EXPIRED, NOT_YET_VALID = 10, 9
+EXPIRED = 10
+NOT_YET_VALID = 9
 WRONG_NAME = (62, 63, 64)
 _UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.ENETDOWN, errno.EHOSTDOWN)
 _LABEL = r"[a-z0-9][a-z0-9-]*"
@@ -125,7 +126,9 @@ def forwarding_advice(advertised: Collection[Address]) -> str:
     """Return the commands and options that reach brokers from outside their network."""
     taken = {address.via.port for address in advertised if address.via}
     ports = (port for port in count(_FIRST_LOCAL_PORT) if port not in taken)
-    commands, options, namespace = [], [], ""
+    commands = []
+    options = []
+    namespace = ""
     # Servers choose these names, and users paste the commands into a shell.
     for address in sorted({address for address in advertised if _HOST.fullmatch(address.host)}):
         local = address.via or Address("localhost", next(ports))

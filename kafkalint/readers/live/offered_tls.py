@@ -47,7 +47,8 @@ class Trust(NamedTuple):
 
 def accepted(address: Address, seconds: float) -> Accepted:
     """Try every version, and the weak suites, one connection each."""
-    versions, ciphers = [], []
+    versions = []
+    ciphers = []
     for name, _ in VERSIONS:
         cipher = _agreed(address, _context_of(name), seconds)
         if cipher:

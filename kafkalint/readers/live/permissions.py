@@ -47,7 +47,8 @@ def with_incomplete_lists(snapshot: Snapshot) -> Snapshot:
     if not snapshot.authorizer or failed or ADMINISTRATES.intersection(operations or ()):
         return snapshot
     refusals: list[Refusal] = []
-    topics, groups = snapshot.topics, snapshot.groups
+    topics = snapshot.topics
+    groups = snapshot.groups
     if topics is not None and (operations is None or not topics):
         refusals.append(_hidden("Metadata", "topics", bool(topics)))
         topics = topics or None

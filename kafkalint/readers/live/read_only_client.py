@@ -210,7 +210,8 @@ class Reader:
         return self._exchange(self._connected(address), request)
 
     def _connected(self, address: Address) -> BrokerConnection:
-        settings, seconds = self._settings, self._seconds_for_a_call
+        settings = self._settings
+        seconds = self._seconds_for_a_call
         context = context_for(settings)
         wire = BrokerConnection(address, seconds, context, settings.client_id)
         try:

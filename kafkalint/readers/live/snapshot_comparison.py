@@ -25,15 +25,18 @@ def is_same_cluster(base: Snapshot, head: Snapshot) -> bool:
 
 def compare(base: Snapshot, head: Snapshot, hide: Callable[[str], str] = str) -> History:
     """Return what changed from `base` to `head`; `hide` redacts the values of settings."""
-    old, new = _Contents(base), _Contents(head)
-    differences, unread = [], sorted(old.unread | new.unread)
+    old = _Contents(base)
+    new = _Contents(head)
+    differences = []
+    unread = sorted(old.unread | new.unread)
     for change, present, absent in (("removed", old, new), ("added", new, old)):
         for kind, subjects in present.subjects.items():
             if kind not in absent.unread:
                 differences += [
                     SnapshotDifference(change, x) for x in sorted(subjects - absent.subjects[kind])
                 ]
-    idle, unknown = list[str](), list[str]()
+    idle = list[str]()
+    unknown = list[str]()
     for name in sorted(old.topics.keys() & new.topics.keys()):
         if len({old.topics[name].id, new.topics[name].id} - {""}) > 1:
             differences.append(SnapshotDifference("recreated", f"topic {name}"))
@@ -41,7 +44,8 @@ def compare(base: Snapshot, head: Snapshot, hide: Callable[[str], str] = str) ->
             (idle if old.has_offsets(name) and new.has_offsets(name) else unknown).append(name)
         differences += _changed(f"topic {name}", old.layout(name), new.layout(name), hide)
     for subject in sorted(old.settings.keys() & new.settings.keys()):
-        before, after = old.settings[subject], new.settings[subject]
+        before = old.settings[subject]
+        after = new.settings[subject]
         if before is None or after is None:
             unread.append(f"settings of {subject}")
         else:

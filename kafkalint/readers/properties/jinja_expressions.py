@@ -81,7 +81,8 @@ def iterations(names: Sequence[str], data: Any) -> list[dict[str, Any]]:
 
 
 def _join(items: Any, separator: Any = "") -> str:
-    texts, separator = [as_text(item) for item in certain(items)], as_text(separator)
+    texts = [as_text(item) for item in certain(items)]
+    separator = as_text(separator)
     if sum(map(len, texts)) + len(separator) * len(texts) > MAX_RESULT:
         raise UnresolvedError
     return str(separator.join(texts))
@@ -322,7 +323,8 @@ class Evaluator:
         if name == "get" and isinstance(data, Lazy):
             return _default(self._member(data, rest[0]), *(rest[1:] or [None]))
         if name == "extract":
-            data, keys = self._member(rest[0], data), rest[1:]
+            data = self._member(rest[0], data)
+            keys = rest[1:]
             for key in keys[0] if keys and isinstance(keys[0], list) else keys:
                 data = self._member(data, key)
             return data
@@ -347,7 +349,8 @@ class Evaluator:
 
     def _compare(self, node: Any) -> Any:
         (operand,) = node.ops
-        left, right = self._value(node.expr), self._value(operand.expr)
+        left = self._value(node.expr)
+        right = self._value(operand.expr)
         if isinstance(right, Lazy) and right.names is not None:
             right = [*right.names]
         return _COMPARISONS[operand.op](*self._exact([left, right]))

@@ -70,7 +70,8 @@ def _plain(text: Text, file: PropertyFile) -> list[Property]:
         if has_placeholder_in_key(entry):
             file.record_placeholder(entry.line, entry.key)
         else:
-            value, before = explicit(entry), file.settings.get(entry.key)
+            value = explicit(entry)
+            before = file.settings.get(entry.key)
             if before is not None:
                 file.replaced[entry.key] = (*file.replaced.get(entry.key, ()), before)
             file.settings[entry.key] = value

@@ -186,7 +186,8 @@ class _Template:
 
     def _execute(self, statement: _Statement, index: int) -> tuple[int, _State]:
         """Apply a statement; return the index of the one that output follows, and its state."""
-        state, block = self._pieces[-1].state, self._blocks[-1] if self._blocks else None
+        state = self._pieces[-1].state
+        block = self._blocks[-1] if self._blocks else None
         is_decided = state is _State.LEFT_OUT
         if statement.word in _ADDS_LINES and not is_decided:
             if statement.word == "include" and (included := self._included_text(statement)):
@@ -249,7 +250,8 @@ class _Template:
 
     def _write(self, content: str, behind: _Statement | None) -> None:
         """Render the current piece, up to the statement `behind`."""
-        start, state = self._pieces[-1].source, self._pieces[-1].state
+        start = self._pieces[-1].source
+        state = self._pieces[-1].state
         self._append("")
         if state is _State.LEFT_OUT:
             return
@@ -259,7 +261,8 @@ class _Template:
             result = self._variables.resolve(match[0], self._local)
             if result is None or (result.data and not _EXPRESSION.sub("", result.data)):
                 continue
-            before, after = content[start : match.start()], content[match.end() : end]
+            before = content[start : match.start()]
+            after = content[match.end() : end]
             self._append(before.rstrip() if match[0].startswith("{{-") else before)
             self._pieces.append(
                 _Piece(
@@ -465,7 +468,8 @@ def unsupported_syntax_line(content: str) -> int:
 def _statements(content: str) -> Iterator[_Statement]:
     """Yield the control statements and comments of a template in order."""
     for start, end, source in placeholders.closed_tags(content, _OPENINGS):
-        opening, body = source[:2], source[2:-2]
+        opening = source[:2]
+        body = source[2:-2]
         written = body.strip("-+ \t\r\n")
         word = _WORD.match(written)[0]  # type: ignore[index]
         rest = written[len(word) :].strip()

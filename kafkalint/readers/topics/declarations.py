@@ -92,7 +92,8 @@ def _documents(text: Text) -> list[Field]:
 
 
 def _field(node: tree_node.Mapping, conditional: frozenset[int]) -> Field:
-    version, kind = node.word("apiVersion"), node.word("kind")
+    version = node.word("apiVersion")
+    kind = node.word("kind")
     return root(KubernetesObject(version, kind, "", "", {}, {}, node, conditional))
 
 
@@ -120,7 +121,8 @@ def _declared_topics(documents: Sequence[Field]) -> Iterator[tuple[_Target, Topi
         if document.owner.group.endswith(".jikkou.io") and document.owner.kind == "ConfigMap":
             config_maps.setdefault(document.get("metadata", "name").word, []).append(document)
     for document in documents:
-        group, kind = document.owner.group, document.owner.kind
+        group = document.owner.group
+        kind = document.owner.kind
         if (group, kind) == ("kafka.nais.io", "Topic"):
             yield _nais(document)
         elif group == "kafka.jikkou.io" and kind in ("KafkaTopic", "KafkaTopicList"):
@@ -136,7 +138,8 @@ def _is_topicctl(document: Field) -> bool:
 
 
 def _topicctl(document: Field) -> tuple[_Target, Topic]:
-    meta, spec = document.get("meta"), document.get("spec")
+    meta = document.get("meta")
+    spec = document.get("spec")
     settings = _settings(spec.get("settings"))
     retention = _milliseconds(spec.get("retentionMinutes"), _MINUTE_MS)
     if retention.is_unknown or retention.map(int).or_else(0) > 0:
@@ -176,7 +179,8 @@ def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[_T
 
 
 def _nais(document: Field) -> tuple[_Target, Topic]:
-    config, pool = document.get("spec", "config"), document.get("spec", "pool").word
+    config = document.get("spec", "config")
+    pool = document.get("spec", "pool").word
     settings = {key: config.get(name).text().map(_decimal) for name, key in _NAIS_SETTINGS.items()}
     settings |= {key: _milliseconds(config.get(n), _HOUR_MS) for n, key in _NAIS_HOURS.items()}
     settings |= {key: _or_default(settings[key], data) for key, data in _NAIS_DEFAULTS.items()}

@@ -130,7 +130,8 @@ def _cluster_sections(report: Report, names: Mapping[Cluster, str]) -> Iterator[
     """Yield the values for the section of each cluster, the worst first."""
     by_cluster = {part.clusters[0]: part for part in report.by_cluster()}
     for cluster in _readiness.worst_first(report):
-        part_report, environment = by_cluster[cluster], report.environment_of(cluster)
+        part_report = by_cluster[cluster]
+        environment = report.environment_of(cluster)
         above_low = [finding for finding in part_report.active if finding.severity > Severity.LOW]
         environment_title = _outline.environment_title(report, [cluster])
         yield {
@@ -212,7 +213,8 @@ def _listener_data(listener: Listener, clients: Sequence[str]) -> Printed:
         protocol, ("unknown", phrase("listener.unknown-protocol"))
     )
     if protocol == "SSL" and requires_authentication(listener).or_else(False):
-        protection, details = "safe", phrase("listener.mutual-tls")
+        protection = "safe"
+        details = phrase("listener.mutual-tls")
     reach = exposure(listener).or_else(None)
     shown = "" if protocol == listener.name else protocol
     parts = [shown, details, _REACH.get(reach, "") if reach else ""]

@@ -40,7 +40,8 @@ class Checklist:
 
     def row(self, row: ChecklistRow, entry_lines: Sequence[str] = ()) -> list[str]:
         """Return the mark and the id of a requirement, beside its entries and remarks."""
-        paint, name = self._paint, row.requirement.id
+        paint = self._paint
+        name = row.requirement.id
         label = f"{paint(MARKS[row.status], row.status)} {paint(name, 'bold')}"
         body = [*entry_lines, *self._remarks(row)]
         if not body or self._indent < _LABEL_WIDTH:
@@ -69,7 +70,9 @@ class Checklist:
         return list(until_crash(lines, self._notices, f"writing {entry.lead.rule.id}"))
 
     def _entry(self, entry: Entry, indent: int) -> Iterator[str]:
-        paint, finding, inner = self._paint, entry.lead, indent + 2
+        paint = self._paint
+        finding = entry.lead
+        inner = indent + 2
         note = paint.note(", ".join(entry_labels(entry)))
         yield from paint.wrap(paint.text(finding.message) + note, indent)
         severity = finding.severity.word

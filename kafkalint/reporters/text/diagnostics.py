@@ -49,7 +49,8 @@ class Diagnostics:
         return list(until_crash(lines, self._notices, f"writing {entry.lead.rule.id}"))
 
     def _heading(self, entry: Entry, indent: int) -> list[str]:
-        paint, severity = self._paint, entry.severity.word
+        paint = self._paint
+        severity = entry.severity.word
         rule = paint.text(f"{severity}[{entry.lead.name}]", severity)
         note = paint.note(", ".join(entry_labels(entry)))
         return paint.wrap(rule + " " + paint.text(entry.title, "bold") + note, indent - 2, indent)
@@ -91,7 +92,9 @@ class Diagnostics:
             yield from paint.wrap(see_also, indent, indent + self._label_width)
 
     def _full(self, entry: Entry, indent: int) -> Iterator[str]:
-        paint, why, inner = self._paint, entry.lead.problem.why, indent + self._label_width
+        paint = self._paint
+        why = entry.lead.problem.why
+        inner = indent + self._label_width
         yield from self._heading(entry, indent)
         for number, finding in enumerate(entry.findings):
             yield from self._finding(finding, indent, with_excerpt=number < _MAX_EXCERPTS)
@@ -101,7 +104,9 @@ class Diagnostics:
         yield from self._full_fix(entry, indent)
 
     def _full_fix(self, entry: Entry, indent: int) -> Iterator[str]:
-        paint, inner, rule = self._paint, indent + self._label_width, entry.lead.name
+        paint = self._paint
+        inner = indent + self._label_width
+        rule = entry.lead.name
         repeats = self._repeats[entry.lead.cluster]
         for text in _entries.distinct_fixes(entry.findings):
             advice = paint.prose(repeats.shorten(text, rule), inner)
@@ -118,25 +123,29 @@ class Diagnostics:
 
     def _excerpt(self, finding: Finding, indent: int) -> list[str]:
         """Return the underlined source line; nothing if it is very long."""
-        origin, paint = finding.locations[0], self._paint
+        origin = finding.locations[0]
+        paint = self._paint
         quoted = None
         with contained(self._notices, "quoting it", origin.path):
             quoted = excerpt(self._source, finding)
         if not quoted:
             return []
-        line, number = "".join(quoted), f"{origin.line:>{indent + 3}}"
+        line = "".join(quoted)
+        number = f"{origin.line:>{indent + 3}}"
         rows = _rows(line, paint.width - len(number) - 3)
         if len(rows) > _MAX_EXCERPT_ROWS:
             return []
         blank = paint(f"{'':{len(number)}} |", "gutter")
-        start, end = len(quoted.before), len(quoted.before + quoted.cause)
+        start = len(quoted.before)
+        end = len(quoted.before + quoted.cause)
         lines: list[str] = []
         for row in rows:
             lines.append(f"{blank if lines else paint(f'{number} |', 'gutter')} {row}")
             if cause := row[start:end]:
                 carets = paint("^" * columns(cause), finding.severity.word)
                 lines.append(f"{blank} {' ' * columns(row[:start])}{carets}")
-            start, end = max(0, start - len(row)), max(0, end - len(row))
+            start = max(0, start - len(row))
+            end = max(0, end - len(row))
         return lines
 
     def _labelled(self, label: str, style: str, lines: Sequence[str], indent: int) -> Iterator[str]:
@@ -190,7 +199,8 @@ class Repeats:
 
     def references(self) -> list[str]:
         """Return sentences that refer to the blocks omitted since the last call."""
-        omitted, self._omitted = self._omitted, {}
+        omitted = self._omitted
+        self._omitted = {}
         return [
             say("repeat.reference", blocks=", ".join(kinds), rule=rule)
             for rule, kinds in omitted.items()

@@ -53,7 +53,8 @@ def notices(all_notices: Sequence[Notice], style: Style, paint: Paint) -> Iterat
 
 
 def _notice_lines(group: Sequence[Notice], style: Style, paint: Paint) -> Iterator[str]:
-    kind, message = group[0].kind, localize(group[0].text)
+    kind = group[0].kind
+    message = localize(group[0].text)
     where = listed(map(_entries.notice_location, group), len(group) if style.full else 3)
     text, *commands = message.split("\n") if kind == "permission" else [message]
     text, pipeline = split_pipeline(text)

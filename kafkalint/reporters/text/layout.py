@@ -36,7 +36,9 @@ class Layout:
 
     def lines(self) -> Iterator[str]:
         """Yield all lines, without their newlines. A crash loses only the block that it is in."""
-        report, style, paint = self._report, self._style, self._paint
+        report = self._report
+        style = self._style
+        paint = self._paint
         body = chain(self._body(), self._histories())
         blocks = [
             self._rendered(block)
@@ -52,7 +54,9 @@ class Layout:
         return list(until_crash(block, self._report.notices, "writing the report"))
 
     def _conclusion(self) -> _Block:
-        report, style, paint = self._report, self._style, self._paint
+        report = self._report
+        style = self._style
+        paint = self._paint
         yield from footer.uncounted(report, style, paint)
         commands = list(footer.commands(report, style))
         yield from footer.total_lines(_outline.total(report), commands, paint)
@@ -94,7 +98,9 @@ class Layout:
             yield [self._paint(title, "bold"), *lines]
 
     def _body(self) -> Iterator[_Block]:
-        report, style, paint = self._report, self._style, self._paint
+        report = self._report
+        style = self._style
+        paint = self._paint
         outline = _outline.outline(report, with_low=style.full or style.fails_on_low)
         yield from self._effects(outline)
         if not report.clusters and not report.unread:
@@ -111,7 +117,8 @@ class Layout:
             yield from self._on_request(part, is_named=len(report.clusters) == 1)
 
     def _cluster(self, outline: Outline, cluster: Cluster) -> Iterator[_Block]:
-        report, paint = self._report, self._paint
+        report = self._report
+        paint = self._paint
         yield self._header(outline, cluster)
         yield overview.state(cluster, paint)
         yield from self._sections(outline, outline.broken, "not-ready")
@@ -182,7 +189,8 @@ class Layout:
 
     def _on_request(self, part: Report, is_named: bool) -> Iterator[_Block]:
         """Yield the `--show` sections of a single-cluster report."""
-        show, paint = self._style.show, self._paint
+        show = self._style.show
+        paint = self._paint
         if not is_named:
             yield paint.wrap(paint.text(self._names[part.clusters[0]], "bold"), 0)
         if "suppressed" in show:

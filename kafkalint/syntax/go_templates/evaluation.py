@@ -172,7 +172,8 @@ class _Scope:
         self._evaluator.leave()
 
     def _act(self, action: syntax.Action) -> None:
-        keyword, names = action.keyword, action.names
+        keyword = action.keyword
+        names = action.names
         if keyword in ("break", "continue"):
             raise _Break(keyword == "continue")
         value = self._value(action.value)
@@ -253,7 +254,8 @@ class _Scope:
         raise syntax.TemplateError(f"{name} is not set")
 
     def _with(self, dot: Any, body: tuple[Any, ...]) -> None:
-        outer, self._dot = self._dot, dot
+        outer = self._dot
+        self._dot = dot
         self._run(body)
         self._dot = outer
 

@@ -111,7 +111,8 @@ class _Tag(NamedTuple):
 def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
     """Split a template into text and tags, applying whitespace trimming."""
     pieces: list[Written | _Tag] = []
-    position, trims = 0, False
+    position = 0
+    trims = False
 
     def write(end: int, trims_behind: bool) -> None:
         text = content[position:end]
@@ -130,7 +131,8 @@ def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
         if match[2] is not None:
             source = without_marks(match[2]).strip()
             pieces.append(_Tag(source, mark("action", *match.span())))
-        position, trims = match.end(), bool(match[3])
+        position = match.end()
+        trims = bool(match[3])
     write(len(content), False)
     return pieces
 

@@ -154,7 +154,8 @@ def _attribute(node: GrammarNode) -> tree.Attribute:
 def _block(node: GrammarNode) -> tree.Block:
     header = [part for part in node.parts if part.kind in ("identifier", "string_lit")]
     kind, *labels = (getattr(part.value, "value", part.value) for part in header)
-    end, body = header[-1].end, _first_body(node)
+    end = header[-1].end
+    body = _first_body(node)
     return tree.Block(node.lines, node.start, end, kind, tuple(map(str, labels)), body, node.end)
 
 
@@ -184,7 +185,8 @@ def _loop(node: GrammarNode) -> Any:
 
 def _for(node: GrammarNode) -> Any:
     *keys, value = node.all("expression")
-    loop, condition = node.all("for_intro")[0], next(iter(node.all("for_cond")), None)
+    loop = node.all("for_intro")[0]
+    condition = next(iter(node.all("for_cond")), None)
     key = keys[0] if keys else None
     return node.make(tree.For, loop, key, value, condition, bool(node.all("ellipsis")))
 
@@ -197,13 +199,16 @@ def _binary(node: GrammarNode) -> Any:
 
 def _conditional(node: GrammarNode) -> Any:
     kinds = [part.kind for part in node.parts]
-    mark, colon = kinds.index("?"), kinds.index(":")
+    mark = kinds.index("?")
+    colon = kinds.index(":")
     condition = term(node.parts[:mark])
-    yes, no = term(node.parts[mark + 1 : colon]), term(node.parts[colon + 1 :])
+    yes = term(node.parts[mark + 1 : colon])
+    no = term(node.parts[colon + 1 :])
     if not isinstance(condition, tree.Conditional) or condition.start > node.start:
         return node.make(tree.Conditional, condition, yes, no)
     # `a ? b : c ? d : e`: the grammar takes all before the second mark for its condition
-    last, end = condition, node.end
+    last = condition
+    end = node.end
     while isinstance(last.no, tree.Conditional) and last.no.end == last.end:
         last.end = end
         last = last.no
@@ -230,21 +235,24 @@ def _token(kind: str) -> Callable[[GrammarNode], Token]:
         if kind in ("value", "if") and value is None:
             raise syntax_problem(node.lines.text, node.start, "an empty interpolation")
         value = _loop(node) if kind == "for" else value
-        left, right = "strip_marker" in kinds[1:2], "strip_marker" in kinds[-2:-1]
+        left = "strip_marker" in kinds[1:2]
+        right = "strip_marker" in kinds[-2:-1]
         return Token(kind, node.start, node.end, left, right, value)
 
     return make
 
 
 def _quoted(node: GrammarNode) -> tree.Expression:
-    first, last = node.start + 1, node.end - 1
+    first = node.start + 1
+    last = node.end - 1
     return _quoted_template(node.lines, node.start, node.end, first, last, _tokens(node))
 
 
 def _heredoc(node: GrammarNode) -> tree.Expression:
     content = node.lines.text.content
     words = [part for part in node.parts if part.kind == "heredoc_identifier"]
-    first, last = 0, len(content)
+    first = 0
+    last = len(content)
     if words[0].end > node.start:  # else read_template has put the marks around it
         first = content.find("\n", words[0].end) + 1
         last = max(content.rfind("\n", first, words[-1].start) + 1, first)
@@ -355,7 +363,9 @@ def _heredoc_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
 
 def _quoted_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
     """Yield unescaped chunks of quoted text, split at escaped line breaks."""
-    source, begin, at = lines.text.content[start:end], 0, 0
+    source = lines.text.content[start:end]
+    begin = 0
+    at = 0
     kept: list[str] = []
     for escape in _ESCAPE.finditer(source):
         kept.append(source[at : escape.start()])
@@ -370,7 +380,8 @@ def _quoted_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
             kept.append(chr(code) if code < 0x110000 and not 0xD800 <= code < 0xE000 else "\ufffd")
         if letter == "n":
             yield tree.Chunk(lines, start + begin, start + at, "".join(kept))
-            kept, begin = [], at
+            kept = []
+            begin = at
     kept.append(source[at:])
     if text := "".join(kept):
         yield tree.Chunk(lines, start + begin, end, text)

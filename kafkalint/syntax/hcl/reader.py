@@ -88,7 +88,8 @@ def read_expression(text: Text) -> Expression:
 def _build(text: Text, source: str, shift: int) -> Body:
     """Parse `source`, in which `text` starts at offset `shift`."""
     check_size(text, MAX_CHARACTERS)
-    lines, length = Lines(text), len(text.content)
+    lines = Lines(text)
+    length = len(text.content)
 
     def index(place: int) -> int:
         return min(max(place - shift, 0), length)
@@ -105,7 +106,8 @@ def _build(text: Text, source: str, shift: int) -> Body:
     for number in range(len(order) - 1, -1, -1):
         kind, node, inner, children = order[number]
         parts = [built.pop(child) for child in children]
-        start, end = index(node.start_byte), index(node.end_byte)
+        start = index(node.start_byte)
+        end = index(node.end_byte)
         current = built[number] = GrammarNode(kind, lines, start, end, parts)
         try:
             if inner in BUILDERS:

@@ -31,7 +31,8 @@ _Rule = Value[tuple[int, int]]
 
 _PORTS = {"mtls": 9094, "scram": 9096, "iam": 9098}
 _CLIENT_PORTS = (9092, *_PORTS.values())
-_ZOOKEEPER, _ZOOKEEPER_TLS = 2181, 2182
+_ZOOKEEPER = 2181
+_ZOOKEEPER_TLS = 2182
 _DESCRIPTIONS = {9094: "Kafka TLS", 9096: "Kafka SCRAM", 9098: "Kafka IAM", 2182: "ZooKeeper TLS"}
 _ANY_ADDRESS = {'"0.0.0.0/0"': "msk_client_cidr", '"::/0"': "msk_client_ipv6_cidr"}
 """The sources that a new rule does not copy, and the variables that replace them."""
@@ -41,7 +42,8 @@ _NOT_COPIED = ("description", "from_port", "to_port", "tags", *_LOOP_ARGUMENTS)
 
 def secure(cluster: Cluster, draft: Draft) -> None:
     """Require TLS and authentication, and keep the methods that are already enabled."""
-    managed, module = managed_settings(cluster), Module.of(cluster, draft)
+    managed = managed_settings(cluster)
+    module = Module.of(cluster, draft)
     enabled = {name for name, value in managed.authentication.items() if value.or_else(False)}
     methods = [name for name in _BOOTSTRAP_ATTRIBUTES if name in enabled]
     # Once Kafka denies by default, only an IAM client can create the first ACL.
@@ -160,7 +162,8 @@ def _copy(module: Module, rule: _Rule, port: int) -> str | None:
     if not rule.origins or not rule.origins[0].path.endswith(".tf"):
         return None
     outer, inner = _declaration(module, rule)
-    written, iterator = inner.body.attributes, outer.body.expression("iterator")
+    written = inner.body.attributes
+    iterator = outer.body.expression("iterator")
     if "from_port" not in written:
         return None
     loop_names = {iterator.source} if iterator else {"each", "count", "ingress"}

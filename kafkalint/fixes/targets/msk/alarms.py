@@ -27,7 +27,8 @@ def add_actions(cluster: Cluster, draft: Draft) -> None:
     ]
     if not silent:
         return
-    module, target = Module.of(cluster, draft), fragment("msk", "alarm_actions")
+    module = Module.of(cluster, draft)
+    target = fragment("msk", "alarm_actions")
     for labels in dict.fromkeys(module.blocks_around(origin)[0].labels for origin in silent):
         for block in module.blocks("resource", *labels):
             actions = block.body.expression("alarm_actions")
@@ -98,8 +99,10 @@ def _missing_signals(cluster: Cluster) -> Iterator[str]:
 
 
 def _resource(module: Module, signal: str, prefix: str, key: str) -> str:
-    written, address = module.cluster.body.attributes, ".".join(module.cluster.labels)
-    name, brokers = f"{address}{key}.cluster_name", f"{address}{key}.number_of_broker_nodes"
+    written = module.cluster.body.attributes
+    address = ".".join(module.cluster.labels)
+    name = f"{address}{key}.cluster_name"
+    brokers = f"{address}{key}.number_of_broker_nodes"
     if module.is_call:
         inputs = ("name", "number_of_broker_nodes")
         if not written.keys() >= {*inputs} or written.keys() & {"count", "for_each", "providers"}:

@@ -23,7 +23,8 @@ from kafkalint.syntax.hcl import tree
 
 _TYPE = "aws_msk_configuration"
 _EVERYONE = "allow.everyone.if.no.acl.found"
-_REPLICAS, _MIN_ISR = "default.replication.factor", "min.insync.replicas"
+_REPLICAS = "default.replication.factor"
+_MIN_ISR = "min.insync.replicas"
 _INTERNAL_REPLICAS = (
     "offsets.topic.replication.factor",
     "transaction.state.log.replication.factor",
@@ -44,7 +45,8 @@ def attach(cluster: Cluster, draft: Draft) -> None:
     if managed_settings(cluster).configuration.or_else(True) or not settings:
         return
     module = Module.of(cluster, draft)
-    block, written = module.cluster, module.cluster.body.attributes
+    block = module.cluster
+    written = module.cluster.body.attributes
     if any(inner.labels == ("configuration_info",) for inner in block.body.blocks):
         raise EditError("configuration_info is a dynamic block; enable it")
     used = {reference.source for reference in module.references()}
@@ -114,7 +116,8 @@ def _settings(name: str) -> dict[str, str]:
 def _durability(cluster: Cluster) -> dict[str, str]:
     if cluster.platform != "msk":  # Express brokers have fixed values.
         return {}
-    settings, brokers = _settings("replication"), managed_settings(cluster).brokers
+    settings = _settings("replication")
+    brokers = managed_settings(cluster).brokers
     if brokers.is_known and brokers.data < int(settings[_REPLICAS]):
         settings = {_REPLICAS: str(brokers.data)}
     elif managed_settings(cluster).zones.or_else(_ZONES) < _ZONES:
@@ -162,9 +165,12 @@ def _set_property(module: Module, properties: tree.Expression | None, key: str, 
     if isinstance(properties, tree.Call) and properties.name in ("file", "templatefile"):
         name = properties.arguments[0].source.strip('"').removeprefix("${path.module}/")
         text = module.draft.source(posixpath.normpath(posixpath.join(module.directory, name)))
-        start, end = 0, len(text.content)
+        start = 0
+        end = len(text.content)
     elif isinstance(properties, tree.Template | tree.Literal | tree.List):
-        text, start, end = module.text(properties), properties.start, properties.end
+        text = module.text(properties)
+        start = properties.start
+        end = properties.end
     else:
         return False
     assignment = rf'(?m)(?:^|"|\\n)[ \t]*{re.escape(key)}[ \t]*[=:][ \t]*(\$\{{[^}}]*\}}|\w+)'
@@ -173,7 +179,8 @@ def _set_property(module: Module, properties: tree.Expression | None, key: str, 
         separator = " = " if " = " in text.content[start:end] else "="
         _add_property(module.draft, text, properties, key + separator + value)
         return True
-    span, old = matches[-1].span(1), matches[-1][1]
+    span = matches[-1].span(1)
+    old = matches[-1][1]
     inputs = properties.arguments[-1] if isinstance(properties, tree.Call) else None
     entry = hcl_edits.entries(inputs).get(old[2:-1]) if isinstance(inputs, tree.Object) else None
     if entry and text.content.count(old) == 1:
@@ -188,8 +195,10 @@ def _set_property(module: Module, properties: tree.Expression | None, key: str, 
 
 
 def _add_property(draft: Draft, text: SourceText, properties: tree.Expression, line: str) -> None:
-    first, last = text.line_of(properties.start), text.line_of(properties.end - 1)
-    margin, inside = indent_of(text.line(first + 1)), properties.start + 1
+    first = text.line_of(properties.start)
+    last = text.line_of(properties.end - 1)
+    margin = indent_of(text.line(first + 1))
+    inside = properties.start + 1
     if isinstance(properties, tree.Call):
         edit = text.inserted(len(text.starts), [line])
     elif isinstance(properties, tree.List) and first < last:

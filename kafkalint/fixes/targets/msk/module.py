@@ -139,7 +139,8 @@ class Module:
 
     def _set_in_dynamic(self, block: tree.Block, path: Sequence[str], value: str) -> None:
         """Set a value in a block with `for_each = var.enabled ? [1] : []`, and enable it."""
-        loop, contents = block.body.expression("for_each"), block.body.of_type("content")
+        loop = block.body.expression("for_each")
+        contents = block.body.of_type("content")
         switch = (
             loop.condition
             if isinstance(loop, tree.Conditional) and loop.no.source == "[]"

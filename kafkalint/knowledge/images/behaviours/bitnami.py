@@ -193,7 +193,8 @@ def _set_cluster_id(draft: ImageConfiguration) -> None:
 
 def _validate(draft: ImageConfiguration) -> None:
     """Record the startup errors that kafka_validate would report."""
-    roles, zookeeper = setting(draft, "PROCESS_ROLES"), setting(draft, "ZOOKEEPER_CONNECT")
+    roles = setting(draft, "PROCESS_ROLES")
+    zookeeper = setting(draft, "ZOOKEEPER_CONNECT")
     only_kraft = draft.at_least("4.0").or_else(False)
     if roles is None and (only_kraft or zookeeper is None):
         draft.fail_missing_variable("KAFKA_CFG_PROCESS_ROLES", zookeeper)
@@ -271,7 +272,8 @@ def configure(draft: ImageConfiguration) -> None:
 
 def _refuse_zookeeper(draft: ImageConfiguration) -> None:
     """Record an error if KRaft is on by default but the listeners are meant for ZooKeeper."""
-    listeners, connect = setting(draft, "LISTENERS"), setting(draft, "ZOOKEEPER_CONNECT")
+    listeners = setting(draft, "LISTENERS")
+    connect = setting(draft, "ZOOKEEPER_CONNECT")
     if listeners is None or connect is None or "CONTROLLER" in str(listeners.data):
         return
     if listeners.is_known and draft.first_set("KAFKA_ENABLE_KRAFT") is None:

@@ -48,7 +48,8 @@ def _knows_camel(family: Family, version: Value[str]) -> bool:
     """Return whether the template maps zookeeper.clientCnxnSocket, as 5.5 to 7.9 do."""
     if family.name == "cp-enterprise-kafka":
         return False
-    low, high = versions.at_least(version, "2.5"), versions.at_least(version, "4.0")
+    low = versions.at_least(version, "2.5")
+    high = versions.at_least(version, "4.0")
     return bool(low.or_else(True)) and not high.or_else(False)
 
 

@@ -128,7 +128,8 @@ def _listen(draft: ImageConfiguration, role: str) -> None:
 
 
 def _read_options(draft: ImageConfiguration) -> None:
-    port, host = draft.first_set("JMXPORT"), draft.first_set("JMXHOST")
+    port = draft.first_set("JMXPORT")
+    host = draft.first_set("JMXHOST")
     if port is None or host is None:
         jvm.read(draft, heap="HEAP_OPTS")
         return

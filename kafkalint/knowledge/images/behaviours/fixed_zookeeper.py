@@ -25,7 +25,8 @@ def apply(draft: ImageConfiguration) -> None:
 
 def _list_servers(draft: ImageConfiguration) -> None:
     """Add SERVER_COUNT servers named zookeeper-N, including this one."""
-    identity, count = draft.first_set("SERVER_ID"), draft.first_set("SERVER_COUNT")
+    identity = draft.first_set("SERVER_ID")
+    count = draft.first_set("SERVER_COUNT")
     number = draft.text("1", "SERVER_ID")
     if identity is not None:
         draft.metadata["myid"] = identity

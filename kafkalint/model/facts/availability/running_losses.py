@@ -113,9 +113,11 @@ def _groups(cluster: Cluster) -> list[PartitionGroup]:
     recent = {versions.at_least(node.version, "3.7").or_else(None) for node in brokers(cluster)}
     is_capped = True in recent or False not in recent
     for topic in cluster.declared_topics:
-        least, unclean = enforced_min_isr(topic), unclean_election(topic).or_else(False)
+        least = enforced_min_isr(topic)
+        unclean = unclean_election(topic).or_else(False)
         for part in topic.placement.or_else(()):
-            replicas, in_sync = tuple(sorted(part.replicas)), tuple(sorted(part.in_sync))
+            replicas = tuple(sorted(part.replicas))
+            in_sync = tuple(sorted(part.in_sync))
             key = replicas, in_sync, part.eligible, part.offline, part.leader == -1, least, unclean
             if (group := groups.get(key)) is None:
                 group = groups[key] = PartitionGroup(part, least, unclean, is_capped, [])
@@ -134,7 +136,8 @@ def _group_indexes(cluster: Cluster) -> defaultdict[int, list[int]]:
 
 def _groups_on(cluster: Cluster, ids: Iterable[int]) -> list[PartitionGroup]:
     """Return the groups with a replica on any of these brokers, in the order of the topics."""
-    groups, indexes = _groups(cluster), _group_indexes(cluster)
+    groups = _groups(cluster)
+    indexes = _group_indexes(cluster)
     return [groups[index] for index in sorted({i for number in ids for i in indexes[number]})]
 
 
@@ -151,14 +154,17 @@ class Impact(NamedTuple):
 def impacts(cluster: Cluster, stopped: frozenset[int]) -> Iterator[Impact]:
     """Yield the effect of losing these brokers on the partitions that they serve now."""
     down = brokers_down(cluster)
-    leaving, lost = stopped - down, stopped | down
+    leaving = stopped - down
+    lost = stopped | down
     # A broker that hangs or has just crashed stays in the ISR until its session expires.
     running = cluster.running or Running()
     suspect = running.unreachable.union(running.unresponsive) - lost
     for group in _groups_on(cluster, leaving):
         if group.part.leader == -1 or leaving.isdisjoint(group.part.in_sync):
             continue
-        before, after, doubts = group.state(down), group.state(lost), []
+        before = group.state(down)
+        after = group.state(lost)
+        doubts = []
         if after is None:
             doubts = ["min.insync.replicas of some affected topics is unknown"]
         elif suspect and before == after != group.state(lost | suspect):
@@ -231,7 +237,8 @@ def _partition_loss(cluster: Cluster, lost: frozenset[int]) -> Loss:
             for member in group.members:
                 changes[before][member.topic] -= 1
                 changes[after][member.topic] += 1
-    now, unavailable = _current_states(cluster), unavailable_now(cluster)
+    now = _current_states(cluster)
+    unavailable = unavailable_now(cluster)
     # No topic recovers by a loss, so an unchanged topic cannot enter the list of the worst.
     names = {*changes[OFFLINE], *changes[REFUSES], *_worst_now(cluster)}
     affected = (

@@ -64,7 +64,8 @@ def restart_order(cluster: Cluster) -> list[Node]:
     broker_ids = set(map(broker_id, brokers(cluster)))
 
     def rank(node: Node) -> tuple[bool, bool, bool, str, int]:
-        number, is_up = broker_id(node), node.is_up.or_else(True)
+        number = broker_id(node)
+        is_up = node.is_up.or_else(True)
         return number == active, is_up, number in broker_ids, zone(node).or_else(""), number
 
     return sorted(cluster.nodes, key=rank)

@@ -142,7 +142,8 @@ def rack_names(cluster: Cluster) -> set[str | None]:
 @fact
 def worst_rack(topic: Topic) -> Value[tuple[ZoneSpread, ...]]:
     """Return the distinct spreads of the topic's partitions over racks; unknown if a rack is."""
-    by_broker, placement = racks(topic.cluster), topic.placement
+    by_broker = racks(topic.cluster)
+    placement = topic.placement
     for value in (by_broker, placement):
         if not value.is_known:
             return unknown(value.reason, *value.origins)

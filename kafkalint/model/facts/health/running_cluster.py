@@ -66,7 +66,8 @@ def voters(cluster: Cluster) -> Iterable[Member]:
 
 def is_lagging(member: Member) -> Value[bool]:
     """Return whether a quorum member is disconnected from the leader or far behind it."""
-    silent, lag = member.silent, member.lag
+    silent = member.silent
+    lag = member.lag
     if member.is_leader:
         return known(False, member.anchor)
     if silent.is_known:
@@ -343,7 +344,8 @@ def _limits(cluster: Cluster, name: str) -> list[str]:
     """Return the keys that limit a topic's retention. By default, only time does."""
     if (topic := topics_by_name(cluster).get(name)) is None:
         return ["retention.ms"]
-    age, size = retention_ms(topic).or_else(0), retention_bytes(topic).or_else(-1)
+    age = retention_ms(topic).or_else(0)
+    size = retention_bytes(topic).or_else(-1)
     deletes = "delete" in cleanup_policy(topic).or_else(("delete",))
     limits = {"retention.ms": age, "retention.bytes": size}
     return [key for key, limit in limits.items() if deletes and limit >= 0]
@@ -399,7 +401,8 @@ def current_state(cluster: Cluster) -> State:
     """Summarize a running cluster from the latest sample of its partitions."""
     if cluster.published_metrics:
         return _state_from_metrics(cluster, cluster.published_metrics)
-    running, gaps = cluster.running or Running(), _gaps(cluster)
+    running = cluster.running or Running()
+    gaps = _gaps(cluster)
     parts = [(p, topic) for topic in cluster.declared_topics for p in topic.placement.or_else(())]
     short = [(p, min_isr(t)) for p, t in parts if p.leader != -1 and {*p.replicas} - {*p.in_sync}]
     if any(not least.is_known for _, least in short):
@@ -460,7 +463,8 @@ def broker_state(node: Node) -> BrokerState:
     disks = node.explicit_directories or ()
     used = [100 - free.data for free in map(free_percent, disks) if free.is_known]
     offline = sum(disk.is_offline.or_else(False) for disk in disks) if disks else None
-    status, leaders = broker_status(node), leader_count(node).or_else(None)
+    status = broker_status(node)
+    leaders = leader_count(node).or_else(None)
     return BrokerState(broker_id(node), status, leaders, max(used, default=None), offline)
 
 

@@ -194,10 +194,12 @@ def redirects_brokers(listener: Listener) -> bool:
 
 def is_unreachable_for_controller(listener: Listener) -> bool:
     """Return whether a ZooKeeper-mode controller finds its own broker's advertised port closed."""
-    node, container = listener.node, listener.node.container
+    node = listener.node
+    container = listener.node.container
     if container is None or not has_own_network(container) or is_kraft(node).or_else(True):
         return False
-    host, port = listener.advertised_host.or_else("") or "", listener.advertised_port
+    host = listener.advertised_host.or_else("") or ""
+    port = listener.advertised_port
     bound = {other.port.or_else(None) for other in listeners(node)}
     is_open = not port.is_known or None in bound or port.data in bound
     is_own = is_loopback(host) or host in container.names
@@ -207,7 +209,8 @@ def is_unreachable_for_controller(listener: Listener) -> bool:
 @once
 def redirected_containers(node: Node) -> Value[tuple[str, ...]]:
     """Return the names of the containers that use a broker which advertises only localhost."""
-    advertised, container = advertised_listeners(node), node.container
+    advertised = advertised_listeners(node)
+    container = node.container
     is_on_machine = container is None and platform_of(node.cluster).runs_on_hosts
     is_local = advertised and all(map(is_advertised_on_loopback, advertised))
     if not is_local or not (is_on_machine or has_own_network(container)):

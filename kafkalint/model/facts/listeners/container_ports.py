@@ -287,7 +287,8 @@ def _are_all_ports_closed(port: PublishedPort, related_service: RelatedService) 
 
 def listens_on(node: Node, number: int) -> Value[bool]:
     """Return whether something in the node's container listens on a port."""
-    container, image = node.container, node.container.image if node.container else None
+    container = node.container
+    image = node.container.image if node.container else None
     if container is None or image is None or image.family not in _PREDICTABLE:
         return unknown(phrase("port.all-unknown"), node.anchor)
     if number in mentioned_ports(node):
@@ -388,7 +389,8 @@ def listening_ports(related_service: RelatedService) -> set[int | None] | None:
 
 def service_listens_on(related_service: RelatedService, number: int) -> Value[bool]:
     """Return whether the program answers on a port of its container."""
-    container, usual = related_service.container, default_port(related_service)
+    container = related_service.container
+    usual = default_port(related_service)
     if not isinstance(container, Container) or container.is_built or usual is None:
         return unknown(phrase("port.all-unknown"), related_service.anchor)
     ports = listening_ports(related_service)
@@ -446,7 +448,8 @@ def is_overridable(value: Value[str]) -> bool:
 
 def misdirected_port(node: Node) -> Port | None:
     """Return a published port that one listener advertises but that maps to another."""
-    shown, container = advertised_listeners(node), node.container
+    shown = advertised_listeners(node)
+    container = node.container
     if container is None or any(not port.target.is_known for port in container.ports):
         return None
     targets = {port.target.data for port in container.ports}

@@ -160,7 +160,8 @@ def _legacy_listener(
         return None
     if versions.at_least(node.version, "3.0").or_else(False):
         return None
-    host, port = _first_text(node, hosts), _first_text(node, ports)
+    host = _first_text(node, hosts)
+    port = _first_text(node, ports)
     written = [part for part in (host, port) if part is not None]
     text = f"PLAINTEXT://{_or_placeholder(host, '')}:{_or_placeholder(port, '9092')}"
     return known(text, *all_origins(written))
@@ -254,7 +255,8 @@ def controller_listener_names(node: Node) -> Value[tuple[str, ...]]:
 
 def voter_listener_names(node: Node) -> Value[tuple[str, ...]] | None:
     """Return the listener on the port that controller.quorum.voters has for this node."""
-    ports, bound = voter_ports(node), _text_value(node, "listeners")
+    ports = voter_ports(node)
+    bound = _text_value(node, "listeners")
     if not ports.data or bound is None or not bound.is_known:
         return None
     names = tuple(point.name for point in endpoints(bound.data) if point.port in ports.data)
@@ -263,7 +265,8 @@ def voter_listener_names(node: Node) -> Value[tuple[str, ...]] | None:
 
 def voter_ports(node: Node) -> Value[set[str]]:
     """Return the node's ports in controller.quorum.voters; absent if the voters are unknown."""
-    voters, own = node.settings.get("controller.quorum.voters"), effective(node, "node.id")
+    voters = node.settings.get("controller.quorum.voters")
+    own = effective(node, "node.id")
     if voters is None or not voters.is_known:
         return absent(node.anchor)
     entries = [entry.strip().partition("@") for entry in split_list(voters.data)]

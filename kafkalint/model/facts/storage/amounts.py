@@ -16,7 +16,9 @@ def format_duration(milliseconds: int) -> str:
 
 def format_bytes(size: int) -> str:
     """Return the size in a readable unit: "1.5 GiB"."""
-    amount, units = float(size), ["bytes", "KiB", "MiB", "GiB", "TiB"]
+    amount = float(size)
+    units = ["bytes", "KiB", "MiB", "GiB", "TiB"]
     while amount >= 1024 and len(units) > 1:
-        amount, units = amount / 1024, units[1:]
+        amount = amount / 1024
+        units = units[1:]
     return f"{amount:.0f} {units[0]}" if units[0] == "bytes" else f"{amount:.1f} {units[0]}"

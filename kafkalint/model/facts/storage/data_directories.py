@@ -393,5 +393,6 @@ def normalize_path(path: str) -> str:
 
 def is_within(path: str, directory: str) -> bool:
     """Return whether a path is `directory` itself or below it."""
-    path, directory = normalize_path(path), normalize_path(directory)
+    path = normalize_path(path)
+    directory = normalize_path(directory)
     return path == directory or path.startswith(directory.rstrip("/") + "/")

@@ -57,7 +57,8 @@ def retained_bytes(node: Node) -> Value[int]:
     shares = _shares(node.cluster)[broker_id(node)]
     if not shares or node.replicas.or_else(1) == 0:
         return absent(node.anchor)
-    total, places = 0, dict[Origin, None]()
+    total = 0
+    places = dict[Origin, None]()
     for replicas, size in shares:
         if not (replicas.is_known and size.is_known):  # one replica may already be too much
             alone = max((share.size for share in shares), key=lambda size: size.or_else(0))
@@ -76,7 +77,8 @@ def needed_bytes(node: Node) -> Value[int]:
 
     The second is for topics without a size limit.
     """
-    retained, kept = retained_bytes(node), longest_retention(node)
+    retained = retained_bytes(node)
+    kept = longest_retention(node)
     if not kept.is_known:
         return retained
     partitions = (_equal_share(topic).or_else(0) for topic in topics(node.cluster))
@@ -99,7 +101,8 @@ def longest_retention(node: Node) -> Value[int]:
     if node.cluster.running is not None or node.replicas.or_else(1) == 0:
         return longest
     for topic in topics(node.cluster):
-        age, is_limited = retention_ms(topic), retention_bytes(topic).or_else(0) >= 0
+        age = retention_ms(topic)
+        is_limited = retention_bytes(topic).or_else(0) >= 0
         if topic.kind == "internal" or is_limited or not deletes_in_time(topic).or_else(False):
             continue
         if "delete" in cleanup_policy(topic).or_else(()):
@@ -127,7 +130,8 @@ def _disk(directory: Directory) -> Value[int]:
 @once
 def _shares(cluster: Cluster) -> defaultdict[int, list[_Share]]:
     """Return the shares of the topics with a size limit, by broker ID."""
-    shares, ids = defaultdict(list), {*map(broker_id, cluster.nodes)}
+    shares = defaultdict(list)
+    ids = {*map(broker_id, cluster.nodes)}
     for topic in topics(cluster):
         if (size := _bytes_of_a_replica(topic)).is_absent:
             continue
@@ -162,7 +166,8 @@ def _bytes_of_a_replica(topic: Topic) -> Value[int]:
         return common_broker_value(topic.cluster, "offsets.topic.segment.bytes")
     if topic.kind == "internal" or (topic.kind == "default" and topic.cluster.running is not None):
         return absent(topic.anchor)
-    policy, kept = cleanup_policy(topic), retention_bytes(topic)
+    policy = cleanup_policy(topic)
+    kept = retention_bytes(topic)
     for value in (policy, kept):
         if not value.is_known:
             return unknown(value.reason or phrase("unknown.not-set"), *value.origins)

@@ -89,7 +89,8 @@ def cleanup_policy(topic: Topic) -> Value[tuple[str, ...]]:
 @fact
 def deletes_by_time(topic: Topic) -> Value[bool]:
     """Return whether records are deleted by age; assumed if only retention.ms is known."""
-    policy, age = cleanup_policy(topic), retention_ms(topic)
+    policy = cleanup_policy(topic)
+    age = retention_ms(topic)
     if policy.is_unknown and _POLICY not in topic.settings and "retention.ms" in topic.settings:
         return age.map(lambda limit: limit >= 0)
     return derive(lambda names, limit: "delete" in names and limit >= 0, policy, age)

@@ -67,10 +67,12 @@ def is_ephemeral(directory: Directory) -> bool:
 @once
 def data_location(directory: Directory) -> DataLocation | None:
     """Return where a directory is stored, or None if that is unknown."""
-    node, kind = directory.node, storage_kind(directory)
+    node = directory.node
+    kind = storage_kind(directory)
     if not kind.is_known or not directory.path.is_known:
         return None
-    path, definition = normalize_path(directory.path.data), definition_of(node)
+    path = normalize_path(directory.path.data)
+    definition = definition_of(node)
     namespace, owner = (definition.namespace, definition.name) if definition else ("", "")
     if is_ephemeral(directory):
         return DataLocation("container", path)
@@ -84,7 +86,8 @@ def data_location(directory: Directory) -> DataLocation | None:
         return DataLocation("claim", f"{pool}:{path}", namespace, owner)
     if node.container is None:
         return DataLocation("directory", path)
-    identity, mount = storage_identity(directory), mount_of(directory)
+    identity = storage_identity(directory)
+    mount = mount_of(directory)
     if identity is None or mount is None:
         return None
     if mount.kind == "bind":
@@ -220,7 +223,8 @@ def kept_path(directory: Directory) -> Value[str]:
     This is the intended mount, or else the image's data volume; absent if neither is known.
     A directory named after the container's host name gets a fixed name.
     """
-    node, container = directory.node, directory.node.container
+    node = directory.node
+    container = directory.node.container
     is_only = len(directories(node)) == 1 and directory.purpose == "log"
     has_volume = _keeps_volumes(node) or misplaced_mount(directory).or_else("")
     if container is None or not (is_only and has_volume):
@@ -248,7 +252,8 @@ def new_mount(directory: Directory) -> Value[str]:
 
     It is mounted where the image declares one, since the image's user may write there.
     """
-    node, container = directory.node, directory.node.container
+    node = directory.node
+    container = directory.node.container
     path = kept_path(directory).or_else("") or directory.path.or_else("")
     is_disk = storage_kind(directory).or_else(None) not in ("memory", "emptied", "renamed")
     if (
@@ -281,7 +286,8 @@ def unshared_mount(directory: Directory) -> Value[str]:
 
     Absent for the first of these nodes, which keeps what is there.
     """
-    node, mount = directory.node, mount_of(directory)
+    node = directory.node
+    mount = mount_of(directory)
     names = [other.name for other in node.cluster.nodes]
     other = shared_with(directory).or_else("")
     if not other or mount is None or names.index(other) > names.index(node.name):

@@ -155,7 +155,8 @@ class StackLoader:
                     scope.stacks[name] = None
                     if within is not None:
                         self.inner.add(path)
-                        supplied, prefix = _nested_parameters(scope, body), f"{scope.prefix}{name}."
+                        supplied = _nested_parameters(scope, body)
+                        prefix = f"{scope.prefix}{name}."
                         inner = StackContext(
                             within, prefix, supplied, budget, self.notices, concealed
                         )
@@ -405,7 +406,8 @@ def _get_att(node: Node, scope: StackContext, place: Location) -> Value[Any]:
 
 def _sub(node: Node, scope: StackContext, place: Location) -> Value[Any]:
     """Evaluate `Fn::Sub`; its variable map takes precedence over names in the template."""
-    text, variables = node, {}
+    text = node
+    variables = {}
     if isinstance(node, Sequence) and node.items:
         text = node.items[0]
         if len(node.items) > 1 and isinstance(node.items[1], Mapping):

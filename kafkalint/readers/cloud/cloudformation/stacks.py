@@ -114,7 +114,8 @@ def _merge_undefined(notices: list[Notice]) -> list[Notice]:
         if len(same_file) == 1:
             others.extend(same_file)
             continue
-        first, line = same_file[0], min(notice.line for notice in same_file)
+        first = same_file[0]
+        line = min(notice.line for notice in same_file)
         names = [str(notice.find("input.undefined-name").value("name")) for notice in same_file]
         shown = ", ".join(names[:_MAX_LISTED])
         more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""

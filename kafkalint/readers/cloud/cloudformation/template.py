@@ -79,7 +79,8 @@ class Template:
         kind = body.word("Type")
         if body.word("NoEcho").lower() == "true":
             return unknown(phrase("stack.parameter-secret", name=name), declared)
-        default, value = body.entries.get("Default"), None
+        default = body.entries.get("Default")
+        value = None
         if default is not None and isinstance(default.value, Scalar):
             origin = default.origin._replace(logical=declared.logical)
             value = Value[object](scalar_text(default.value), (origin,), Provenance.EXPLICIT)
@@ -179,7 +180,8 @@ def _parameters(text: Text) -> Iterator[tuple[str, Value[str]]]:
             if equals:
                 yield name, Value(value, (_at(item),))
         elif isinstance(item, Mapping):
-            key, written = item.scalar("ParameterKey"), item.scalar("ParameterValue")
+            key = item.scalar("ParameterKey")
+            written = item.scalar("ParameterValue")
             if key is not None and written is not None:
                 yield key.text, Value(scalar_text(written), (_at(written),))
 
@@ -193,7 +195,8 @@ def _sam_parameters(text: Text) -> dict[str, Values]:
 
     Raises InputError.
     """
-    lines, files = Lines(text), dict[str, Values]()
+    lines = Lines(text)
+    files = dict[str, Values]()
     places = defaultdict[tuple[str, str], list[re.Match[str]]](list)
     for match in _PAIR.finditer(_KEY.sub(lambda key: " " * len(key[0]), text.content)):
         places[_pair(match)].append(match)
@@ -203,7 +206,8 @@ def _sam_parameters(text: Text) -> dict[str, Values]:
         purpose = (
             PRODUCTION_NAMES[0] if name == "default" and not is_named else name
         )  # SAM's default
-        start, values = text.content.find(name), files.setdefault(f"{text.path}/{purpose}", {})
+        start = text.content.find(name)
+        values = files.setdefault(f"{text.path}/{purpose}", {})
         for pair in map(_pair, _PAIR.finditer(overrides)):
             place = next(
                 (result.span() for result in places[pair] if result.start() > start), (0, 1)

@@ -76,7 +76,8 @@ def clusters(stack: Stack) -> Reading:
     """Return the clusters and alerts that the resources of `stack` describe; raises nothing."""
     types = {resource.type for resource in stack.resources}
     resources = tuple(replace(resource, state=stack.state) for resource in stack.resources)
-    stack, reading = replace(stack, resources=resources), Reading()
+    stack = replace(stack, resources=resources)
+    reading = Reading()
     for platform in load():
         if not types.isdisjoint(platform.TYPES):
             reading.clusters.extend(platform.clusters(stack))

@@ -76,8 +76,11 @@ def acl(
     host: Value[Any] = _UNSET,
 ) -> Acl:
     """Build an ACL, normalizing its enum values to Kafka's names in lower case."""
-    who, allows, what = _name_or_address(principal), _enum_name(permission), _enum_name(operation)
-    kind, of = _enum_name(resource_type), _name_or_address(resource_name)
+    who = _name_or_address(principal)
+    allows = _enum_name(permission)
+    what = _enum_name(operation)
+    kind = _enum_name(resource_type)
+    of = _name_or_address(resource_name)
     parts = (allows, who, what, kind, of)
     return Acl(
         " ".join(str(part.or_else("?")) for part in parts),

@@ -98,16 +98,20 @@ def _topics_and_acls(parts: list[Resource]) -> dict[str, Any]:
 
     Aiven ACLs allow "admin", "read", "readwrite" or "write" on topics.
     """
-    topics, acls = [], []
+    topics = []
+    acls = []
     for part in parts:
         if part.type == "aiven_kafka_topic":
-            named, partitions = part.value("topic_name"), part.value("partitions")
-            replicas, settings = part.value("replication"), _dotted(part, "config")
+            named = part.value("topic_name")
+            partitions = part.value("partitions")
+            replicas = part.value("replication")
+            settings = _dotted(part, "config")
             topics.append(_kafka.topic(part, named, partitions, replicas, settings))
         else:
             user = text(part.value("username")).map(lambda name: f"User:{name}")
             permission = text(part.value("permission"))
             operation = permission.map(lambda word: "all" if word == "admin" else word)
-            allow, topic = known("allow", part.anchor), known("topic", part.anchor)
+            allow = known("allow", part.anchor)
+            topic = known("topic", part.anchor)
             acls.append(_kafka.acl(part, user, allow, operation, topic, part.value("topic")))
     return {"declared_topics": tuple(topics), "acls": tuple(acls)}

@@ -367,7 +367,10 @@ def _read_export(text: Text) -> list[State]:
 
 def _read_prior(text: Text) -> tuple[list[State], StackState]:
     """Return the resources before a preview's steps, and what the steps do with them."""
-    deployed, moves, replaced, managed = {}, [], set(), set()
+    deployed = {}
+    moves = []
+    replaced = set()
+    managed = set()
     for step in as_list(get_path(load(text), "steps")):
         urns = (get_path(step, side, "urn") for side in ("oldState", "newState"))
         old, new = (str(urn or "").rpartition("::")[2] for urn in urns)
@@ -506,7 +509,9 @@ def _terraform_type(token: str) -> str:
         parts.insert(1, "index")
     if len(parts) != 3:
         return ""
-    package, module, name = parts[0], parts[1].partition("/")[0], snake(parts[2])
+    package = parts[0]
+    module = parts[1].partition("/")[0]
+    name = snake(parts[2])
     if package == "aws":
         prefix = _table("aws").get(module)
         return f"aws_{prefix}{name}" if prefix is not None else ""

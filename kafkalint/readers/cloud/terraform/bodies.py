@@ -80,7 +80,8 @@ def _block(block: Block, scope: Scope) -> Value[Any]:
 
 def _expand_dynamic(block: Block, scope: Scope) -> Iterator[Value[Any]]:
     """Yield the blocks that a `dynamic` block generates. Raises NotKnown and EvaluationError."""
-    contents, for_each = block.body.of_type("content"), block.body.expression("for_each")
+    contents = block.body.of_type("content")
+    for_each = block.body.expression("for_each")
     if for_each is None or not contents:
         raise tf.EvaluationError("a dynamic block without for_each or content")
     collection = evaluate_or_unknown(for_each, scope)
@@ -89,7 +90,8 @@ def _expand_dynamic(block: Block, scope: Scope) -> Iterator[Value[Any]]:
     name = iterator.name if isinstance(iterator, tree.Name) else block.labels[0]
     head = tree.Loop(block.lines, block.start, block.end, "*key", "*item", for_each)
     for inner in loop(head, collection, scope) if collection.data is not None else ():
-        key, item = inner.names["*key"], inner.names["*item"]
+        key = inner.names["*key"]
+        item = inner.names["*item"]
         here = scope.with_(**{name: tf.known_from({"key": key, "value": item})})
         yield used_at(_block(contents[0], here).at(item.origins), block.origin)
 

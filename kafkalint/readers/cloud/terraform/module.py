@@ -255,10 +255,8 @@ class Module(EvaluationContext):
 
     def attribute(self, reference: Reference, name: str) -> Value[Any]:
         """Return an attribute of the referenced resource, data source or module."""
-        target, wanted = (
-            self.root.registry.get(reference.address),
-            Reference(reference.address, name),
-        )
+        target = self.root.registry.get(reference.address)
+        wanted = Reference(reference.address, name)
         if isinstance(target, Module):
             value = target.output(name)
             if target.uncertain is not None and value.is_known:
@@ -267,11 +265,13 @@ class Module(EvaluationContext):
         if isinstance(target, UnreadableModule) or target is None:
             why = target.why if target else phrase("terraform.not-in-files")
             return tf.unknown_from(phrase("terraform.unknown", name=str(wanted), reason=why))
-        kind, type_ = target.block.type, target.block.labels[0]
+        kind = target.block.type
+        type_ = target.block.labels[0]
         if name not in bodies.META and name in bodies.argument_names(target.block.body):
             owner = target.scope.world
             assert isinstance(owner, Module)
-            body, scope = target.block.body, target.scope
+            body = target.block.body
+            scope = target.scope
             value = owner._cached(
                 reference.address, name, lambda: bodies.argument(name, body, scope)
             )
@@ -376,7 +376,8 @@ class Module(EvaluationContext):
                 self.root.switches[default.origin] = f"var.{name}"
                 value = Value(other) if default.origin in self.root.inverted else value
             return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
-        reason, at = phrase("default.of-image", image=self.published, setting=name), self.shown_at
+        reason = phrase("default.of-image", image=self.published, setting=name)
+        at = self.shown_at
         return map_values(
             value,
             lambda held: (
@@ -497,7 +498,8 @@ def call_instances(module: Module, block: Block) -> list[Module]:
 
     Unreadable modules are omitted. Raises BudgetExceeded if there are too many modules.
     """
-    registry, expansion = module.root.registry, module.expansion(block)
+    registry = module.root.registry
+    expansion = module.expansion(block)
     modules: list[Module] = []
     for instance in expansion.instances if expansion else ():
         here = module.address(block) + instance.suffix

@@ -128,7 +128,8 @@ def read_variables(text: Text) -> Body:
     """
     if not text.path.endswith(".json"):
         return hcl.read(text)
-    root, lines = json.read(text), Lines(text)
+    root = json.read(text)
+    lines = Lines(text)
     if not isinstance(root, Mapping):
         raise SyntaxProblem("an object is expected here", path=text.path, line=1)
     return Body(

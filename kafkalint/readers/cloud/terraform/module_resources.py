@@ -69,7 +69,9 @@ def build_stack(root: RootModule) -> Stack:
 
 def _state(path: str, var_file: str, modules: Iterable[Module]) -> StackState:
     """Collect the `moved`, `removed` and `import` blocks of all module instances."""
-    moves, released, imported = [], [], []
+    moves = []
+    released = []
+    imported = []
     for module in modules:
         for block in module.configuration.refactorings:
             source, target = (module.prefix + _source(block, key) for key in ("from", "to"))
@@ -112,7 +114,9 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
     expansion = module.expansion(block)
     if module.published or expansion is None or expansion.instances:
         return
-    kind, directory, place = expansion.kind, module.root.directory, block.origin
+    kind = expansion.kind
+    directory = module.root.directory
+    place = block.origin
     decided = {*evaluate_or_unknown(block.body.attributes[kind].value, module.scope).origins}
     switches = (origin for origin in module.root.switches if origin in decided)
     module.root.deciding_switches.update(dict.fromkeys(switches))
@@ -152,7 +156,8 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
     expansion = module.expansion(block)
     uncertain = (expansion.uncertain if expansion else None) or module.uncertain
     arguments = bodies.arguments(block.body, scope)
-    anchor, related = block.origin, module.related
+    anchor = block.origin
+    related = module.related
     if module.published:
         arguments = {
             name: remote_modules.relocate_to_call(value, module.published, module.shown_at)

@@ -119,10 +119,12 @@ def relocate_to_call(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Va
         data = LocatedText(str(data), tuple(lines))
     elif isinstance(data, tuple):
         data = type(data)(relocate_to_call(item, name, origins or at) for item in data)
-    provenance, reason = value.provenance, value.reason
+    provenance = value.provenance
+    reason = value.reason
     is_plain = not isinstance(data, (dict, tuple)) and data is not None
     if not origins and provenance is Provenance.EXPLICIT and is_plain:
-        provenance, reason = Provenance.PLATFORM, phrase("platform.set-by", name=name)
+        provenance = Provenance.PLATFORM
+        reason = phrase("platform.set-by", name=name)
     return Value(data, origins or at, provenance, reason, value.sensitive)
 
 

@@ -87,13 +87,15 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 
 def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
-    address, directory = cluster.id.partition("#")[2], root.directory or "."
+    address = cluster.id.partition("#")[2]
+    directory = root.directory or "."
     declared = [word for prefix, word in root.environments.items() if address.startswith(prefix)]
     environment = declared[-1] if declared else ""
     switches = tuple(name for origin, name in root.switches.items() if origin in root.inverted)
     new_unit = partial(Unit, enabled_by=() if address in root.always_on else switches)
     if root.unit:
-        directory, entry = root.unit.directory or ".", root.unit.files[0]
+        directory = root.unit.directory or "."
+        entry = root.unit.files[0]
         unit = new_unit(directory, directory, (entry,), root.unit.environment or environment)
         return replace(cluster, files=(entry, *cluster.files)).in_unit(unit)
     if files := root.supplied.files:
@@ -326,7 +328,8 @@ def _is_unique(address: str) -> bool:
 
 
 def _merge_shared(parts: Sequence[Cluster]) -> Cluster:
-    first, units = parts[0], [part.unit for part in parts if part.unit]
+    first = parts[0]
+    units = [part.unit for part in parts if part.unit]
     path = "/".join(common_prefix([unit.path.split("/") for unit in units])) or "."
     environments = {unit.environment for unit in units}
     return replace(

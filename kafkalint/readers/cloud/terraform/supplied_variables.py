@@ -86,7 +86,8 @@ def variables(workspace: Workspace) -> SuppliedVariables:
 
 def with_declared(workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
     """Add the variable files of a declared cluster, whatever their names, and its variables."""
-    values, declared = {**chosen.overriding}, workspace.declared
+    values = {**chosen.overriding}
+    declared = workspace.declared
     for path in declared.var_files:
         values |= _load_file(path, workspace)
     for name, data in declared.variables.items():
@@ -213,7 +214,8 @@ def variable_sets(
 
 
 def _candidates(module: Configuration, workspace: Workspace) -> Iterator[tuple[str, Values]]:
-    directory, declared = module.directory, module.variables.keys()
+    directory = module.directory
+    declared = module.variables.keys()
     if not declared:
         return
     layout = TfvarsLayout(workspace.list, workspace.directories)

@@ -226,10 +226,13 @@ class _File(EvaluationContext):
     ) -> None:
         super().__init__(budget)
         budget.spend(len(text.content) // 10)
-        self.path, self.body = text.path, hcl.read(text)
+        self.path = text.path
+        self.body = hcl.read(text)
         self.content = text.content
         self.directory: str = by.directory if by else posixpath.dirname(text.path)
-        self._workspace, self._by, self._depth = workspace, by, depth
+        self._workspace = workspace
+        self._by = by
+        self._depth = depth
         self._locals: Values = {}
         self.is_merged_deeply = False
         self.included: dict[str, _File | None] = {}  # None for one that is not understood
@@ -293,7 +296,8 @@ class _File(EvaluationContext):
             other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
             return other.exposed() if other else None
         included = self if self._by else next(filter(None, self.included.values()), self)
-        here, parent = _absolute(self.directory), _absolute(posixpath.dirname(included.path))
+        here = _absolute(self.directory)
+        parent = _absolute(posixpath.dirname(included.path))
         repository = self._workspace.repository(self.path)
         path = {
             "get_repo_root": repository,
@@ -308,7 +312,8 @@ class _File(EvaluationContext):
         return None if path is None else Value(path.replace(os.sep, "/"))
 
     def _find_in_parents(self, name: str, repository: str) -> Iterator[str]:
-        directory, workspace = self.directory, self._workspace
+        directory = self.directory
+        workspace = self._workspace
         while Path(repository) in Path(_absolute(directory)).parents:
             directory = module_files.resolve_directory(directory, "..")
             path = posixpath.join(directory, name)

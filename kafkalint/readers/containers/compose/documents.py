@@ -39,7 +39,8 @@ _OLD_OPTIONS = frozenset(
 Helm values look similar, but have keys such as `enabled`, `imageTag` or `replicas`.
 """
 
-_EXPRESSION, _NOT_IN_NAME = regex(r"\{\{[^{}]*\}\}"), regex(r"[^\w.-]")
+_EXPRESSION = regex(r"\{\{[^{}]*\}\}")
+_NOT_IN_NAME = regex(r"[^\w.-]")
 _ANSIBLE_MODULES = ("docker_container", "community.docker.docker_container")
 _ANSIBLE_OPTIONS = {
     **dict.fromkeys(("image", "hostname", "volumes", "ports", "command", "entrypoint"), ""),
@@ -200,7 +201,8 @@ def _from_ansible(roots: Iterable[Node | None]) -> Mapping | None:
     )
     if not tasks:
         return None
-    place, named = tasks[0].value, dict[str, Entry]()
+    place = tasks[0].value
+    named = dict[str, Entry]()
     for entry in tasks:  # Tasks with the same container name are alternatives.
         named.setdefault(entry.key.text, entry)
     return _section(place, {"services": Entry(tasks[0].key, _section(place, named))})

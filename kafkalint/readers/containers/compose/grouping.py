@@ -274,7 +274,8 @@ def _listed_stacks(paths: Iterable[str], documents: Documents) -> Iterator[Stack
 
 def _compose_files(env_file: Text) -> list[str]:
     """Return the entries of COMPOSE_FILE, which may refer to earlier lines and to itself."""
-    variables, budget = {"PWD": VariableValue(".")}, Budget()
+    variables = {"PWD": VariableValue(".")}
+    budget = Budget()
     try:
         for entry in dotenv.read(env_file):
             if entry.quote == "'":

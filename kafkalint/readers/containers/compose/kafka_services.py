@@ -91,7 +91,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 
 def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Cluster:
-    base, documents = project.files[0], project.documents
+    base = project.files[0]
+    documents = project.documents
     if base in documents.playbooks or base in documents.workflows:
         return cluster
     variables = project.scopes[base].variables
@@ -208,7 +209,8 @@ def _programs(project: Project) -> Iterator[Program]:
 
 def _is_template(project: Project, service: Entry) -> bool:
     """Return whether an extended service never runs: it has no replicas or a unique profile."""
-    name, node = service.key.text, service.value
+    name = service.key.text
+    node = service.value
     if name not in project.extended or not isinstance(node, Mapping):
         return False
     deploy = node.mapping("deploy")
@@ -247,7 +249,8 @@ def _unknown_image(reader: Reader) -> Notice:
 
 def _described(reader: Reader) -> DescribedContainer | None:
     """Describe a service as a container; return None if it is unrelated to Kafka."""
-    project, service = reader.project, reader.service
+    project = reader.project
+    service = reader.service
     builds_server = False
     is_collector = _collects_metrics(reader)
     if not (is_collector or _may_concern_kafka(reader)):
@@ -263,7 +266,8 @@ def _described(reader: Reader) -> DescribedContainer | None:
     if build is not None:
         variables = {**build.environment, **variables}
         if build.is_guess:
-            family, missing = family or roles.family_of(image), missing or _GUESSED
+            family = family or roles.family_of(image)
+            missing = missing or _GUESSED
         else:
             image = build.image
     files = ContainerFiles(ProjectFiles(project), reader.mounts, build.copies if build else ())
@@ -339,7 +343,8 @@ def _expander(
 
 def _command_line(reader: Reader, build: builds.Build | None) -> tuple[Value[str], Value[str]]:
     """Return the service's entrypoint and command, falling back to those of its Dockerfile."""
-    entrypoint, command = reader.words("entrypoint"), reader.words("command")
+    entrypoint = reader.words("entrypoint")
+    command = reader.words("command")
     if build is None or not entrypoint.is_absent:
         return entrypoint, command
     return build.entrypoint, build.command if command.is_absent else command

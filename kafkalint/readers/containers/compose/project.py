@@ -410,7 +410,8 @@ class _Extension:
         self, extends: Entry, services: tree_node.Mapping, seen: set[tuple[str, str]]
     ) -> tuple[tree_node.Mapping, tree_node.Mapping] | None:
         """Return the parent's `services` section and the parent, or None if it is unresolvable."""
-        project, node = self.project, extends.value
+        project = self.project
+        node = extends.value
         name = project.plain(node.get("service") if isinstance(node, tree_node.Mapping) else node)
         file = node.get("file") if isinstance(node, tree_node.Mapping) else None
         where = services.path
@@ -511,7 +512,8 @@ def _supplied_variables(project: Project, directory: str, outer: Variables) -> V
 
     Production files take precedence, because Compose skips `.env` when given `--env-file`.
     """
-    documents, dotenv_path = project.documents, join(directory, ".env")
+    documents = project.documents
+    dotenv_path = join(directory, ".env")
     workspace = documents.workspace
     offered = [
         path

@@ -30,7 +30,8 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], Reaso
     node = service.value
     if not isinstance(node, Mapping):
         return {}, NO_REASON
-    entry, inline = node.entries.get("environment"), dict[str, Value[str]]()
+    entry = node.entries.get("environment")
+    inline = dict[str, Value[str]]()
     written = pairs(entry.value if entry else None)
     is_afforded = project.affords(len(written.entries), written)
     if entry is not None and is_afforded:
@@ -52,7 +53,8 @@ def _variable(
     project: Project, item: Entry, logical: str, via: tuple[Origin, ...]
 ) -> tuple[str, Value[str]]:
     """Return a variable's name and value; list items are interpolated before being split."""
-    name, value = item.key.text, item.value
+    name = item.key.text
+    value = item.value
     if "$" in name and isinstance(value, Scalar) and value.span == item.key.span:
         origins = (entry_origin(item, logical + name), *item.via, *via)
         whole = project.text(f"{name}={value.text}" if value.style else name, value, origins)

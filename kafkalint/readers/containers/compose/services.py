@@ -216,7 +216,8 @@ def _healthcheck(reader: Reader) -> Value[str]:
     entry = reader.node.entries.get("healthcheck")
     if entry is None or not isinstance(entry.value, Mapping):
         return absent(reader.anchor)
-    plain, test = reader.project.plain, entry.value.entries.get("test")
+    plain = reader.project.plain
+    test = entry.value.entries.get("test")
     words = [plain(item) for item in scalars(test.value)] if test else []
     if boolean(plain(entry.value.get("disable"))) is True:
         words = ["NONE"]
@@ -313,7 +314,8 @@ def _short_ports(value: Value[str]) -> Iterator[Port]:
         return
     host_ip = _host_ip((match["ip"] or "").strip("[]"), value.origins)
     protocol = (match["protocol"] or "tcp").lower()
-    targets, published = _port_range(match["target"]), _port_range(match["published"] or "")
+    targets = _port_range(match["target"])
+    published = _port_range(match["published"] or "")
     yield from _ports(targets, published, host_ip, value.origins, protocol)
 
 
@@ -371,7 +373,8 @@ def _port_range(text: str) -> _PortRange:
     if unresolved is not None:
         return _PortRange(None, phrase("unknown.no-value", name=unresolved))
     first, dash, last = text.partition("-")
-    low, high = number(first), number(last if dash else first)
+    low = number(first)
+    high = number(last if dash else first)
     if low is None or high is None or high < low or high > 65535:
         return _PortRange(None, phrase("port.invalid", text=text))
     if high - low > MAX_PORT_RANGE:
@@ -394,7 +397,8 @@ def has_undefined_dependency(reader: Reader) -> bool:
 
 def _resolvable_names(reader: Reader) -> frozenset[str] | None:
     """Return the lower-case names that a service can resolve, or None if there may be more."""
-    project, node = reader.project, reader.node
+    project = reader.project
+    node = reader.node
     if project.partial or project.overlay or project.missing or project.documents.playbooks:
         return None
     if has_undefined_dependency(reader):
@@ -417,8 +421,10 @@ def _resolvable_names(reader: Reader) -> frozenset[str] | None:
 
 def _network_names(reader: Reader) -> Iterator[str]:
     """Yield the host names and static addresses by which other containers reach the service."""
-    node, plain = reader.node, reader.project.plain
-    hostname, domain = plain(node.get("hostname")), plain(node.get("domainname"))
+    node = reader.node
+    plain = reader.project.plain
+    hostname = plain(node.get("hostname"))
+    domain = plain(node.get("domainname"))
     yield from (reader.name, plain(node.get("container_name")))
     if not is_address(hostname):  # clients never look up an address as a name
         yield hostname

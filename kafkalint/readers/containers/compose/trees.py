@@ -85,7 +85,8 @@ def _merge_entry(name: str, below: Entry, entry: Entry) -> Entry:
     if isinstance(value, Scalar) and value.is_null:
         return below
     value = _without_resets(entry).value if isinstance(value, Sequence) else value
-    base, over = _canonical(name, below.value), _canonical(name, value)
+    base = _canonical(name, below.value)
+    over = _canonical(name, value)
     if isinstance(base, Mapping) and isinstance(over, Mapping):
         return Entry(below.key, merge(_with_via(base, below.via), _with_via(over, entry.via), name))
     if isinstance(base, Sequence) and isinstance(over, Sequence):

@@ -210,10 +210,12 @@ def _long(project: Project, item: Mapping, logical: str) -> Mount:
 def _secret_or_config(project: Project, kind: MountKind, item: Node) -> Iterator[Mount]:
     """Yield the mount of a secret or config, with the file that holds it as the source."""
     if isinstance(item, Scalar):
-        name, target = project.plain(item), ""
+        name = project.plain(item)
+        target = ""
         origin = item.origin
     elif isinstance(item, Mapping):
-        name, target = project.plain(item.get("source")), project.plain(item.get("target"))
+        name = project.plain(item.get("source"))
+        target = project.plain(item.get("target"))
         origin = item.entries["source"].origin if "source" in item else item.origin
     else:
         return

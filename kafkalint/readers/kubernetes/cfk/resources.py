@@ -62,7 +62,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             if resource.kind == "Kafka" and resource.has("replicas", "image")
         ]
         for kafka in clusters:
-            path, beside = kafka.root.path, resources
+            path = kafka.root.path
+            beside = resources
             if any(
                 resource.name == kafka.name and resource.root.path != path for resource in clusters
             ):
@@ -135,7 +136,8 @@ def _connects_to(
 
 
 def _connect(resource: KubernetesObject) -> RelatedService:
-    place, spec = root(resource).place, root(resource).get("spec")
+    place = root(resource).place
+    spec = root(resource).get("spec")
     overrides = spec.get("configOverrides", "server")
     settings = dict(node_parts.written_settings(overrides))
     replicas = spec.get("internalTopicReplicationFactor").text()
@@ -157,7 +159,8 @@ def _is_for(topic: KubernetesObject, kafka: KubernetesObject) -> bool:
 
 
 def _topic(resource: KubernetesObject) -> Topic:
-    place, spec = root(resource).place, root(resource).get("spec")
+    place = root(resource).place
+    spec = root(resource).get("spec")
     replicas = spec.get("replicas").integer()
     return Topic(
         spec.get("name").word or resource.name,
@@ -174,8 +177,10 @@ def _topic(resource: KubernetesObject) -> Topic:
 def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
     """Build one node for all replicas of a `Kafka`, `KRaftController` or `Zookeeper`."""
     spec = root(resource).get("spec")
-    replicas, size = spec.get("replicas"), spec.get("dataVolumeCapacity")
-    is_kafka, is_broker = resource.kind != "Zookeeper", resource.kind == "Kafka"
+    replicas = spec.get("replicas")
+    size = spec.get("dataVolumeCapacity")
+    is_kafka = resource.kind != "Zookeeper"
+    is_broker = resource.kind == "Kafka"
     kept_by: Value[StorageKind] = known("volume", size.place)
     kind = spec.get("storageClass", "name").text()
     software = "kafka" if is_kafka else "zookeeper"

@@ -260,7 +260,8 @@ _LEGACY_PROTOCOLS["sasl_tls"] = "SASL_SSL"
 def legacy_nodes(values: ChartValues) -> Iterator[Node]:
     """Yield one node for all pods of the chart's StatefulSet."""
     is_kraft = values.flag("kraft.enabled")
-    variables, config = _legacy_variables(values), values.properties("config")
+    variables = _legacy_variables(values)
+    config = values.properties("config")
     paths = {**values.chart.settings, _VOTERS: "controller.quorum.voters"}
     written = {key for path, key in paths.items() if values.written(path)}
     names_listeners = (
@@ -368,7 +369,8 @@ def _pod_node(
 
     `secrets` maps value paths to the environment variables that receive them.
     """
-    run, replicas = _image(values), values.number(f"{role}replicaCount")
+    run = _image(values)
+    replicas = values.number(f"{role}replicaCount")
     grace = values.field(f"{role}terminationGracePeriodSeconds").integer()
     heap = values.text(f"{role}heapOpts")
     pod = values.field(role[:-1]) if role else values.root
@@ -458,7 +460,8 @@ def _startup_probe(
 
 def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
     """Return the seconds that the probes of older charts allow for opening the port."""
-    probe, first = values.field(f"{role}livenessProbe"), values.field(f"{role}startupProbe")
+    probe = values.field(f"{role}livenessProbe")
+    first = values.field(f"{role}startupProbe")
     is_off = probe.get("enabled").boolean().or_else(True) is False
     if (
         is_off
@@ -473,7 +476,9 @@ def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
 
 def _image(values: ChartValues) -> Image:
     """Return the configured image, falling back to the chart's default."""
-    repository, tag, chart = values.text("image.repository"), values.text("image.tag"), values.chart
+    repository = values.text("image.repository")
+    tag = values.text("image.tag")
+    chart = values.chart
     if tag.is_absent:
         reason = phrase("chart.default-tag", source=chart.title)
         tag = unknown(reason, *repository.origins)
@@ -532,7 +537,8 @@ def _ports(values: ChartValues, role: str, listeners: Sequence[ListenerSpec]) ->
     services = {"client": "service", "external": f"externalAccess.{role}service"}
     for listener in listeners:
         service = values.field(services.get(listener.purpose, "?"))
-        kind, numbers = service.get("type"), service.get("nodePorts")
+        kind = service.get("type")
+        numbers = service.get("nodePorts")
         if kind.word == "NodePort":
             number = next(iter(numbers.items()), numbers.get("client")).integer()
             picked = number if number.or_else(0) else unknown("Kubernetes picks it", kind.place)

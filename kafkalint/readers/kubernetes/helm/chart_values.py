@@ -159,8 +159,10 @@ class ChartValues(NamedTuple):
         if not self.chart.defaults(enabled) and self.field(enabled).is_absent:
             keeps = known(True, *keeps.origins)  # the subcharts enable persistence by default
         kept_by: Value[StorageKind] = keeps.map(lambda is_kept: "volume" if is_kept else "pod")
-        volume, place = self.field(f"{role}persistence"), self.field(enabled).place
-        size, kind = volume.get("size").quantity(), volume.get("storageClass").text()
+        volume = self.field(f"{role}persistence")
+        place = self.field(enabled).place
+        size = volume.get("size").quantity()
+        kind = volume.get("storageClass").text()
         if size.is_absent:
             default_size = self.text(f"{role}persistence.size")
             size = default_size.map(lambda quantity: in_bytes(quantity) or 0)
@@ -208,7 +210,8 @@ def commands(script: Text) -> Iterator[Command]:
         return
     content = _CONTINUED.sub(lambda match: " " * len(match[0]), script.content)
     assigned = dict(reversed(_ASSIGNMENT.findall(content)))  # the first of each name
-    line, counted = script.line, 0
+    line = script.line
+    counted = 0
     for command in _COMMAND.finditer(content):
         words = command[1].replace('"', " ").replace("'", " ").split()
         version = _VERSION.search(command[1])
@@ -237,7 +240,8 @@ def _resolve_variable(text: str, assigned: dict[str, str]) -> str:
 
 def role_definition(values: ChartValues, role: str) -> Definition:
     """Return the shared values and those of `role`, a prefix such as "broker." or ""."""
-    chart, scope = values.chart, role if role.startswith(_SUBCHARTS) else ""
+    chart = values.chart
+    scope = role if role.startswith(_SUBCHARTS) else ""
     fields = {}
     for path, value in flatten(values.root.node).items():
         is_own = path.startswith(role or "global.")

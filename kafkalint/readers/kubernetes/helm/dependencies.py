@@ -73,7 +73,8 @@ class ChartIndex:
 
     def used_by(self, directory: str) -> Iterator[str]:
         """Yield the directories of a chart's direct and indirect dependencies, enabled or not."""
-        seen, pending = {directory}, [directory]
+        seen = {directory}
+        pending = [directory]
         while pending:
             for dependency in self.dependencies(pending.pop()):
                 if dependency.directory is not None and dependency.directory not in seen:
@@ -158,7 +159,8 @@ class ChartIndex:
 
     def _locate(self, dependency: Node, parent: str) -> str | None:
         """Find a chart by its path, or else the nearest one with its name and version."""
-        repository, constraint = dependency.word("repository"), dependency.word("version")
+        repository = dependency.word("repository")
+        constraint = dependency.word("version")
         if repository.startswith("file://"):
             directory = _join(parent, repository.removeprefix("file://"))
             return directory if self.description(directory) else None
@@ -258,7 +260,8 @@ def _ignored_files(
         return frozenset()
 
     def matches(name: str, pattern: str) -> bool:
-        glob, parts = pattern.strip("/"), name.split("/")
+        glob = pattern.strip("/")
+        parts = name.split("/")
         parts = parts[:-1] if pattern.endswith("/") else parts
         candidates = (
             ["/".join(parts[: glob.count("/") + 1])] if "/" in pattern.rstrip("/") else parts

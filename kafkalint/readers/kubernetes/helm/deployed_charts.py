@@ -97,13 +97,16 @@ def _unit(resource: Field, path: str, namespace: str, layers: Sequence[Layer]) -
 def _flux_release(
     resource: Field, path: str, workspace: Workspace, is_wanted: Filter, built: Sequence[Text]
 ) -> Iterator[Release]:
-    spec, top = resource.get("spec"), releases.repository_root(path, workspace)
-    source, namespace = spec.get("chart", "spec"), resource.get("metadata", "namespace").word
+    spec = resource.get("spec")
+    top = releases.repository_root(path, workspace)
+    source = spec.get("chart", "spec")
+    namespace = resource.get("metadata", "namespace").word
 
     def referenced(reference: Field) -> Field | None:
         return _find_resource(reference, namespace, workspace, built)
 
-    name, layers = source.get("chart").word, []
+    name = source.get("chart").word
+    layers = []
     chart = ChartReference(source.get("sourceRef", "name").word, name, source.get("version").word)
     if source.get("sourceRef", "kind").word == "GitRepository":
         chart = chart._replace(directory=resolve(top, name))
@@ -132,8 +135,10 @@ def _argo_releases(
     is_wanted: Filter,
     local_charts: Collection[str],
 ) -> Iterator[Release]:
-    spec, top = resource.get("spec"), releases.repository_root(path, workspace)
-    name, namespace = resource.get("metadata", "name").word, spec.get("destination", "namespace")
+    spec = resource.get("spec")
+    top = releases.repository_root(path, workspace)
+    name = resource.get("metadata", "name").word
+    namespace = spec.get("destination", "namespace")
     has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
     for source in spec.get("sources").items() or [spec.get("source")]:
         helm = source.get("helm")
@@ -236,7 +241,8 @@ def _file(
 
 
 def _values_from(reference: Field, resource: Field | None) -> Layer:
-    kind, name = reference.get("kind").word, reference.get("name").word
+    kind = reference.get("kind").word
+    name = reference.get("name").word
     key = reference.get("valuesKey").word or "values.yaml"
     held = resource.get(_DATA.get(kind, ""), key).node if resource else None
     if not isinstance(held, Scalar):
@@ -250,7 +256,8 @@ def _find_resource(
     reference: Field, namespace: str, workspace: Workspace, built: Sequence[Text]
 ) -> Field | None:
     """Return the referenced resource from `built` or from the directory of the reference."""
-    kind, name = reference.get("kind").word, reference.get("name").word
+    kind = reference.get("kind").word
+    name = reference.get("name").word
     paths = workspace.list(posixpath.dirname(reference.place.path))
     beside = (read_or_none(workspace, path) for path in paths if path.endswith((".yaml", ".yml")))
     for text in (*built, *beside):

@@ -178,7 +178,8 @@ class _State:
             # Before version 1, a part could use the values of the environments that it defines.
             for block in _ENVIRONMENTS.finditer(content) if "{{" in content else ():
                 if "{{" not in block[0] and "*" not in block[0]:
-                    start, count = line + content.count("\n", 0, block.start()), len(self._parts)
+                    start = line + content.count("\n", 0, block.start())
+                    count = len(self._parts)
                     self._add(releases.parse_values(Text(path, block[0], start)), depth)
                     del self._parts[count:]
             self._add(releases.parse_values(self._render(Text(path, content, line), {})), depth)
@@ -265,7 +266,8 @@ class _State:
         return item
 
     def _release(self, item: Mapping) -> Iterator[Release]:
-        name, namespace = item.word("name"), item.word("namespace")
+        name = item.word("name")
+        namespace = item.word("namespace")
         labels = from_node(item.get("labels"), self._marks) or {}
         data = {"Name": name, "Namespace": namespace, "Labels": labels}
         chart = self._chart(*(self._word(item.word(key), data) for key in ("chart", "version")))

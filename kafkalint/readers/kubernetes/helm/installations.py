@@ -230,7 +230,8 @@ class _Directory:
         return any(map(_KAFKA_NAME.search, names)) or bool(_CHART_NAME.search(text.plain))
 
     def _standalone(self, text: Text, written: Mapping) -> list[ChartValues]:
-        path, named = text.path, self._kustomized_chart(text.path)
+        path = text.path
+        named = self._kustomized_chart(text.path)
         if named and not is_kafka(named):
             return []
         advice = (named or ChartReference()).advice([path])
@@ -309,7 +310,8 @@ def _stacked(chart: Chart | None, layers: Sequence[Layer], over: Mapping) -> Ite
         NO_REASON,
     )
     if available:
-        paths, written = tuple(layer.name for layer in layers), reduce(merged, available)
+        paths = tuple(layer.name for layer in layers)
+        written = reduce(merged, available)
         unit = Unit(" + ".join(paths), paths[-1], paths)
         both = merged(written, over) if over.path != written.path else written
         yield from (

@@ -31,7 +31,8 @@ _LISTENER_KEYS = {"listeners", "listener.security.protocol.map", "advertised.lis
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the clusters that the Helm releases in these files install."""
-    reading, files = Reading(), [*filter(may_set_values, files)]
+    reading = Reading()
+    files = [*filter(may_set_values, files)]
     clusters = [cluster(values) for values in installations.find(files, workspace, reading.notices)]
     reading.clusters.extend(built for built in clusters if built is not None)
     return reading
@@ -44,7 +45,8 @@ def cluster(values: ChartValues) -> Cluster | None:
     nodes = tuple(_nodes(values))
     if not nodes:
         return None
-    path, chart = values.place.path, values.chart
+    path = values.place.path
+    chart = values.chart
     release = HelmRelease(chart.title, values.place, chart, values.root, values.key, values.outside)
     built = Cluster(
         "kafka",
@@ -118,16 +120,16 @@ def _confluent_nodes(values: ChartValues) -> Iterator[Node]:
 
 
 def _confluent_brokers(values: ChartValues) -> Node:
-    kafka, overrides = values.field("cp-kafka"), values.field("cp-kafka.configurationOverrides")
-    image, why = (
-        values.image("cp-kafka.image", "cp-kafka.imageTag"),
-        phrase("platform.sets", source=values.chart.title),
-    )
+    kafka = values.field("cp-kafka")
+    overrides = values.field("cp-kafka.configurationOverrides")
+    image = values.image("cp-kafka.image", "cp-kafka.imageTag")
+    why = phrase("platform.sets", source=values.chart.title)
     written = values.properties("cp-kafka.configurationOverrides")
     if image.repository.endswith("/cp-enterprise-kafka"):
         reporter = supplied(_REPORTER, overrides.place, why)
         written = {"metric.reporters": reporter, **written}
-    protocol, port = supplied("PLAINTEXT", kafka.place, why), known(9092, kafka.place)
+    protocol = supplied("PLAINTEXT", kafka.place, why)
+    port = known(9092, kafka.place)
     listener = ListenerSpec("PLAINTEXT", "client", protocol, port, kafka.place)
     return node_parts.node(
         "cp-kafka",

@@ -117,7 +117,8 @@ class KnownCharts:
     def _dependency(
         self, dependency: Dependency, directory: str, values: Mapping, described: Mapping
     ) -> Iterator[ChartValues]:
-        key, reference = dependency.key, _reference(dependency)
+        key = dependency.key
+        reference = _reference(dependency)
         if not reference[0].startswith(_REMOTE) and not chart_values.recognise(*reference):
             return
         below = values.mapping(key)
@@ -195,7 +196,8 @@ def _sibling_ensemble(
         repository, name, _ = _reference(sibling)
         if name != "zookeeper" or "bitnami" not in repository or sibling.directory is not None:
             continue
-        entry, service = values.entry(sibling.key), values.word(sibling.key, "fullnameOverride")
+        entry = values.entry(sibling.key)
+        service = values.word(sibling.key, "fullnameOverride")
         suffix = f"-{values.word(sibling.key, 'nameOverride') or sibling.key}"
         # Outside the release's namespace, a Service of the same name is another ensemble.
         names = [host.removesuffix("-headless") for host in hosts]

@@ -204,7 +204,8 @@ def render(
 def has_server(directory: str, load: Load, below: List) -> bool:
     """Return whether a chart or a local dependency has templates for Kafka or ZooKeeper."""
     index = chart_index(load, below)
-    files, used = index.below(directory), list(index.used_by(directory))
+    files = index.below(directory)
+    used = list(index.used_by(directory))
     if not used and not any(_TEMPLATE.search(f"/{path}") for path in files):
         return False
     texts = (index.read(path) for path in files if path.endswith(_ENDINGS))
@@ -307,7 +308,8 @@ class _Renderer:
         name = str(self._sources.values(directory, "Chart.yaml").get("name", ""))
         charts = list(self._chart((directory,), name, over).all())
         definitions = self._definitions(charts)
-        first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
+        first = Evaluator(definitions, self._budget)
+        later = Evaluator(definitions, Budget(), True)
         outputs: dict[str, list[str]] = {}  # aliases render a template several times
         for chart in charts:
             self.used.update(chart.templates)
@@ -531,7 +533,8 @@ def _common_output(installed: str, upgraded: str) -> str:
 
     Raises TemplateError if more than values differ.
     """
-    lines, others = installed.split("\n"), without_marks(upgraded).split("\n")
+    lines = installed.split("\n")
+    others = without_marks(upgraded).split("\n")
     if len(lines) != len(others):
         raise TemplateError(_DEPENDS)
     return "\n".join(map(_common_line, lines, others))

@@ -357,7 +357,8 @@ class Units:
                     self._add_clusters(release, [*installations.of_release(release, self._notices)])
 
     def _is_selected(self, release: Release) -> bool:
-        selection, directory = self._selection, release.chart.directory
+        selection = self._selection
+        directory = release.chart.directory
         if selection.excluded.ignores(release.unit.path):
             return False
         if selection.is_exact:
@@ -420,7 +421,8 @@ class Units:
             if chart.directory == directory and path in comparable:
                 continue  # `_differing_installer` compares its values with those of the release.
             if chart.directory is not None:
-                pattern, actual = chart.directory, directory
+                pattern = chart.directory
+                actual = directory
             elif chart.name and not chart_values.recognise(
                 chart.repository, chart.name, chart.version
             ):
@@ -514,7 +516,8 @@ class Units:
         self._output.without_brokers[chart] = Notice(kind, source, 0, message)
 
     def _results(self, directory: str, declared: Sequence[Release]) -> Iterator[_Result]:
-        defaults, own = self._known.defaults(directory), self._known.files(directory)
+        defaults = self._known.defaults(directory)
+        own = self._known.files(directory)
         keys = {*defaults.entries, *(item.key for item in self._index.dependencies(directory))}
         stacks = self._values_files.stacks(directory, defaults, keys)
         used = {path for release in declared for path in release.unit.files[1:]}
@@ -553,7 +556,8 @@ class Units:
         for stack in stacks:
             if not self._is_selected(self._release(directory, stack)):
                 continue
-            path, result = stack[-1].name, evaluate(stack)
+            path = stack[-1].name
+            result = evaluate(stack)
             is_example = releases.is_example(path) and path not in self._selection.paths
             if is_example and not result.has_brokers and evaluate(()).has_brokers:
                 continue
@@ -572,7 +576,8 @@ class Units:
             yield evaluate(())
 
     def _evaluate(self, release: Release) -> _Result:
-        directory, files = release.chart.directory or "", self._files
+        directory = release.chart.directory or ""
+        files = self._files
         problems: list[tuple[str, str]] = []
         rendered = RenderedChart(directory, {}, frozenset(), frozenset())
         if self._has_server(directory) or self._known.has_alert_templates(directory):

@@ -60,14 +60,16 @@ def _cluster(resource: KubernetesObject) -> Cluster:
 
 def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
     """Build a broker or controller, whose configuration overrides that of its group."""
-    config, shared = item.get("brokerConfig"), item.get("brokerConfigGroup").word
+    config = item.get("brokerConfig")
+    shared = item.get("brokerConfigGroup").word
     group = spec.get("brokerConfigGroups", shared)
 
     def own_or_shared(key: str) -> Field:
         return group.get(key) if config.get(key).is_absent else config.get(key)
 
     is_kraft = spec.get("kRaft").boolean().or_else(False)
-    roles, identity = own_or_shared("processRoles"), item.get("id").text()
+    roles = own_or_shared("processRoles")
+    identity = item.get("id").text()
     names = [role.word for role in roles.items()] or ["broker"]
     listeners = [(field, _listener(field, purpose)) for field, purpose in _fields(spec, is_kraft)]
     settings = dict(
@@ -136,7 +138,8 @@ def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, ListenerPurpos
 
 
 def _listener(field: Field, purpose: ListenerPurpose) -> ListenerSpec:
-    protocol, port = field.get("type"), field.get("containerPort").integer()
+    protocol = field.get("type")
+    port = field.get("containerPort").integer()
     name = field.get("name").word or "?"
     return ListenerSpec(name, purpose, protocol.text().map(str.upper), port, protocol.place)
 
@@ -147,7 +150,8 @@ def _directory(item: Field) -> DirectorySpec:
         "volume" if item.get("emptyDir").is_absent else "pod", item.place
     )
     claim = item.get("pvcSpec")
-    size, kind = claim.get("resources", "requests", "storage"), claim.get("storageClassName")
+    size = claim.get("resources", "requests", "storage")
+    kind = claim.get("storageClassName")
     return DirectorySpec(f"{path}/kafka", item.place, kept_by, size.quantity(), kind.text())
 
 

@@ -40,7 +40,8 @@ class _Layer:
     users: tuple[Kustomization, ...] = ()
 
     def run(self) -> None:
-        root, build = self.kustomization.root, self.build
+        root = self.kustomization.root
+        build = self.build
         if self.kustomization.error:
             raise self.kustomization.error
         if self.kustomization in self.users or len(self.users) > _MAX_DEPTH:
@@ -77,7 +78,8 @@ class _Layer:
         return inner is not None
 
     def _resources(self, item: Node) -> Build:
-        result, name = Build(self.build.budget), resources.text_of(item)
+        result = Build(self.build.budget)
+        name = resources.text_of(item)
         if is_remote(name) and "\n" not in name:
             result.unread.append(item)
         elif name and not self._include(item, result):
@@ -104,7 +106,8 @@ class _Layer:
         return self.loader.documents(self.kustomization.resolve(name))
 
     def _transform(self) -> None:
-        root, build = self.kustomization.root, self.build
+        root = self.kustomization.root
+        build = self.build
 
         def configured(key: str) -> list[FieldSpec]:
             return field_specs(key, *build.configurations)
@@ -146,7 +149,8 @@ class _Layer:
                     yield self.kustomization.resolve(name)
 
     def _run_plugin(self, plugin: Mapping) -> None:
-        build, specs = self.build, field_specs("fieldSpecs", plugin)
+        build = self.build
+        specs = field_specs("fieldSpecs", plugin)
         is_builtin = plugin.word("apiVersion") == "builtin"
         match plugin.word("kind").removesuffix("Transformer") if is_builtin else "":
             case "Patch" | "PatchJson6902":

@@ -94,7 +94,8 @@ class Loader:
 
     def closure(self, top: Kustomization) -> Iterator[Kustomization]:
         """Yield a kustomization and all that it includes, directly or not."""
-        pending, seen = [top], {top}
+        pending = [top]
+        seen = {top}
         while pending:
             current = pending.pop()
             yield current
@@ -137,7 +138,8 @@ def read_flux(document: Node, loader: Loader) -> Kustomization | None:
     spec = document.mapping("spec")
     if spec is None or not document.word("apiVersion").startswith(FLUX_API):
         return None
-    path, workspace = spec.word("path").strip("/"), loader.workspace
+    path = spec.word("path").strip("/")
+    workspace = loader.workspace
     if path in ("", "."):  # usually the root of another repository
         return None
     repository = workspace.repository(spec.path)
@@ -155,7 +157,8 @@ def read_flux(document: Node, loader: Loader) -> Kustomization | None:
 
 def _contents(top: str, loader: Loader) -> Iterator[str]:
     """Yield the manifests below a directory, and the directories that have a kustomization."""
-    directories, workspace = [top], loader.workspace
+    directories = [top]
+    workspace = loader.workspace
     for directory in directories:
         if loader.kustomization(directory):
             yield directory
@@ -177,7 +180,8 @@ def substitute_variables(build: Build, post_build: Mapping) -> None:
 
     def expand(old: Scalar) -> Scalar:
         build.budget.spend()
-        new, whole = _VARIABLE.sub(text, old.text), _VARIABLE.fullmatch(old.text)
+        new = _VARIABLE.sub(text, old.text)
+        whole = _VARIABLE.fullmatch(old.text)
         at = (post_build.get("substitute", whole[1]) if whole else None) or old
         return old if new == old.text else Scalar(at.path, at.span, new, old.style)
 

@@ -133,7 +133,8 @@ def _json_patch(root: Node, patch: Sequence, budget: Budget) -> Node:
 
 def _operate(root: Node, operation: Node, budget: Budget) -> Node:
     """Apply an operation. Raises LookupError if it does not apply."""
-    action, value = operation.word("op"), operation.get("value")
+    action = operation.word("op")
+    value = operation.get("value")
     path, source = (
         [key.replace("~1", "/").replace("~0", "~") for key in operation.word(name).split("/")[1:]]
         for name in ("path", "from")
@@ -181,7 +182,8 @@ def _edit(node: Node, path: list[str], action: str, value: Node | None, budget: 
     if not isinstance(node, Sequence):
         raise LookupError(key)
     budget.spend(len(node) + 1)
-    result, index = resources.sequence(node, node), _index(node, key)
+    result = resources.sequence(node, node)
+    index = _index(node, key)
     if action != "add":
         del result.items[index]
     if value is not None:
@@ -237,13 +239,15 @@ def _source(build: Build, replacement: Node) -> Node:
     source = replacement.mapping("source")
     if source is None:
         raise BuildError("a replacement has no source", replacement)
-    located, path = build.find(lambda resource: resource.has_id(source)), source.word("fieldPath")
+    located = build.find(lambda resource: resource.has_id(source))
+    path = source.word("fieldPath")
     value = lookup(build.resources[located[0]].root, path) if len(located) == 1 else None
     if value is None:
         build.miss("the source of a replacement is missing or ambiguous", source)
         return resources.string("${replacement}", source)
     if delimiter := source.word("options", "delimiter"):
-        parts, index = resources.text_of(value).split(delimiter), _part_index(source)
+        parts = resources.text_of(value).split(delimiter)
+        index = _part_index(source)
         if not 0 <= index < len(parts):
             raise BuildError("the index of a replacement is out of range", source)
         return resources.string(parts[index], value)
@@ -271,7 +275,8 @@ def _new_value(value: Node, target: Node, budget: Budget, old: Node | None) -> N
         return value
     text = value.text
     if delimiter := target.word("options", "delimiter"):
-        parts, index = resources.text_of(old).split(delimiter), _part_index(target)
+        parts = resources.text_of(old).split(delimiter)
+        index = _part_index(target)
         parts[max(index, 0) : max(index + 1, 0)] = [text]
         text = delimiter.join(parts)
     budget.write(len(text))
@@ -291,7 +296,8 @@ def _write(
         return None
     if not steps:
         return change(node)
-    step, rest = steps[0], steps[1:]
+    step = steps[0]
+    rest = steps[1:]
     key, equals, wanted = step.partition("=")
     if node is None or resources.is_missing(node):
         at = change(None)

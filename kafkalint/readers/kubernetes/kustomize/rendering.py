@@ -62,7 +62,8 @@ def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:
         lambda directory: {*workspace.list(directory), *workspace.directories(directory)}
     )
     has_plain_names = cache(lambda directory: all(map(_PATH.fullmatch, entries(directory))))
-    pending, seen = sorted(kustomizations), set(kustomizations)
+    pending = sorted(kustomizations)
+    seen = set(kustomizations)
     for path in pending:
         text = read_or_none(workspace, path)
         if text is None or mentions_kafka(text):
@@ -72,7 +73,8 @@ def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:
             return True
         for word in sorted(words):
             target = posixpath.join(posixpath.dirname(path), word)
-            parent, target = posixpath.dirname(target), posixpath.normpath(target)
+            parent = posixpath.dirname(target)
+            target = posixpath.normpath(target)
             if not has_plain_names(parent):
                 return True  # the word may be the start of a name with other characters
             may_exist = target in entries(parent) or word.endswith((".", "/"))

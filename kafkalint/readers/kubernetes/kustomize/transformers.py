@@ -239,7 +239,8 @@ def add_metadata(build: Build, kustomization: Node) -> None:
 
 def set_replicas(build: Build, item: Node, more: Iterable[FieldSpec]) -> None:
     """Apply an item of `replicas` to workloads and to `more` fields."""
-    name, is_matched = item.word("name"), False
+    name = item.word("name")
+    is_matched = False
     for index, resource, spec in _fields(build, [FieldSpec("spec/replicas", _SCALED, True), *more]):
         if name in dict(resource.names):
             is_matched = True
@@ -285,7 +286,8 @@ def _new_image(image: Node | None, item: Node) -> Node | None:
         return image
     name, tag, digest = parts.groups("")
     if item.word("newTag") or item.word("digest"):
-        tag, digest = item.word("newTag"), item.word("digest")
+        tag = item.word("newTag")
+        digest = item.word("digest")
     name = item.word("newName") or name
     return resources.string(name + (tag and f":{tag}") + (digest and f"@{digest}"), source)
 

@@ -55,9 +55,13 @@ _LISTING_KEYS = {"apiVersion", "kind", "metadata", "resources", "bases"}
 
 def build_all(discovered: Discovery, selection: Selection, workspace: Workspace) -> Overlays:
     """Build the entry points that concern Kafka, and add notices for what is left out."""
-    result, excluded = Overlays(), selection.excluded
-    built, replaced, notices = result.manifests, result.replaced, result.notices
-    loader, steps = Loader(workspace), _MAX_STEPS
+    result = Overlays()
+    excluded = selection.excluded
+    built = result.manifests
+    replaced = result.replaced
+    notices = result.notices
+    loader = Loader(workspace)
+    steps = _MAX_STEPS
     named = discovered.named_files | {file.path for file in discovered.files if file.named}
     tops = _find_entry_points(discovered, loader)
     directories = Counter(top.directory for top in tops)
@@ -235,7 +239,8 @@ def _notices(top: Kustomization, build: Build, texts: Sequence[Text]) -> Iterato
 
 
 def _is_for_brokers(change: tree_node.Node) -> bool:
-    kind, name = change.word("kind"), change.word("name") or change.word("metadata", "name")
+    kind = change.word("kind")
+    name = change.word("name") or change.word("metadata", "name")
     is_workload = kind in ("", "StatefulSet", "HelmRelease")
     return kind in ("Kafka", "KafkaNodePool") or (is_workload and bool(_BROKER_NAME.search(name)))
 

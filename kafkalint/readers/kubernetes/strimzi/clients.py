@@ -78,7 +78,8 @@ def _by_alias(spec: Field) -> dict[str, Field]:
 def related_service(client: KafkaClient) -> RelatedService:
     """Build the service for a client resource, including its connector settings."""
     resource = client.resource
-    place, mirrors = root(resource).place, root(resource).get("spec", "mirrors").items()
+    place = root(resource).place
+    mirrors = root(resource).get("spec", "mirrors").items()
     settings = client.target.get("config").texts()
     for mirror in mirrors:
         for name in _CONNECTORS:
@@ -92,7 +93,8 @@ def related_service(client: KafkaClient) -> RelatedService:
 def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]:
     """Yield a service for each client, noting earlier clients with the same group.id."""
     for number, client in enumerate(clients):
-        service, group = related_service(client), _group(client)
+        service = related_service(client)
+        group = _group(client)
         for other in clients[:number]:
             apart = distance(client.resource, other.resource) > 1
             names = {peer.resource.name for peer in (client, other)}
@@ -120,7 +122,8 @@ def _flows(
     clusters: Mapping[str, Field],
 ) -> Iterator[tuple[str, Value[str]]]:
     """Yield the replication flows as MirrorMaker 2 properties."""
-    alias, limit = target.get("alias").word, workers.get("producer.max.request.size")
+    alias = target.get("alias").word
+    limit = workers.get("producer.max.request.size")
     yield f"{alias}.bootstrap.servers", target.get("bootstrapServers").text()
     if limit is not None:
         yield f"{alias}.producer.max.request.size", limit
@@ -157,7 +160,8 @@ def misconfigured_clients(
                 address = _ADDRESS.search(value.or_else(""))
                 if address is None or resources.addressed(resource, address[1]) is not kafka:
                     continue
-                host, port = address[1], int(address[2])
+                host = address[1]
+                port = int(address[2])
                 resolves = "." in host or share_namespace(resource, kafka)
                 target = BootstrapService(
                     Value(host, value.origins),

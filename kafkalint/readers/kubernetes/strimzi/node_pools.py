@@ -90,7 +90,8 @@ def read_pool(owner: KubernetesObject) -> Pool:
 
 def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node]:
     """Yield one node for all replicas of each broker or controller pool."""
-    kafka, config = cluster.kafka, cluster.kafka.get("config")
+    kafka = cluster.kafka
+    config = cluster.kafka.get("config")
     settings = _settings_of(cluster)
     for pool in pools:
         if cluster.is_kraft:
@@ -129,14 +130,16 @@ def _definition(cluster: DescribedKafka, *layers: Field) -> Definition:
 
 
 def _inherited_field(pool: Pool, kafka: Field, key: str) -> Field:
-    override, shared = pool.field.get(key), kafka.get(key)
+    override = pool.field.get(key)
+    shared = kafka.get(key)
     return shared if override.is_absent and not shared.is_absent else override
 
 
 def _heap(pool: Pool, kafka: Field) -> Value[str]:
     """Return the JVM option for the maximum heap, by default half of the memory."""
     options = _inherited_field(pool, kafka, "jvmOptions")
-    largest, share = options.get("-Xmx").text(), options.get("-XX", "MaxRAMPercentage").text()
+    largest = options.get("-Xmx").text()
+    share = options.get("-XX", "MaxRAMPercentage").text()
     if not largest.is_absent:
         return known(f"-Xmx{largest.or_else('${heap}')}", *largest.origins)
     percent = f"-XX:MaxRAMPercentage={share.or_else('50')}"
@@ -226,7 +229,8 @@ def _directories(software: Software, storage: Field) -> Iterator[DirectorySpec]:
     for volume in volumes(storage):
         number = "" if volume is storage else f"-{volume.get('id').text().or_else('0')}"
         directory = "/kafka-log" if software == "kafka" else ""
-        kind, is_deleted = volume.get("type").text(), volume.get("deleteClaim").boolean()
+        kind = volume.get("type").text()
+        is_deleted = volume.get("deleteClaim").boolean()
         if not kind.is_known or kind.data in KEPT_BY:
             kept_by = kind.map(lambda name: KEPT_BY[name])
         else:
@@ -265,23 +269,23 @@ def describe_kafka(
 
 def _settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
     """Return the effective Kafka settings, without those that the operator ignores."""
-    kafka, names = cluster.kafka, [listener.identifier for listener in cluster.listeners]
+    kafka = cluster.kafka
+    names = [listener.identifier for listener in cluster.listeners]
     settings = {
         key: value
         for key, value in kafka.get("config").texts().items()
         if strimzi_operator.ignores(key, cluster.operator.releases, names) is False
     }
     settings.update(_listener_settings(cluster.listeners))
-    field, default = (
-        kafka.get("authorization"),
-        _STANDARD_AUTHORIZER if cluster.is_kraft else _ZOOKEEPER_AUTHORIZER,
-    )
+    field = kafka.get("authorization")
+    default = _STANDARD_AUTHORIZER if cluster.is_kraft else _ZOOKEEPER_AUTHORIZER
     settings |= node_parts.authorization(
         field, lambda kind: _AUTHORIZERS.get(kind, default), user="User:"
     )
     if field.get("type").word == "custom":
         settings["authorizer.class.name"] = field.get("authorizerClass").text()
-    rack, metrics = kafka.get("rack"), kafka.get("metricsConfig")
+    rack = kafka.get("rack")
+    metrics = kafka.get("metricsConfig")
     if not rack.is_absent:
         reason = rack.reason or phrase("placement.zone-from-label")
         settings["broker.rack"] = unknown(reason, rack.place)
@@ -317,7 +321,8 @@ def _allowed_metrics(kafka: Field) -> Value[tuple[str, ...]]:
 
 def _patch_release(kafka: Field) -> Value[str]:
     """Return `spec.kafka.version`, or else the version that the operator reports."""
-    written, running = kafka.get("version"), root(kafka.owner).get("status", "kafkaVersion")
+    written = kafka.get("version")
+    running = root(kafka.owner).get("status", "kafkaVersion")
     return (running if written.is_absent and running.is_known else written).text()
 
 
@@ -340,7 +345,9 @@ def _read_listeners(listeners: Field) -> list[StrimziListener]:
         return [StrimziListener(listeners, *[unknown(listeners.reason, listeners.place)] * 4)]
     parsed = []
     for item in listeners.items():
-        name, port, kind = item.get("name").text(), item.get("port"), item.get("type").text()
+        name = item.get("name").text()
+        port = item.get("port")
+        kind = item.get("type").text()
         tls = item.get("tls").boolean()
         parsed.append(StrimziListener(item, name, port.integer(), kind, tls))
     for key, field in listeners.entries():

@@ -139,7 +139,8 @@ def _cluster_resources(
     clients: Sequence[KafkaClient],
     index: StrimziIndex,
 ) -> Iterator[DeclaredResource]:
-    manifest, operator = kafka.resource, kafka.operator
+    manifest = kafka.resource
+    operator = kafka.operator
     resource = StrimziKafka.of(manifest, kafka=kafka, index=index, operator=operator)
     yield resource
     if (authorization := kafka.kafka.get("authorization")).is_known:
@@ -174,10 +175,8 @@ def _external_cluster(
     name: str, members: Sequence[KubernetesObject], resources: StrimziIndex
 ) -> Cluster:
     """Build a cluster from topics and users whose `Kafka` is not in these files."""
-    place, users = (
-        fields.root(members[0]).place,
-        [member for member in members if member.kind == "KafkaUser"],
-    )
+    place = fields.root(members[0]).place
+    users = [member for member in members if member.kind == "KafkaUser"]
     return Cluster(
         name=name,
         anchor=place,
@@ -221,7 +220,8 @@ def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
     members = resources.members(resource, "KafkaNodePool")
     pools = tuple(map(read_pool, members))
     described = describe_kafka(resource, pools, operator_releases.operator_of(resource, resources))
-    kafka, exporter = described.kafka, described.spec.get("kafkaExporter")
+    kafka = described.kafka
+    exporter = described.spec.get("kafkaExporter")
     all_topics = resources.members(resource, "KafkaTopic")
     topics = list(filter(_is_managed, all_topics))
     users = resources.members(resource, "KafkaUser")

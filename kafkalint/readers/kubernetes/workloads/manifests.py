@@ -186,7 +186,8 @@ def _unknown(started: Iterable[Workload]) -> Iterator[Notice]:
     """Yield a notice for each container with a broker's name and an unrecognised image."""
     for workload in started:
         for container in workload.pod.get("containers").items():
-            name, place = container.get("name").word, container.place
+            name = container.get("name").word
+            place = container.place
             if roles.is_called_kafka(name):
                 message = f"{name} may be a broker, but nothing is known of its image: not checked"
                 yield Notice("skipped", place.path, place.line, message)

@@ -64,7 +64,8 @@ _PROBED_PORT = regex(
 
 def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
     """Yield the pod's containers that run Kafka, ZooKeeper or a related service."""
-    workload, listed = pod.workload, pod.workload.pod.get("containers").items()
+    workload = pod.workload
+    listed = pod.workload.pod.get("containers").items()
     if len(listed) > _MAX_CONTAINERS:
         place = listed[_MAX_CONTAINERS].place
         message = f"only the first {_MAX_CONTAINERS} containers of a pod are checked"
@@ -134,7 +135,8 @@ def _describe(
     """Return a container's description, field and environment, or None if it is unrelated."""
     reference = written_text(item.get("image"))
     image = None if reference.is_absent else parse_image(reference)
-    name, repository = item.get("name").word, image.repository if image else ""
+    name = item.get("name").word
+    repository = image.repository if image else ""
     named = [variable.get("name").word for variable in item.get("env").items()]
     texts = [word.text for _, word in command_words(item)]
     imports_settings = item.get("envFrom").is_filled and roles.is_called_kafka(name)
@@ -165,7 +167,8 @@ def _started(
     item: Field, pod: Pod, image: Image | None, environment: Environment, volumes: Volumes
 ) -> DescribedContainer | None:
     """Determine a container's command and role, or return None if it is unrelated to Kafka."""
-    variables, family = dict(environment.variables), roles.family_of(image)
+    variables = dict(environment.variables)
+    family = roles.family_of(image)
     literals = {key: _as_word(value.data) for key, value in variables.items() if value.is_known}
     shell = Shell(literals, _as_word(pod.hostname.or_else("")))
     files = ContainerFiles(volumes.files, volumes.mounts)
@@ -184,7 +187,8 @@ def _started(
     for name in environment.shared:
         if not _KAFKA_VARIABLE.search(name):
             del variables[name]
-    name, container_name = pod.workload.resource.name, item.get("name").word
+    name = pod.workload.resource.name
+    container_name = item.get("name").word
     if pod.workload.is_stateful and roles.is_called_kafka(container_name):
         name = container_name
         if start.runs == "one_off" and not command_lines.starts_no_server(start):
@@ -240,7 +244,8 @@ def _missing_file(volumes: Volumes, line: str) -> Reason:
 
 def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources) -> None:
     """Add the Service link variable KAFKA_PORT if the broker image reads it as its port."""
-    variables, family = described.environment, described.family
+    variables = described.environment
+    family = described.family
     if family is None or family.role != "broker":
         return
     if not family.name.startswith(_KAFKA_PORT_FAMILIES):
@@ -289,10 +294,8 @@ def _container(
 def _owner(item: Field, pod: Pod) -> Value[str]:
     """Return root or the fsGroup if it lets the container write to new volumes."""
     spec = pod.workload.pod.get("securityContext")
-    container_user, group = (
-        item.get("securityContext", "runAsUser").text(),
-        spec.get("fsGroup").text(),
-    )
+    container_user = item.get("securityContext", "runAsUser").text()
+    group = spec.get("fsGroup").text()
     user = spec.get("runAsUser").text() if container_user.is_absent else container_user
     if user.is_unknown or user.data == "0":
         return user
@@ -343,7 +346,8 @@ def _evictable(pod: Pod, resources: Resources) -> Value[int]:
     for selector in resources.selectors("PodDisruptionBudget", pod.namespace):
         spec = root(selector.owner).get("spec")
         if selects(selector.labels, pod.workload.labels):
-            most, least = spec.get("maxUnavailable").text(), spec.get("minAvailable").text()
+            most = spec.get("maxUnavailable").text()
+            least = spec.get("minAvailable").text()
             return node_parts.evictable(most, least, pod.workload.replicas)
         if selector.has_expressions:
             reason = "a selector by expressions decides about its budget"
@@ -392,7 +396,8 @@ def _late_names(
 
 
 def _undeclared_service(pod: Pod, resources: Resources) -> Value[str]:
-    name, field = pod.governing_service, pod.workload.root.get("spec", "serviceName")
+    name = pod.governing_service
+    field = pod.workload.root.get("spec", "serviceName")
     if name and resources.named("Service", name, pod.namespace) is None:
         return known(name, field.place)
     return absent(field.place)

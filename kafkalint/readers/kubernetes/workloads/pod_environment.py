@@ -95,7 +95,8 @@ def expand(
     if not value.is_known or "$" not in value.data:
         return value
     origins: list[Origin] = []
-    length, is_sensitive = 0, value.sensitive
+    length = 0
+    is_sensitive = value.sensitive
 
     def fill(match: re.Match[str]) -> str:
         nonlocal length, is_sensitive
@@ -250,7 +251,8 @@ class Shell:
         """Return the script with known expansions substituted, and record its assignments."""
         if len(script) > _MAX_SCRIPT or ("$" not in script and "unset" not in script):
             return script
-        pieces, end = [], 0
+        pieces = []
+        end = 0
         for command in shell.commands(script):
             if not command.is_substituted and command.start >= end:
                 pieces += [self._expand(script[end : command.start]), self._step(command)]
@@ -266,7 +268,8 @@ class Shell:
         return text
 
     def _assign(self, assignment: re.Match[str], is_conditional: bool) -> None:
-        name, text = assignment["name"], assignment["text"]
+        name = assignment["name"]
+        text = assignment["text"]
         value = text.strip("\"'")
         if is_conditional or "$" in value or "`" in value:
             self._known.pop(name, None)

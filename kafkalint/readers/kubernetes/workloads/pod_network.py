@@ -33,7 +33,8 @@ def names(pod: Pod, resources: Resources, configured: Iterable[Value[str]]) -> t
 
     If the manifest has no namespace, it is inferred from the addresses in `configured`.
     """
-    governing, host = pod.governing_service, pod.hostname.or_else("")
+    governing = pod.governing_service
+    host = pod.hostname.or_else("")
     # The Service may be in files that are not here, and mostly has the name of the workload.
     hosts = [service.name for service in services(pod, resources)] or [pod.workload.resource.name]
     subdomain = pod.workload.pod.get("subdomain").word or governing
@@ -123,7 +124,8 @@ def published_ports(pod: Pod, container: Field, resources: Resources) -> Iterato
         kind = spec.get("type").word
         has_addresses = spec.get("externalIPs").is_filled
         for item in spec.get("ports").items() if kind in _EXTERNAL or has_addresses else ():
-            number, target = item.get("port").integer(), item.get("targetPort")
+            number = item.get("port").integer()
+            target = item.get("targetPort")
             inside = number if target.is_absent else target.integer()
             if target.word in numbers:
                 inside = numbers[target.word]

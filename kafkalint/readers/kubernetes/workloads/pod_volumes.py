@@ -97,10 +97,13 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
     }
     files = PodFiles()
     missing: dict[str, Reason] = {}
-    mounts, shared = [], []
+    mounts = []
+    shared = []
     for item in container.get("volumeMounts").items():
-        name, inside = item.get("name").word, item.get("subPath").word
-        target, volume = item.get("mountPath").text(), volumes.get(name)
+        name = item.get("name").word
+        inside = item.get("subPath").word
+        target = item.get("mountPath").text()
+        volume = volumes.get(name)
         size: Value[int] = absent()
         is_fixed = item.get("readOnly").boolean().or_else(False) or False
         if name in claimed and pod.workload.is_stateful:
@@ -111,7 +114,8 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
             server = resources.storage_file_server(storage_class)
             size = claim.get("resources", "requests", "storage").quantity()
         elif volume is None:
-            kind, server = "volume", absent()
+            kind = "volume"
+            server = absent()
             source = unknown(phrase("volume.missing", name=name), item.place)
         else:
             reason = _add_files(files, name, volume, pod, resources)
@@ -126,7 +130,8 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
             if is_extended and target.is_known:
                 missing[target.data] = phrase("pod.init-adds", path=target.data)
             if copies:
-                kind, source = "config", known(name, item.place)
+                kind = "config"
+                source = known(name, item.place)
                 files.entries.update(copies)
         if inside and source.is_known:
             source = source.with_data(posixpath.join(source.data, inside))
@@ -152,7 +157,8 @@ def _copies(
     The second result is whether a script appends further settings.
     """
     is_extended = False
-    spec, copies = pod.workload.pod, dict[str, DataEntry]()
+    spec = pod.workload.pod
+    copies = dict[str, DataEntry]()
     volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
     for container in _other_containers(owner, pod):
         mounts = container.get("volumeMounts").items()
@@ -199,8 +205,10 @@ def _literals(container: Field, pod: Pod) -> dict[str, str]:
 
 def _kind(volume: Field, name: str, pod: Pod) -> tuple[MountKind, Value[str], Value[str]]:
     """Return a volume's mount kind, source and file server. The kind "pod" is ephemeral."""
-    nothing, place = known("", volume.place), volume.place
-    scratch, host = volume.get("emptyDir"), volume.get("hostPath", "path")
+    nothing = known("", volume.place)
+    place = volume.place
+    scratch = volume.get("emptyDir")
+    host = volume.get("hostPath", "path")
     if volume.is_open or any(kind.is_open for _, kind in volume.entries()):
         # a template or an overlay chooses between a claim and an empty directory
         return "volume", unknown(phrase("volume.templated"), place), absent()

@@ -97,7 +97,8 @@ class Resources:
     def _find_services(
         self, labels: tuple[tuple[str, str], ...], namespace: str
     ) -> list[KubernetesObject]:
-        wanted, possible = dict(labels), self.selectors("Service", namespace)
+        wanted = dict(labels)
+        possible = self.selectors("Service", namespace)
         selecting = (item.owner for item in possible if selects(item.labels, wanted))
         services = list(islice(selecting, _MAX_SERVICES))
         more = next(selecting, None)
@@ -124,7 +125,8 @@ class Resources:
         by_class: dict[str, list[Value[str]]] = {}
         for resource in self.objects:
             if resource.kind == "StorageClass":
-                name, sources = resource.name, [root(resource).get("provisioner").text()]
+                name = resource.name
+                sources = [root(resource).get("provisioner").text()]
             elif resource.kind == "PersistentVolume":
                 spec = root(resource).get("spec")
                 name = spec.get("storageClassName").word
@@ -273,7 +275,8 @@ def _replicas(resource: KubernetesObject, spec: Field, top: Field) -> Value[int]
 
 def pods(workload: Workload) -> Iterator[Pod]:
     """Yield each pod, or one representative if their number is unknown or too large."""
-    name, place = workload.resource.name, workload.root.place
+    name = workload.resource.name
+    place = workload.root.place
     if not name:  # the name comes from chart values outside these files
         name = next((item.get("name").word for item in workload.pod.get("containers").items()), "")
     count = workload.replicas.or_else(1)

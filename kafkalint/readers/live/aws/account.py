@@ -40,7 +40,9 @@ Take = Callable[[Settings], Snapshot]
 """Reads a running cluster; raises InputError where none of it can be reached."""
 
 _ALL = "all"
-REGIONS_AT_ONCE, CLUSTERS_AT_ONCE, TOPICS_AT_ONCE = 12, 8, 8
+REGIONS_AT_ONCE = 12
+CLUSTERS_AT_ONCE = 8
+TOPICS_AT_ONCE = 8
 
 NO_GUARD = (
     "AWS has no deletion protection for MSK; `prevent_destroy` in Terraform is not visible here"
@@ -314,7 +316,8 @@ class ClusterReader:
 
     def _network(self, provisioned: dict[str, Any]) -> Iterable[Resource]:
         group = provisioned.get("BrokerNodeGroupInfo") or {}
-        subnets, groups = group.get("ClientSubnets") or [], group.get("SecurityGroups") or []
+        subnets = group.get("ClientSubnets") or []
+        groups = group.get("SecurityGroups") or []
         for network in (self.info.get("Serverless") or {}).get("VpcConfigs") or ():
             subnets = [*subnets, *(network.get("SubnetIds") or ())]
             groups = [*groups, *(network.get("SecurityGroupIds") or ())]
@@ -335,7 +338,8 @@ class ClusterReader:
 
     def _configuration(self, provisioned: dict[str, Any]) -> Iterable[Resource]:
         software = provisioned.get("CurrentBrokerSoftwareInfo") or {}
-        arn, revision = software.get("ConfigurationArn"), software.get("ConfigurationRevision")
+        arn = software.get("ConfigurationArn")
+        revision = software.get("ConfigurationRevision")
         if not arn:
             return ()
         answer = self._try(

@@ -13,7 +13,10 @@ from kafkalint.core.errors import InputError
 
 _logger = logging.getLogger(__name__)
 
-_CONNECT_SECONDS, _READ_SECONDS, _CALL_SECONDS, _ATTEMPTS = 3, 15, 60, 8
+_CONNECT_SECONDS = 3
+_READ_SECONDS = 15
+_CALL_SECONDS = 60
+_ATTEMPTS = 8
 _DENIED = ("AccessDenied", "UnauthorizedOperation", "NotAuthorized", "Forbidden")
 _NO_CREDENTIALS = frozenset(
     {
@@ -146,7 +149,8 @@ def _checked_call(call: Call, region: str, fetch: Callable[[], Any]) -> Any:
 
 def _classify_error(call: Call, problem: Any) -> Exception:
     error = problem.response.get("Error", {})
-    code, message = str(error.get("Code", "")), str(error.get("Message", ""))
+    code = str(error.get("Code", ""))
+    message = str(error.get("Message", ""))
     if code in _NO_CREDENTIALS:
         return AwsProblem(
             f"AWS rejected the credentials ({code})",

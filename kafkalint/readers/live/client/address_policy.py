@@ -31,7 +31,10 @@ _METADATA_SERVICES = frozenset(
 """Of AWS, Google, Alibaba, Azure, Oracle, Akamai and Scaleway, beside the link-local ones."""
 _OVER_IPV4 = tuple(map(ipaddress.ip_network, ("::ffff:0:0/96", "64:ff9b::/96", "::/96")))
 """IPv6 addresses that end with the IPv4 address that they lead to."""
-_LINK_LOCAL, _THIS_MACHINE, _PUBLIC, _RESERVED = "link-local", "this machine", "public", "reserved"
+_LINK_LOCAL = "link-local"
+_THIS_MACHINE = "this machine"
+_PUBLIC = "public"
+_RESERVED = "reserved"
 
 IP = ipaddress.IPv4Address | ipaddress.IPv6Address
 

@@ -267,7 +267,8 @@ def token_provider(tokens: Tokens) -> Any:
 
     class Provider(AbstractTokenProvider):  # type: ignore[misc]
         def token(self) -> str:
-            key, now = msgspec.json.encode(tokens), time.monotonic()
+            key = msgspec.json.encode(tokens)
+            now = time.monotonic()
             if key not in _RECENT_TOKENS or now - _RECENT_TOKENS[key][0] > _REUSE_SECONDS:
                 _RECENT_TOKENS[key] = now, bearer_token(tokens)
             return _RECENT_TOKENS[key][1]

@@ -273,14 +273,16 @@ def _strimzi(properties: Properties, options: dict[str, str]) -> Tokens:
     elif not options.get("client.secret") and (token := secret("client.assertion")):
         kind = options.get("client.assertion.type", _JWT_BEARER)
         form = {"client_assertion": token, "client_assertion_type": kind}
-    url, client = options.get("token.endpoint.uri", ""), options.get("client.id", "")
+    url = options.get("token.endpoint.uri", "")
+    client = options.get("client.id", "")
     password = secret("client.secret")
     if not (url.startswith(("https://", "http://")) and client and (password or form)):
         remedy = "Set oauth.token.endpoint.uri (a URL), oauth.client.id and oauth.client.secret."
         raise properties.problem(_JAAS, "the oauth.* options are incomplete", remedy)
     if audience := options.get("audience"):
         form["audience"] = audience
-    scope, authorities = options.get("scope", ""), _authorities(properties, options)
+    scope = options.get("scope", "")
+    authorities = _authorities(properties, options)
     return Tokens("endpoint", url, client, password, scope, extensions, authorities, form=form)
 
 

@@ -45,7 +45,8 @@ _JCEKS_MAGIC = b"\xce\xce\xce\xce"
 
 _JKS_WHITENER = b"Mighty Aphrodite"
 _SHA1_BYTES = 20
-_KEY_ENTRY, _TRUSTED_ENTRY = 1, 2
+_KEY_ENTRY = 1
+_TRUSTED_ENTRY = 2
 
 
 def tls(properties: Properties) -> Tls:
@@ -380,7 +381,8 @@ def _parse_jks(data: bytes, password: str | None) -> _JksStore:
 
     Raises _BadStoreError or _BadPasswordError.
     """
-    body, digest = data[:-_SHA1_BYTES], data[-_SHA1_BYTES:]
+    body = data[:-_SHA1_BYTES]
+    digest = data[-_SHA1_BYTES:]
     if not data.startswith(_JKS_MAGIC) or len(data) < 12 + _SHA1_BYTES:
         raise _BadStoreError("not a JKS keystore")
     if password is not None:
@@ -388,10 +390,13 @@ def _parse_jks(data: bytes, password: str | None) -> _JksStore:
         if not compare_digest(expected, digest):
             raise _BadPasswordError("wrong password, or damaged file")
     cursor = _Cursor(body, 4)
-    version, count = cursor.integer(), cursor.integer()
-    keys, trusted = [], []
+    version = cursor.integer()
+    count = cursor.integer()
+    keys = []
+    trusted = []
     for _ in range(count):
-        tag, alias = cursor.integer(), cursor.text()
+        tag = cursor.integer()
+        alias = cursor.text()
         cursor.take(8)  # creation time
         if tag == _KEY_ENTRY:
             covered = cursor.take(cursor.integer())
@@ -409,13 +414,12 @@ def _decrypt_jks_key(key: _JksKey, password: str) -> bytes:
     outer = _Cursor(*_der_element(_Cursor(key.covered, 0), 0x30))
     _der_element(outer, 0x30)  # algorithm identifier; JKS has only one
     covered = _Cursor(*_der_element(outer, 0x04)).rest()
-    salt, hidden, digest = (
-        covered[:_SHA1_BYTES],
-        covered[_SHA1_BYTES:-_SHA1_BYTES],
-        covered[-_SHA1_BYTES:],
-    )
+    salt = covered[:_SHA1_BYTES]
+    hidden = covered[_SHA1_BYTES:-_SHA1_BYTES]
+    digest = covered[-_SHA1_BYTES:]
     secret = _password_bytes(password)
-    stream, last = bytearray(), salt
+    stream = bytearray()
+    last = salt
     while len(stream) < len(hidden):
         last = sha1(secret + last).digest()
         stream += last

@@ -19,7 +19,8 @@ from kafkalint.readers.live.snapshot import Broker, Config, Plain, Refusal, Syno
 
 P = TypeVar("P", bound=Plain)
 
-TOPIC, BROKER = 2, 4
+TOPIC = 2
+BROKER = 4
 
 
 def query_brokers(
@@ -31,7 +32,8 @@ def query_brokers(
 ) -> tuple[list[P], tuple[Refusal, ...]]:
     """Send a request to every broker; return the parsed responses and the failures."""
     answers = reader.fetch_all([(broker.id, request(broker)) for broker in brokers])
-    results, refusals = [], []
+    results = []
+    refusals = []
     for broker, answer in zip(brokers, answers, strict=True):
         try:
             if isinstance(answer, BaseException):
@@ -64,7 +66,8 @@ def described_setting(answer: Any) -> Config:
     if [other.source for other in synonyms] == ["DEFAULT_CONFIG"]:
         synonyms = []
     source = enum_name(ConfigSourceType, answer.config_source)
-    is_sensitive, is_fixed = bool(answer.is_sensitive), bool(answer.read_only)
+    is_sensitive = bool(answer.is_sensitive)
+    is_fixed = bool(answer.read_only)
     return config(answer.name, answer.value, source, is_sensitive, is_fixed, synonyms)
 
 

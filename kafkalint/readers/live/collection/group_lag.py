@@ -176,7 +176,8 @@ def fetch_offsets(
     reader: Reader, cluster: Snapshot, listing: Snapshot, placed: Snapshot
 ) -> Snapshot:
     """Fetch the committed offsets and lag of each group."""
-    groups, topics = listing.groups or (), placed.topics
+    groups = listing.groups or ()
+    topics = placed.topics
     committing = [g for g in groups if g.protocol_type in _COMMITTING and g.type != "share"]
     requests = [*_offset_requests(committing, reader.speaks("OffsetFetch", 8))]
     committed = _fetch_batches(reader, "OffsetFetch", requests, _committed)

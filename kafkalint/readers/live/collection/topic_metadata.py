@@ -30,7 +30,8 @@ from kafkalint.readers.live.snapshot import (
 )
 
 PAGE = 2000  # the broker's default limit of partitions per response
-TOPICS_AT_ONCE, REQUESTS_AT_ONCE = 100, 20
+TOPICS_AT_ONCE = 100
+REQUESTS_AT_ONCE = 20
 # Our choice: enough for an ordinary leader election, without delaying the audit much.
 SECOND_LOOK_SECONDS = 2.0
 
@@ -74,7 +75,8 @@ def _placement(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
 
 def _pages(reader: Reader, names: Sequence[str]) -> Iterator[Any]:
     request = messages.DescribeTopicPartitionsRequest
-    cursor, reached = None, ("", -1)
+    cursor = None
+    reached = ("", -1)
     while True:
         answer = reader.fetch(
             request(
@@ -141,7 +143,8 @@ def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
     known: dict[tuple[Any, ...], dict[str, Config]] = {}  # most topics share their settings
     failed: list[tuple[str, BaseException]] = []
     for first in range(0, len(requests), REQUESTS_AT_ONCE):
-        some, topics = requests[first : first + REQUESTS_AT_ONCE], []
+        some = requests[first : first + REQUESTS_AT_ONCE]
+        topics = []
         for (_, request), answer in zip(some, reader.fetch_all(some), strict=True):
             if isinstance(answer, BaseException):
                 failed += [(f"topic {item.resource_name}", answer) for item in request.resources]

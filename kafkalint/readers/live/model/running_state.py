@@ -147,7 +147,8 @@ def quotas(snapshot: Snapshot) -> Iterator[tuple[str, Value[float]]]:
 def _canary(snapshot: Snapshot) -> Canary | None:
     if snapshot.canary is None:
         return None
-    records, brokers = snapshot.canary.records, []
+    records = snapshot.canary.records
+    brokers = []
     for node in sorted({r.broker for r in records} | {b.id for b in snapshot.brokers or ()}):
         led = [record for record in records if record.broker == node]
         latency = max((r.latency_ms for r in led if r.latency_ms is not None), default=None)

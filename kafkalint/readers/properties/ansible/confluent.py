@@ -22,7 +22,9 @@ from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Key, combi
 from kafkalint.readers.properties.service_environment import Line
 from kafkalint.syntax.tree_node import Node, Scalar
 
-BROKERS, CONTROLLERS, ZOOKEEPER = "kafka_broker", "kafka_controller", "zookeeper"
+BROKERS = "kafka_broker"
+CONTROLLERS = "kafka_controller"
+ZOOKEEPER = "zookeeper"
 
 _SECURITY = ("ssl_enabled", "ssl_mutual_auth_enabled", "ssl_client_authentication", "sasl_protocol")
 _DEFAULTS = {

@@ -46,7 +46,8 @@ class Site:
 
     def layers(self, host: str, playbook_directory: str) -> list[Layer]:
         """Return the inventory variables of a host by rising precedence."""
-        inventory, load = self.inventory, self.project.tasks.variable_set
+        inventory = self.inventory
+        load = self.project.tasks.variable_set
         roots = dict.fromkeys((dirname(inventory.path), playbook_directory))
         groups = inventory.groups_of(host) or ["all"]
 
@@ -74,7 +75,9 @@ class Host(Variables):
 
     def __init__(self, site: Site, name: str, directory: str) -> None:
         super().__init__(site.project.tasks.workspace, site.budget)
-        self.site, self.name, self._directory = site, name, directory
+        self.site = site
+        self.name = name
+        self._directory = directory
         self._tasks = site.project.tasks
         self._inventory = site.layers(name, directory)
         self._layers = self._inventory

@@ -135,14 +135,16 @@ class Inventory:
             self._parse_group(child, content)
 
     def _parse_ini(self, lines: Iterable[str]) -> None:
-        group, kind = self.groups["all"], None
+        group = self.groups["all"]
+        kind = None
         for number, line in enumerate(lines, 1):
             if line.strip()[:1] in "#;":
                 continue
             name = _WORD.findall(line)[0]
             origin = Origin(self.path, Span(number, 1, number, line.index(name) + len(name) + 1))
             if section := _SECTION.fullmatch(line):
-                group, kind = self.groups.setdefault(section[1], Member(origin)), section[2]
+                group = self.groups.setdefault(section[1], Member(origin))
+                kind = section[2]
             elif kind == "children":
                 group.children.append(name)
                 self.groups.setdefault(name, Member(origin))
@@ -252,7 +254,8 @@ class Projects:
         return [path for path in others if path.endswith((".yml", ".yaml"))]
 
     def _ancestors(self, path: str) -> Iterator[str]:
-        root, directory = self._workspace.repository(path), dirname(path) or "."
+        root = self._workspace.repository(path)
+        directory = dirname(path) or "."
         for _ in range(_MAX_LEVELS):
             yield directory
             if relpath(directory, root) == ".":
@@ -260,7 +263,8 @@ class Projects:
             directory = normpath(join(directory, ".."))
 
     def _walk(self, root: str) -> list[str]:
-        directories, paths = [(root, 0)], list[str]()
+        directories = [(root, 0)]
+        paths = list[str]()
         for directory, depth in directories:
             paths += self._workspace.list(directory)
             if depth < _MAX_LEVELS and len(directories) < _MAX_DIRECTORIES:
@@ -312,7 +316,8 @@ class Projects:
             b"confluent." in content or b"name: kafka_broker" in content
             for content in playbooks.values()
         )
-        merges, directory = any(map(_MERGE.search, settings)), dirname(next(iter(playbooks)))
+        merges = any(map(_MERGE.search, settings))
+        directory = dirname(next(iter(playbooks)))
         return Project(tasks, plays, templates, merges, is_confluent, directory or ".")
 
 

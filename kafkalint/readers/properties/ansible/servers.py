@@ -44,7 +44,9 @@ _Placed = tuple[str, PropertyFile]
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Evaluate the inventories among `files`, or else those nearest to them."""
-    reading, projects, beside = Reading(), Projects(workspace), HostFiles(workspace)
+    reading = Reading()
+    projects = Projects(workspace)
+    beside = HostFiles(workspace)
     contents = {file.path: file.text.content.encode(errors="replace") for file in files}
     paths = [path for path, content in contents.items() if is_inventory(path, content)]
     has_kafka_files = len(paths) < len(files)
@@ -205,7 +207,8 @@ def _cluster(site: Site, name: str, servers: Sequence[_Placed], beside: HostFile
     of_tasks = attach_inventory_services(site, from_templates, beside)
     nodes: list[Node] = []
     for host, file in servers:
-        kind, origin = _kind(file), site.inventory.hosts[host].origin
+        kind = _kind(file)
+        origin = site.inventory.hosts[host].origin
         labels = host, f"{host} ({kind})", f"{host} ({kind} {len(nodes) + 1})"
         label = next(text for text in labels if all(node.name != text for node in nodes))
         node = (

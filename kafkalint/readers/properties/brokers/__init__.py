@@ -158,7 +158,8 @@ def classify(file: PropertyFile) -> Verdict:
         return _NO_BROKER
     if _has_brokers_keys(keys):
         return Verdict(True)
-    exclusive, shared = BROKER_ONLY_KEYS & keys, SHARED & keys
+    exclusive = BROKER_ONLY_KEYS & keys
+    shared = SHARED & keys
     if not exclusive and not (shared and _NAMED_FOR_KAFKA.search(name)):
         return _NO_BROKER
     # With so little evidence, every key must be a Kafka setting.

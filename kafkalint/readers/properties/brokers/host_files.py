@@ -284,7 +284,8 @@ class HostFiles:
 
     def _file(self, path: str) -> _HostFile:
         if path not in self._read:
-            file, text = _HostFile({}), read_or_none(self._workspace, path)
+            file = _HostFile({})
+            text = read_or_none(self._workspace, path)
             if text is not None and any(kind.search(path) for kind in _DESCRIBING):
                 with suppress(InputError):
                     file = self._parsed(text)

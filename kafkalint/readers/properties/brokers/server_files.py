@@ -90,7 +90,8 @@ def _replacing_template(path: str, workspace: Workspace) -> str:
     match = _IN_ROLE.search(path)
     if match is None:
         return ""
-    role, name = path[: match.start()], basename(path)
+    role = path[: match.start()]
+    name = basename(path)
     tasks = filter(None, (read_or_none(workspace, task) for task in workspace.list(f"{role}tasks")))
     sources = {basename(source) for task in tasks for source in _SOURCE.findall(task.content)}
     return f"{name}.j2" if f"{name}.j2" in sources and name not in sources else ""

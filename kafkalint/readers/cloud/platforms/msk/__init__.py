@@ -149,7 +149,8 @@ def _nodes(
     allowed: Access,
 ) -> Iterator[Node]:
     """Yield one node per broker, spread over the zones, or one per zone in a large cluster."""
-    number, names = brokers.or_else(0), zones.or_else(()) or ()
+    number = brokers.or_else(0)
+    names = zones.or_else(()) or ()
     written = text(resource.value("kafka_version"))  # "3.7.x.kraft"
     version = written.map(versions.minor)
     if written.is_known and not version.data:

@@ -164,7 +164,8 @@ def _conflicting_associations(
     ):
         if other.type != _SECRETS[0]:
             continue
-        mine, theirs = one.value("cluster_arn"), other.value("cluster_arn")
+        mine = one.value("cluster_arn")
+        theirs = other.value("cluster_arn")
         if (mine.data, mine.reason) == (theirs.data, theirs.reason):
             kept = {secret.address for secret in _secrets(stack, [other])[0]}
             for secret in _secrets(stack, [one])[0] if kept else ():
@@ -268,7 +269,8 @@ def bootstrap_references(stack: Stack, cluster: Resource) -> dict[str, tuple[Ori
 
 def enforces_storage_size(cluster: Resource) -> bool:
     """Return whether Terraform manages the cluster and does not ignore changes of its volumes."""
-    ignored, words = cluster.ignored_changes, ("all", "volume", "broker_node")
+    ignored = cluster.ignored_changes
+    words = ("all", "volume", "broker_node")
     return ignored is not None and not any(word in ignored for word in words)
 
 
@@ -403,7 +405,8 @@ def _statements(stack: Stack, document: Value[Any]) -> Iterator[tuple[Value[Any]
     else:
         held = document if isinstance(document.data, dict) else read_json(document)
         statements = held.data.get("Statement") if isinstance(held.data, dict) else None
-        listed, names = items(statements or absent()) or (), _JSON_FIELDS
+        listed = items(statements or absent()) or ()
+        names = _JSON_FIELDS
     for statement in listed:
         if statement.is_known and isinstance(statement.data, dict):
             yield statement, names

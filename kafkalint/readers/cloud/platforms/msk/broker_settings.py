@@ -92,10 +92,8 @@ def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator
     for resource in configurations:
         settings, _ = _parse_properties(resource.value("server_properties"))
         if any(key not in accepted for key in settings):
-            name, reason = (
-                f"configuration {resource.address}",
-                phrase("unknown.cluster-elsewhere"),
-            )
+            name = f"configuration {resource.address}"
+            reason = phrase("unknown.cluster-elsewhere")
             yield Node(
                 name=name,
                 anchor=resource.anchor,
@@ -247,7 +245,8 @@ def listener_settings(allowed: Access) -> dict[str, Value[str]]:
 
 
 def _client_auth(allowed: Access) -> Value[str]:
-    mutual, anonymous = allowed.kinds["mtls"], allowed.kinds["unauthenticated"]
+    mutual = allowed.kinds["mtls"]
+    anonymous = allowed.kinds["unauthenticated"]
     for method in (anonymous, mutual):
         if method.is_unknown:
             return unknown(method.reason, *method.origins)

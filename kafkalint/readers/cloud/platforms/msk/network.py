@@ -136,11 +136,13 @@ def _ranges(
     zookeeper: Value[bool],
 ) -> Iterator[Ingress]:
     protocol = rule.get("protocol", rule.get("ip_protocol"))
-    first, last = rule.get("from_port"), rule.get("to_port")
+    first = rule.get("from_port")
+    last = rule.get("to_port")
     everything = protocol is not None and str(protocol.data) in ("-1", "all")
     low, high = _ANY
     if not everything and first is not None and last is not None:
-        low, high = integer(first), integer(last)
+        low = integer(first)
+        high = integer(last)
     for argument in _RANGES:
         value = rule.get(argument, absent())
         for item in [value] if value.is_unknown else items(value) or ():

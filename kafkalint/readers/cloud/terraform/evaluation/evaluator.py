@@ -109,7 +109,8 @@ def _item(expression: tree.Item, scope: Scope) -> Value[Any]:
 
 
 def _get_attribute(expression: tree.GetAttribute, scope: Scope) -> Value[Any]:
-    of, name = expression.of, expression.name
+    of = expression.of
+    name = expression.name
     if isinstance(of, tree.Name) and of.name not in scope.names:
         return scope.world.name(of.name, name)
     root = of.of if isinstance(of, tree.GetAttribute) else None
@@ -135,7 +136,8 @@ def _member(value: Value[Any], name: str, scope: Scope) -> Value[Any]:
 
 
 def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
-    value, key = evaluate(expression.of, scope), evaluate(expression.key, scope)
+    value = evaluate(expression.of, scope)
+    key = evaluate(expression.key, scope)
     data = value.data
     if value.is_unknown:
         return value
@@ -247,7 +249,8 @@ def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
     sign = expression.operator
     if sign in ("&&", "||"):
         return _logical(expression, scope, decisive=sign == "||")
-    left, right = evaluate(expression.left, scope), evaluate(expression.right, scope)
+    left = evaluate(expression.left, scope)
+    right = evaluate(expression.right, scope)
     budget = scope.world.budget
     budget.spend((budget.weigh(left) + budget.weigh(right)) // 4)
     if sign in ("==", "!="):
@@ -258,7 +261,8 @@ def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
             return tf.unknown_from(reason, left, right)
         return tf.known_from(same is (sign == "=="), left, right)
     tf.require_known(left, right)
-    one, other = tf.to_number(left.data), tf.to_number(right.data)
+    one = tf.to_number(left.data)
+    other = tf.to_number(right.data)
     is_exact = isinstance(one, int) and isinstance(other, int) and sign not in ("/", "%")
     if max(abs(one), abs(other)) > (1e100 if is_exact else 2**53):  # float precision
         raise tf.EvaluationError("a number that is too large")

@@ -77,7 +77,8 @@ def _range(*limits: Any) -> list[int | float]:
 
 def _subnet(prefix: Any, new_bits: Any, number: Any) -> str:
     network = ip_network(tf.to_text(prefix), strict=False)
-    new_bits, number = tf.to_integer(new_bits), tf.to_integer(number)
+    new_bits = tf.to_integer(new_bits)
+    number = tf.to_integer(number)
     length = network.prefixlen + new_bits
     if not network.prefixlen <= length <= network.max_prefixlen or not 0 <= number < 1 << new_bits:
         raise tf.EvaluationError("the range has no such subnet")
@@ -148,7 +149,8 @@ def _element(scope: Scope, of: Value[Any], index: Value[Any]) -> Value[Any]:
 
 def _slice(scope: Scope, of: Value[Any], start: Value[Any], end: Value[Any]) -> Any:
     tf.require_known(start, end)
-    first, last = tf.to_integer(start.data), tf.to_integer(end.data)
+    first = tf.to_integer(start.data)
+    last = tf.to_integer(end.data)
     if tf.are_zones(of.data) and 0 <= first <= last <= 26:
         return [tf.zone(of, number) for number in range(first, last)]
     tf.require_known(of)

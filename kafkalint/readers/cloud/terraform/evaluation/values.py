@@ -233,7 +233,8 @@ def _hash_key(value: Value[Any]) -> object:
 
 def equal(one: Value[Any], other: Value[Any]) -> bool | None:
     """Return whether two values are the same; None where that cannot be known."""
-    left, right = one.data, other.data
+    left = one.data
+    right = other.data
     if (_is_null_or_empty(one) and _is_never_empty(right)) or (
         _is_never_empty(left) and _is_null_or_empty(other)
     ):

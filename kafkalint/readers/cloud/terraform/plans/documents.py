@@ -122,7 +122,8 @@ def _is_wanted(data: Any) -> bool:
     """Return whether a resource can matter to a Kafka cluster."""
     if not isinstance(data, dict) or data.get("deposed_key"):
         return False
-    kind, known = str(data.get("type")), json_table("cloud", "terraform.json")
+    kind = str(data.get("type"))
+    known = json_table("cloud", "terraform.json")
     if data.get("mode") == "data":
         return kind in known["data"]
     prefixes = filter(None, (platform.resource_prefix for platform in all_platforms()))

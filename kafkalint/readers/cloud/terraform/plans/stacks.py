@@ -109,7 +109,8 @@ def _build_stack(document: Document, text: Text, workspace: Workspace) -> tuple[
 
 def _state(document: Document, stack: Stack) -> StackState:
     """Return the actions of a plan, with the clusters as they are before it."""
-    path, planned = stack.anchor.path, {resource.address for resource in stack.resources}
+    path = stack.anchor.path
+    planned = {resource.address for resource in stack.resources}
     deleted = {instance.address for instance in document.prior if "delete" in instance.actions}
     references = References(document.configuration, list(document.prior))
     resources = tuple(
@@ -171,7 +172,8 @@ def _remove_aws_defaults(
 
     An AWS managed key has an ordinary ARN, so its owner is unknown without the configuration.
     """
-    mode, blocks = held.get("storage_mode"), held.get("encryption_info")
+    mode = held.get("storage_mode")
+    blocks = held.get("encryption_info")
     is_default = mode is not None and mode.data == "LOCAL"
     expression = references.expression(instance, ("storage_mode",))
     is_deployed = bool(instance.values.get("arn"))
@@ -286,7 +288,9 @@ def _source_lines(block: Block, path: Path, count: int, address: str) -> tuple[O
     if not isinstance(attribute, Attribute) or not attribute.value.source.startswith("<<"):
         return ()
     written = attribute.value.source.splitlines()[1:-1]
-    first, file, logical = attribute.value.span.line + 1, attribute.origin.path, ""
+    first = attribute.value.span.line + 1
+    file = attribute.origin.path
+    logical = ""
     logical = logical_path(address, path)
     if len(written) != count:
         return ()
