@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
@@ -23,7 +22,6 @@ Argument: TypeAlias = "Reason | str | float"
 _LITERAL = "literal"  # Its only value is an English text.
 _JOINED = "joined"  # Its first value is the separator of the others.
 
-_UNINDENTED_LINE = re.compile(rb"\n\S")
 _NAME_PLACEHOLDERS = ("node", "image", "source", "subject", "needs", "error")
 """The placeholders whose value can be a generated name, such as "broker 1"."""
 
@@ -168,31 +166,12 @@ def _rendered(value: object, language: str) -> object:
     return value.render(language) if isinstance(value, Reason) else value
 
 
-class _Templates(Mapping[str, Mapping[str, str]]):
-    """The entries of phrases.yaml. A run uses few of them, so each is parsed on first use."""
-
-    def __init__(self, content: bytes) -> None:
-        self._content = content
-        self._parsed: dict[str, Mapping[str, str]] = {}
-
-    def __getitem__(self, key: str) -> Mapping[str, str]:
-        if key not in self._parsed:
-            start = self._content.find(f"\n{key}:".encode())
-            if start < 0:
-                raise KeyError(key)
-            following = _UNINDENTED_LINE.search(self._content, start + 1)
-            end = following.start() if following else None
-            self._parsed.update(yaml.load(self._content[start:end], yaml.CBaseLoader))
-        return self._parsed[key]
-
-    def __iter__(self) -> Iterator[str]:
-        return iter(yaml.load(self._content, yaml.CBaseLoader))
-
-    def __len__(self) -> int:
-        return sum(1 for _ in self)
-
-
 @cache
 def templates() -> Mapping[str, Mapping[str, str]]:
     """Return the forms of each key: "en", and optionally "one" and "ko"."""
-    return _Templates(read_data("schemas", "data", "phrases.yaml"))
+    # Every run loads this file, and PyYAML's constructor takes longer than parsing.
+    root = yaml.compose(read_data("schemas", "data", "phrases.yaml"), yaml.CBaseLoader)
+    entries = {}
+    for key, forms in root.value:
+        entries[key.value] = {form.value: text.value for form, text in forms.value}
+    return entries

@@ -509,6 +509,7 @@ nothing.running-cluster:
   ko: "실행 중인 클러스터에는 `kafkalint live HOST:PORT` 또는 `live --msk ARN`을 사용하세요."
 advice.run:
   en: run `{pipeline}`
+  ko: "`{pipeline}` 명령을 실행하세요"
 advice.use-live:
   en: use `kafkalint live`
   ko: "`kafkalint live` 실행"
