@@ -75,12 +75,25 @@ class Reason:
     def sanitized(self, sanitize: Callable[[str], str]) -> Reason:
         """Return the reason after redaction or escaping.
 
-        A secret can span several values, so `sanitize` gets the whole English text. If it changes
-        that text, the result has none of the original values and stays English.
+        A secret can span several values, so `sanitize` gets the whole English text. The result
+        keeps its key, and so its translation, only if sanitizing each value gives the same text.
         """
         text = str(self)
         safe_text = sanitize(text)
-        return self if safe_text == text else as_reason(safe_text)
+        if safe_text == text:
+            return self
+
+        safe_values = []
+        for name, value in self.values:
+            if isinstance(value, Reason):
+                value = value.sanitized(sanitize)
+            elif isinstance(value, str):
+                value = sanitize(value)
+            safe_values.append((name, value))
+        translatable = Reason(self.key, tuple(safe_values))
+        if str(translatable) == safe_text:
+            return translatable
+        return as_reason(safe_text)
 
     def walk(self) -> Iterator[Reason]:
         """Yield this reason and all that are nested in it."""
@@ -171,6 +184,7 @@ def templates() -> Mapping[str, Mapping[str, str]]:
     """Return the forms of each key: "en", and optionally "one" and "ko"."""
     # Every run loads this file, and PyYAML's constructor takes longer than parsing.
     root = yaml.compose(read_data("schemas", "data", "phrases.yaml"), yaml.CBaseLoader)
+    assert isinstance(root, yaml.MappingNode)
     entries = {}
     for key, forms in root.value:
         entries[key.value] = {form.value: text.value for form, text in forms.value}

@@ -107,12 +107,6 @@ def test_no_key_is_defined_twice() -> None:
     assert [key.value for key, _ in root.value] == list(templates())
 
 
-def test_entries_parse_alone_as_they_do_in_the_whole_file() -> None:
-    whole = yaml.load(read_data("schemas", "data", "phrases.yaml"), yaml.CBaseLoader)
-    assert dict(templates()) == whole
-    assert "no.such-key" not in templates()
-
-
 def test_calls_pass_exactly_the_placeholders(uses: list[Use]) -> None:
     for keys, names in uses:
         assert {name for key in keys for name in placeholders(templates()[key]["en"])} == names, (

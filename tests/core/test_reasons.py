@@ -65,6 +65,18 @@ def test_nested_values_are_redacted_and_escaped(unsafe: str, language: str) -> N
     assert unsafe not in reason.sanitized(Redaction((), {}).text).render(language)
 
 
+def test_reason_with_a_redacted_value_stays_translatable() -> None:
+    reason = because("listeners", phrase("unknown.no-value", name="Xk29fQ7zLp"))
+    redacted = reason.sanitized(lambda text: text.replace("Xk29fQ7zLp", "***"))
+    assert redacted == because("listeners", phrase("unknown.no-value", name="***"))
+
+
+def test_secret_that_spans_values_is_redacted_in_every_language() -> None:
+    reason = joined("=", ["password", phrase("unknown.no-value", name="Xk29fQ7zLp")])
+    redacted = reason.sanitized(lambda text: text.replace("password=Xk29fQ7zLp", "***"))
+    assert "Xk29fQ7zLp" not in redacted.render("ko")
+
+
 def test_harmless_reason_stays_translatable() -> None:
     reason = phrase("unknown.no-value", name="${PORT}")
     assert reason.sanitized(Redaction((), {}).text) is reason
