@@ -44,7 +44,7 @@ def log_unit(unit: AuditUnit) -> None:
         _logger.debug("%s: not audited, because of PATH, --cluster or `discover: false`", label)
 
 
-def log_files(units: Sequence[Parts], audited: Iterable[Cluster]) -> None:
+def log_files(units: Sequence[Parts], audited: Iterable[Cluster], options: Options) -> None:
     """Log one line for each file that was read, and for each skipped file and directory.
 
     This follows reading, because a reader may load a file that discovery has skipped.
@@ -52,6 +52,7 @@ def log_files(units: Sequence[Parts], audited: Iterable[Cluster]) -> None:
     Args:
         units: The parts of all units.
         audited: The linked clusters, which show whether a file contributes to the report.
+        options: The options of the audit.
     """
     if not log.is_enabled():
         return
@@ -59,6 +60,8 @@ def log_files(units: Sequence[Parts], audited: Iterable[Cluster]) -> None:
     for parts in units:
         skipped.update(parts.skipped)
     uses = _uses_of_files(units, _contributing_files(audited))
+    if options.configuration.path:
+        uses[options.configuration.path] = "as the configuration"
     for path in sorted({*skipped, *uses}):
         if path not in uses:
             _logger.debug("skipped %s: %s", path, skipped[path])
@@ -77,7 +80,11 @@ def _uses_of_files(units: Sequence[Parts], contributing: set[str]) -> dict[str, 
                 uses.setdefault(path, "as context or input of another file")
         for path, readers in parts.readers_by_path().items():
             uses[path] = f"as {', '.join(sorted(readers))}"
-            if path not in contributing:
+            if path in contributing:
+                continue
+            if parts.is_context(path):
+                uses[path] += "; only as context, because it is outside PATH"
+            else:
                 uses[path] += "; it defines no part of an audited cluster"
 
     for path in list(uses):

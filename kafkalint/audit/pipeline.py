@@ -131,7 +131,7 @@ def _read_units(paths: Sequence[str], options: Options) -> list[Parts]:
 def _link_units(units: Sequence[Parts], options: Options) -> Linked:
     with log.timed(_logger, "stage link"):
         linked = link(units, options)
-    log_files(units, linked.clusters)
+    log_files(units, linked.clusters, options)
     return linked
 
 

@@ -170,6 +170,10 @@ class Parts:
                 names.setdefault(file.path, set()).add(name)
         return names
 
+    def is_context(self, path: str) -> bool:
+        """Return whether a reader got a file only because it is next to the unit's paths."""
+        return path in self._claimed_paths and path not in self._selected_paths
+
     def selects(self, cluster: Cluster) -> bool:
         """Return whether a cluster uses a file at the unit's paths, rather than only context."""
         if not self._selected_paths.isdisjoint(cluster.files):

@@ -45,7 +45,7 @@ _LFS_MESSAGE = "is a pointer of Git LFS, and its content is not here: fetch it w
 _COMMON_FORMATS = (".yaml", ".yml", ".properties")
 
 _RENAME = "reports cannot show its name as it is: rename it"
-_UNCLAIMED = "no reader recognizes it as part of a Kafka deployment"
+_UNCLAIMED = "no reader recognizes it by its name, extension and content"
 _IGNORED_NOTICE = "ignored by Git; pass the file itself as PATH to check it"
 _MAX_IGNORED = 10
 _MOST_BYTES = 200_000_000

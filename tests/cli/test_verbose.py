@@ -53,6 +53,21 @@ class TestFiles:
         assert "read settings: as context or input of another file" in log
         assert "skipped settings" not in log
 
+    def test_configuration_and_context_are_labelled(self, tree: Tree, verbose: Verbose) -> None:
+        broker = "broker.id=1\nlog.dirs=/data\nzookeeper.connect={}:2181\n"
+        tree(
+            {
+                ".kafkalint.yaml": "pedantic: true\n",
+                "orders.properties": broker.format("zk-orders"),
+                "billing.properties": broker.format("zk-billing"),
+            }
+        )
+
+        log = verbose("check", "orders.properties")
+
+        assert "read .kafkalint.yaml: as the configuration" in log
+        assert "read billing.properties: as server.properties; only as context" in log
+
     def test_skipped_files_have_their_reason(self, tree: Tree, verbose: Verbose) -> None:
         tree(
             {
