@@ -61,10 +61,10 @@ def _parse_directory(directory: str, base: str) -> Iterator[Rule | FileError]:
         boundary = Boundary([directory], base=base)
         paths = sorted(_rule_files(root, boundary))
     except OSError:
-        remedy = ""
         if directory.endswith(_SUFFIXES):
             remedy = "give the directory that contains the rule file"
-        raise UsageError(f"rules directory '{directory}' does not exist", remedy=remedy) from None
+            raise UsageError(f"'{directory}' is not a directory", remedy=remedy) from None
+        raise UsageError(f"rules directory '{directory}' does not exist") from None
     if not paths:
         raise UsageError(f"no rules in '{directory}'", remedy="rules are files named <id>.yaml")
 
