@@ -21,6 +21,9 @@ from kafkalint.workspace.exclusion import is_program
 
 NAME = "unread forms"
 
+_RUNS_KAFKA = phrase("input.runs", product="Kafka")
+_USE_LIVE = phrase("advice.use-live")
+
 
 @dataclass(frozen=True)
 class _Format:
@@ -47,10 +50,10 @@ class _Format:
     markers: tuple[str, ...]
     command: str = ""
     project: str = ""
-    way_out: str = "use `kafkalint live`"
+    way_out: Reason | str = _USE_LIVE
     kind: NoticeKind = "unreadable"
     outputs: tuple[tuple[str, str], ...] = ()
-    action: str = "runs Kafka"
+    action: Reason = _RUNS_KAFKA
     unless: str = ""
     confirm: Callable[[str, Workspace], bool] | None = None
 
@@ -308,7 +311,7 @@ _FORMATS = (
     replace(
         _OPENSHIFT,
         markers=(r"\bkind\"? ?: {0,9}[\"']?KafkaTopic\b", *_OPENSHIFT.markers),
-        action="declares topics",
+        action=phrase("input.declares-topics"),
         unless="CustomResourceDefinition",
     ),
     _Format(
@@ -331,7 +334,7 @@ _FORMATS = (
         ),
         way_out="only Apache Kafka is checked",
         kind="skipped",
-        action="runs Redpanda",
+        action=phrase("input.runs", product="Redpanda"),
         unless="CustomResourceDefinition",
     ),
     _Format(
@@ -389,7 +392,7 @@ _FORMATS = (
         r"\.jinja2?\Z",
         (r"^kind: {1,9}[\"']?KafkaTopic", r"kafka\.jikkou\.io/"),
         "jikkou prepare -f {file}",
-        action="declares topics",
+        action=phrase("input.declares-topics"),
     ),
     _Format(
         "ECS task definitions",

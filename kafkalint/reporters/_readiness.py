@@ -186,7 +186,9 @@ def cluster_details(cluster: Cluster) -> list[str]:
         title = translation("platforms", cluster.platform) or platform_of(cluster).full_title
         return [title, *kafka, *member_counts(cluster)]
     taken = running.taken_at
-    time = f"live at {datetime.fromtimestamp(taken, UTC):%H:%M} UTC" if taken else "live"
+    time = say("readiness.live")
+    if taken:
+        time = say("readiness.live-at", time=f"{datetime.fromtimestamp(taken, UTC):%H:%M}")
     return [time, *map(visible, running.bootstrap[:1]), *kafka, *member_counts(cluster)]
 
 

@@ -24,6 +24,12 @@ status.not-met:
 status.unknown:
   en: unknown
   ko: 알 수 없음
+readiness.live:
+  en: live
+  ko: 실행 중
+readiness.live-at:
+  en: live at {time} UTC
+  ko: 실행 중 ({time} UTC 기준)
 readiness.no-verdict:
   en: no verdict
   ko: 판정 없음
@@ -509,7 +515,7 @@ nothing.running-cluster:
   ko: "실행 중인 클러스터에는 `kafkalint live HOST:PORT` 또는 `live --msk ARN`을 사용하세요."
 advice.run:
   en: run `{pipeline}`
-  ko: "`{pipeline}` 명령을 실행하세요"
+  ko: "`{pipeline}` 실행"
 advice.use-live:
   en: use `kafkalint live`
   ko: "`kafkalint live` 실행"
@@ -538,8 +544,28 @@ input.no-cluster:
   en: creates no cluster
 input.unread-format:
   en: "{action}, but {title} are not read"
+  ko: "{action} 읽지 않는 형식입니다 ({title})"
+input.runs:
+  en: runs {product}
+  ko: "{product} 실행 설정이 있지만"
+input.declares-topics:
+  en: declares topics
+  ko: 토픽을 선언하지만
+input.redpanda:
+  en: "{name} is Redpanda, not Apache Kafka: not checked"
+  ko: "{name} 서비스는 Apache Kafka가 아닌 Redpanda이므로 검사하지 않습니다"
+input.remote-chart:
+  en: this Kafka chart is not in the repository
+  ko: 이 Kafka 차트는 저장소에 없습니다
+input.alerts:
+  en: alerts
+  ko: 알림
+input.console-or-exporter:
+  en: a console or exporter
+  ko: 콘솔 또는 익스포터
 input.unattached:
   en: "{subject} without a Kafka cluster; pass the files by name to check them"
+  ko: "{subject}에 연결된 Kafka 클러스터가 없습니다. 검사하려면 파일 이름을 직접 지정하세요"
 input.missing-path:
   en: "{path} of cluster '{cluster}' does not exist"
   ko: "클러스터 '{cluster}'의 {path} 경로가 없습니다"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.knowledge.roles import ServiceRole
@@ -15,7 +15,7 @@ from kafkalint.model.facts.nodes import brokers, is_sample
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.workspace.exclusion import TEST_DATA
 
-_ALERTS = "alerts"
+_ALERTS = phrase("input.alerts")
 _SAMPLE = "an unchanged sample of a Kafka release; pass the file by name to check it"
 _OBSERVERS: frozenset[ServiceRole] = frozenset({"ui", "exporter", "collector", "host"})
 """The roles of services that are not Kafka's own resources."""
@@ -89,7 +89,7 @@ def select_audited(
     audited = []
     notices = []
     for cluster in assembled:
-        subject = "" if cluster.is_kafka else _foreign_subject(cluster)
+        subject = NO_REASON if cluster.is_kafka else _foreign_subject(cluster)
         if not subject or not named_files.isdisjoint(cluster.used_files):
             audited.append(cluster)
         else:
@@ -104,10 +104,12 @@ def is_about_unattached_alerts(notice: Notice) -> bool:
     return bool(reason) and reason.value("subject") == _ALERTS
 
 
-def _foreign_subject(cluster: Cluster) -> str:
+def _foreign_subject(cluster: Cluster) -> Reason | str:
     roles = {service.role for service in cluster.related_services}
     if roles - _OBSERVERS or cluster.acls or cluster.managed:
         return ""
     if cluster.nodes:
         return "ZooKeeper"
-    return "a console or exporter" if roles else _ALERTS if cluster.monitoring.alerts else ""
+    if roles:
+        return phrase("input.console-or-exporter")
+    return _ALERTS if cluster.monitoring.alerts else ""

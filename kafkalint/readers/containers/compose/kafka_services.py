@@ -232,7 +232,7 @@ def _misplaced(service: Entry) -> Notice:
 
 
 def _redpanda(reader: Reader) -> Notice:
-    message = f"{reader.name} is Redpanda, not Apache Kafka: not checked"
+    message = phrase("input.redpanda", name=reader.name)
     return Notice("skipped", reader.anchor.path, reader.anchor.line, message)
 
 

@@ -153,7 +153,7 @@ def in_release(values: ChartValues, release: Release) -> ChartValues:
 
 def unknown_chart(place: Origin, advice: Reason) -> Notice:
     """Return the notice for a Kafka chart whose templates and defaults are unavailable."""
-    message = joined("; ", ("this Kafka chart is not in the repository", advice))
+    message = joined("; ", (phrase("input.remote-chart"), advice))
     return Notice("unreadable", place.path, place.line, message)
 
 
