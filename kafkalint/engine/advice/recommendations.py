@@ -85,9 +85,11 @@ def remedies(cluster: Cluster) -> tuple[Recommendation, ...]:
         partitions = sum(topic.partitions.or_else(0) for topic, _ in members)
         moves = sum(moves for _, moves in members)
         changes.append(Recommendation(plan.kind, text, plan.survives, names, partitions, moves))
-    return tuple(
-        sorted(changes, key=lambda change: (_KINDS.index(change.kind), change.moves, change.text))
-    )
+    return tuple(sorted(changes, key=_cheapest_first))
+
+
+def _cheapest_first(change: Recommendation) -> tuple[int, int, tuple[str, ...]]:
+    return _KINDS.index(change.kind), change.moves, change.topics
 
 
 def _plan(topic: Topic) -> Iterator[tuple[_Plan, int]]:

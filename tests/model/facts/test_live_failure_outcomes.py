@@ -275,6 +275,17 @@ class TestRemedies:
 
         assert (remedy.topics, remedy.partitions) == (("a", "b"), 3)
 
+    def test_changes_of_equal_cost_are_ordered_by_topic(self) -> None:
+        topics = {"payments": (2, [(1, 4, 2)]), "orders": (2, [(1, 4, 2, 7)])}
+        racks = {1: "a", 2: "b", 3: "c", 4: "a", 7: "a"}
+
+        found = remedies(cluster(topics, racks))
+
+        assert [(change.kind, change.moves, change.topics) for change in found] == [
+            ("spread", 1, ("orders",)),
+            ("spread", 1, ("payments",)),
+        ]
+
     def test_files_alone_produce_no_proposals(self) -> None:
         bare = Cluster("x", logical_origin("x"), id="x")
 
