@@ -110,6 +110,7 @@ CASES = {
     "exception keeps hidden topics": (with_authorizer(DENY), "--except-topic orders 1", 3),
     "no KRaft quorum": (snapshot(HEALTHY), "zone:a", 0),
     "eligible replica": (snapshot(topic(1, elr=(2,))), "1", 0),
+    "eligible brokers have no replica": (snapshot(topic(3, replicas=(3,), elr=(1, 2))), "3", 1),
     "eligible replica stops too": (snapshot(topic(1, elr=(2,))), "1 2", 1),
     "unclean without a survivor": (snapshot(topic(1, unclean=True)), "1 2 3", 1),
     "unread settings": (snapshot(replace(HEALTHY, configs=None), brokers=DIFFERING), "1", 3),

@@ -277,8 +277,11 @@ def state(
     has_leader = part.leader != -1
     left = [number for number in part.in_sync if number not in lost] if has_leader else []
     if not left:
-        electable = part.eligible + (part.replicas if unclean and has_leader else ())
-        left = [n for n in electable if n not in lost and n not in part.offline][:1]
+        electable = set(part.replicas).difference(lost, part.offline)
+        if not (unclean and has_leader):
+            # Brokers that a reassignment removed can stay listed as eligible, but have no copy.
+            electable.intersection_update(part.eligible)
+        left = sorted(electable)[:1]
     if left and least is None:
         return None
     return failure_formulas.state(len({*part.replicas}), least or 1, len(left), is_capped)
