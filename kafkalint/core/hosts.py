@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from posixpath import commonprefix
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
@@ -84,7 +85,8 @@ def _is_typo(short: str, long: str) -> bool:
     if len(short) == len(long):
         differing = "".join(a + b for a, b in zip(short, long, strict=True) if a != b)
         return len(differing) == 4 and differing.isalpha() and differing == differing[::-1]
-    return any(a.isalpha() and long[:i] + long[i + 1 :] == short for i, a in enumerate(long))
+    added = len(commonprefix([short, long]))
+    return long[added].isalpha() and long[added + 1 :] == short[added:]
 
 
 # Storage classes and drivers are defined elsewhere, but are usually named after their protocol.
