@@ -36,6 +36,7 @@ from kafkalint.engine.rule import Rule
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.exclusion import is_packed_chart
+from kafkalint.workspace.git_hints import missing_revision_message
 from kafkalint.workspace.workspace import as_utf8, report_path
 
 _logger = logging.getLogger(__name__)
@@ -431,5 +432,5 @@ def _audit_base(
 def _with_missing_base(report: Report, revision: str, consequence: str) -> Report:
     if any(notice.kind == "base" for notice in report.notices):
         return report
-    message = f"{consequence}, because {git.missing_revision_message(revision)}"
+    message = f"{consequence}, because {missing_revision_message(revision)}"
     return replace(report, notices=[*report.notices, Notice("base", "", 0, message)])

@@ -295,18 +295,15 @@ def messages_since(commit_id: str) -> str:
     return (_run(_root(), *words) or b"").decode("utf-8", "replace")
 
 
-def missing_revision_message(revision: str) -> str:
-    """Return the message that explains how to fetch a missing revision, or its missing files."""
-    if commit(revision):
-        return (
-            f"Git cannot supply all files of commit {revision}, as in a partial clone: remove "
-            "`filter` and `sparse-checkout` from actions/checkout, or run "
-            "`git fetch --refetch --no-filter origin`"
-        )
-    return (
-        f"commit {revision} is not in this checkout: set `fetch-depth: 0` for actions/checkout, "
-        f"or run `git fetch --depth=1 origin {revision}`"
-    )
+def remotes() -> list[str]:
+    """Return the names of the remotes of the working directory's repository."""
+    return os.fsdecode(_run(_root(), "remote") or b"").split()
+
+
+def is_shallow() -> bool:
+    """Return whether the working directory's repository has a truncated history."""
+    answer = _run(_root(), "rev-parse", "--is-shallow-repository") or b""
+    return answer.strip() == b"true"
 
 
 @contextmanager

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from directories import commit
+from directories import commit, git
 
 from kafkalint.cli import run
 
@@ -249,9 +249,10 @@ services:
         self, base: Path, capsys: pytest.CaptureFixture[str]
     ) -> None:
         commit = "0123456789" * 4
+        git("remote", "add", "origin", "../upstream")
         result = report(capsys, "--suppressions-from", commit)
         assert reasons(result) == [None]
-        assert any(f"git fetch --depth=1 origin {commit}" in text for _, text in messages(result))
+        assert any(f"git fetch origin {commit}" in text for _, text in messages(result))
 
 
 COMPOSE = """\

@@ -1,0 +1,66 @@
+"""The commands that make a missing Git revision available.
+
+None of them has `--depth`, which would truncate the history of a full clone.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from kafkalint.core import shell_words
+from kafkalint.core.regex import regex
+from kafkalint.workspace import git
+
+_REVISION = regex(r"(?P<name>@|\w[\w./@#+-]*)(?:[~^]\d*)*")
+"""A name, optionally with the way to one of its ancestors (gitrevisions(7))."""
+_FULL_ID = regex(r"[0-9a-f]{40}|[0-9a-f]{64}")
+_ABBREVIATED_ID = regex(r"[0-9a-f]{7,}")
+
+
+def missing_revision_message(revision: str) -> str:
+    """Return the message that explains how to get a missing revision, or its missing files."""
+    remotes = sorted(git.remotes(), key=lambda remote: remote != "origin")
+    if git.commit(revision):
+        command = _fetch("--refetch", "--no-filter", *remotes[:1])
+        return (
+            f"Git cannot supply all files of commit {revision}, as in a partial clone: remove "
+            f"`filter` and `sparse-checkout` from actions/checkout, or run {command}"
+        )
+    return f"commit {revision} is not in this checkout: {_advice(revision, remotes)}"
+
+
+def _advice(revision: str, remotes: Sequence[str]) -> str:
+    for remote in remotes:
+        if git.commit(f"{remote}/{revision}"):
+            return f"use `{remote}/{revision}` instead"
+
+    match = _REVISION.fullmatch(revision)
+    if match and remotes and (command := _fetch_command(match["name"], remotes)):
+        return f"set `fetch-depth: 0` for actions/checkout, or run {command}"
+    return "use a branch, tag or commit of this repository"
+
+
+def _fetch_command(name: str, remotes: Sequence[str]) -> str:
+    """Return the command after which `name` resolves with its history; "" if it already does."""
+    # The merge base and the commit trailers need the history of HEAD too.
+    options = ["--unshallow"] if git.is_shallow() else []
+    default_remote = remotes[0]
+    if git.commit(name):
+        return _fetch(*options, default_remote) if options else ""
+    if _FULL_ID.fullmatch(name):
+        return _fetch(*options, default_remote, name)
+    if _ABBREVIATED_ID.fullmatch(name):  # A server does not resolve these.
+        return _fetch(*options, default_remote, f"refs/heads/*:refs/remotes/{default_remote}/*")
+
+    # Without a destination, a single-branch clone stores the commit only in FETCH_HEAD.
+    remote, _, branch = name.removeprefix("refs/remotes/").partition("/")
+    if remote in remotes and branch:
+        return _fetch(*options, remote, f"{branch}:refs/remotes/{remote}/{branch}")
+    command = _fetch(*options, default_remote, f"{name}:{name}")
+    if name.startswith("refs/"):
+        return command
+    return f"{command} (for a tag: {_fetch(*options, default_remote, 'tag', name)})"
+
+
+def _fetch(*arguments: str) -> str:
+    return f"`git fetch {shell_words.join(arguments)}`"

@@ -1,0 +1,84 @@
+"""Each hint for a missing base works when it is followed."""
+
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+from directories import commit, git, write
+
+from kafkalint.workspace.git import is_shallow, merge_base, temporary_checkout
+from kafkalint.workspace.git_hints import missing_revision_message
+
+
+@pytest.fixture(scope="module")
+def upstream(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A repository whose `main` and `feature` each add a commit to the first one."""
+    directory = tmp_path_factory.mktemp("upstream")
+    write(directory, {"server.properties": "node.id=1\n"})
+    first = commit(directory)
+    for branch in ("main", "feature"):
+        git("checkout", "-B", branch, first, directory=directory)
+        write(directory, {"server.properties": f"broker.rack={branch}\n"})
+        commit(directory)
+    git("tag", "--message=Release", "v1.0", "main", directory=directory)
+    git("config", "uploadpack.allowFilter", "true", directory=directory)
+    return directory
+
+
+@pytest.fixture(autouse=True)
+def _in_temporary_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def follow_hint(revision: str, alternative: int = 0) -> None:
+    commands = re.findall(r"`(git .*?)`", missing_revision_message(revision))
+    subprocess.run(commands[alternative], shell=True, check=True)
+
+
+def is_available(revision: str) -> bool:
+    with temporary_checkout(merge_base(revision)) as root:
+        return bool(root) and Path(root, "server.properties").read_text() == "node.id=1\n"
+
+
+@pytest.mark.parametrize("remote", ["origin", "company"])
+def test_remote_branch_is_suggested_where_it_exists(upstream: Path, remote: str) -> None:
+    git("clone", "--origin", remote, upstream.as_uri(), ".")
+    assert missing_revision_message("main").endswith(f"use `{remote}/main` instead")
+    assert is_available(f"{remote}/main")
+
+
+@pytest.mark.parametrize("option", ["--single-branch", "--depth=1"])
+@pytest.mark.parametrize(
+    "pattern", ["main", "origin/main", "origin/main~1", "v1.0", "refs/tags/v1.0", "{}", "{:.8}"]
+)
+def test_command_fetches_the_base_and_its_history(
+    upstream: Path, option: str, pattern: str
+) -> None:
+    revision = pattern.format(git("rev-parse", "main", directory=upstream))
+    git("clone", option, upstream.as_uri(), ".")
+    assert not is_available(revision)
+
+    follow_hint(revision, alternative=1 if revision == "v1.0" else 0)
+
+    assert is_available(revision)
+    assert not is_shallow()
+
+
+@pytest.mark.parametrize("option", ["--depth=1", "--filter=blob:none"])
+def test_command_completes_a_shallow_or_partial_clone(upstream: Path, option: str) -> None:
+    git("clone", option, upstream.as_uri(), ".")
+    assert not is_available("HEAD~1")
+    follow_hint("HEAD~1")
+    assert is_available("HEAD~1")
+
+
+@pytest.mark.parametrize("revision", ["HEAD~9", "--upload-pack=sh", "a:b"])
+def test_no_command_is_offered_for_what_cannot_be_fetched(upstream: Path, revision: str) -> None:
+    git("clone", upstream.as_uri(), ".")
+    assert "git fetch" not in missing_revision_message(revision)
+
+
+def test_no_command_is_offered_without_a_remote() -> None:
+    commit()
+    assert "git fetch" not in missing_revision_message("master")
