@@ -13,6 +13,7 @@ For verified edits, pass the result of `audit_with_sources` to `with_edits`.
 from kafkalint.audit.configuration import find as find_configuration
 from kafkalint.audit.drift import audit_against
 from kafkalint.audit.evaluation import load_rules
+from kafkalint.audit.merging import merge_reports
 from kafkalint.audit.options import Inputs, Options
 from kafkalint.audit.pipeline import (
     audit_clusters,
@@ -34,6 +35,7 @@ __all__ = [
     "audit_with_sources",
     "find_configuration",
     "load_rules",
+    "merge_reports",
     "read_clusters",
     "with_edits",
 ]

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from functools import reduce
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -15,7 +14,7 @@ import click
 from click.core import ParameterSource
 from msgspec import structs
 
-from kafkalint.audit import Options, audit_against, audit_clusters, load_rules
+from kafkalint.audit import Options, audit_against, audit_clusters, load_rules, merge_reports
 from kafkalint.audit.configuration import NAME
 from kafkalint.audit.pipeline import gc_disabled
 from kafkalint.cli import options, outcome, running_cluster
@@ -212,7 +211,7 @@ def _audit_all(args: outcome.Arguments, chosen: Options, rules: Sequence[Rule]) 
                     reports[own.cluster] = _unread(problem, own, audit, rules)
     finally:
         pool.shutdown(wait=False, cancel_futures=True)
-    return _combine_reports(reports, chosen)
+    return merge_reports(reports, chosen)
 
 
 def _unread(
@@ -365,33 +364,3 @@ def _configured_clusters(args: Arguments, chosen: Options) -> Iterator[tuple[Arg
                 audit, environment=configured["environment"], environment_chosen_by=NAME
             )
         yield Arguments(**vars(args) | own), audit
-
-
-def _combine_reports(reports: Mapping[str, Report], chosen: Options) -> Report:
-    """Combine the reports of single clusters, by their names, into one."""
-    parts = reports.values()
-    fields: dict[str, Any] = {}
-    for name in ("clusters", "unread", "findings", "implied", "undecided", "passed"):
-        fields[name] = tuple(item for part in parts for item in getattr(part, name))
-    for name in ("checklists", "histories"):
-        fields[name] = dict(item for part in parts for item in getattr(part, name).items())
-    notices = (
-        notice if notice.path else notice._replace(text=f"{name}: {notice.message}")
-        for name, part in reports.items()
-        for notice in part.notices
-    )
-    return Report(
-        chosen.environment,
-        chosen.environment_chosen_by,
-        is_fleet=True,
-        rules=max((part.rules for part in parts), key=len),
-        notices=[*dict.fromkeys(notices)],
-        environments={id(x): part.environment_of(x) for part in parts for x in part.clusters},
-        hide=_chained([part.hide for part in parts]),
-        hide_finding=_chained([part.hide_finding for part in parts]),
-        **fields,
-    )
-
-
-def _chained(functions: Iterable[Callable[[Any], Any]]) -> Callable[[Any], Any]:
-    return lambda value: reduce(lambda result, function: function(result), functions, value)

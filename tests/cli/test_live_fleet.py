@@ -104,6 +104,13 @@ def test_clusters_are_read_concurrently_and_crashes_are_contained(
     ]
 
 
+def test_deselected_violations_still_explain_their_requirement() -> None:
+    status, merged = audit("--all", "--select", "health")
+    _, alone = audit("orders", "--select", "health")
+    assert status == 3
+    assert merged["clusters"][0]["requirements"] == alone["clusters"][0]["requirements"]
+
+
 def test_baseline_of_one_cluster_applies_only_to_it() -> None:
     audit("orders", "--write-baseline", "baseline.json")
     _, report = audit("--all", "--env", "production", "--baseline", "baseline.json")

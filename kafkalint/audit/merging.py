@@ -1,0 +1,110 @@
+"""One report for running clusters that were audited separately."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+from itertools import chain
+from typing import TypeVar
+
+from kafkalint.audit.options import Options
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON
+from kafkalint.engine.findings import Environment, Report
+
+K = TypeVar("K")
+T = TypeVar("T")
+
+
+def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
+    """Return one report with the results of all `reports`.
+
+    Args:
+        reports: At least one report, by the name of its declared cluster. No baseline or base
+            revision may have been applied to it.
+        options: The options that the audits have in common.
+    """
+    parts = list(reports.values())
+    # Every field is listed, even with its default: a test fails if a new one is missing here.
+    return Report(
+        environment=options.environment,
+        chosen_by=options.environment_chosen_by,
+        is_fleet=True,
+        rules=max((part.rules for part in parts), key=len),
+        clusters=_concatenated(part.clusters for part in parts),
+        unread=_concatenated(part.unread for part in parts),
+        findings=_concatenated(part.findings for part in parts),
+        deselected=_concatenated(part.deselected for part in parts),
+        implied=_concatenated(part.implied for part in parts),
+        changes=_concatenated(part.changes for part in parts),
+        undecided=_concatenated(part.undecided for part in parts),
+        passed=_concatenated(part.passed for part in parts),
+        hints=_concatenated(part.hints for part in parts),
+        notices=_notices(reports),
+        environments=_union(map(_environments, parts)),
+        checklists=_union(part.checklists for part in parts),
+        histories=_union(part.histories for part in parts),
+        inputs=_union(part.inputs for part in parts),
+        used_paths=frozenset(_concatenated(part.used_paths for part in parts)),
+        texts=_quotable_texts(parts),
+        configured_reason=parts[0].configured_reason,
+        hide=partial(_apply_all, [part.hide for part in parts]),
+        hide_prose=partial(_apply_all, [part.hide_prose for part in parts]),
+        hide_finding=partial(_apply_all, [part.hide_finding for part in parts]),
+        hide_line=partial(_hide_line, parts),
+        # These serve comparisons with a baseline or a base revision.
+        compose_default=None,
+        has_base=False,
+        has_commits=False,
+        affected=None,
+        gaps=(),
+        known_from=NO_REASON,
+    )
+
+
+def _notices(reports: Mapping[str, Report]) -> list[Notice]:
+    """Return each notice once, with the name of its cluster unless it is about a file."""
+    notices = []
+    for name, report in reports.items():
+        for notice in report.notices:
+            if not notice.path:
+                notice = notice._replace(text=f"{name}: {notice.message}")
+            notices.append(notice)
+    return list(dict.fromkeys(notices))
+
+
+def _environments(report: Report) -> dict[int, Environment]:
+    return {id(cluster): report.environment_of(cluster) for cluster in report.clusters}
+
+
+def _quotable_texts(reports: Sequence[Report]) -> dict[str, str]:
+    """Return the masked files, except those in which the reports found different secrets."""
+    texts = _union(report.texts for report in reports)
+    for report in reports:
+        for path, text in report.texts.items():
+            if texts.get(path) != text:
+                texts.pop(path, None)
+    return texts
+
+
+def _hide_line(reports: Sequence[Report], path: str, line: str) -> str:
+    for report in reports:
+        line = report.hide_line(path, line)
+    return line
+
+
+def _apply_all(functions: Sequence[Callable[[T], T]], value: T) -> T:
+    for function in functions:
+        value = function(value)
+    return value
+
+
+def _concatenated(groups: Iterable[Iterable[T]]) -> tuple[T, ...]:
+    return tuple(chain.from_iterable(groups))
+
+
+def _union(mappings: Iterable[Mapping[K, T]]) -> dict[K, T]:
+    result: dict[K, T] = {}
+    for mapping in mappings:
+        result.update(mapping)
+    return result
