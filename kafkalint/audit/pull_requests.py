@@ -10,14 +10,17 @@ import logging
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import chdir, suppress
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
 from kafkalint import readers
 from kafkalint.audit import Options, audit_paths, load_rules
+from kafkalint.audit.baselines import BaselineOptions, with_baseline
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.declarations import Declaration, is_within
+from kafkalint.audit.options import with_variables
 from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.core import log
 from kafkalint.core.errors import UsageError
@@ -55,34 +58,83 @@ class _VarFile(NamedTuple):
     in_head: str  # absolute
 
 
-class PullRequest:
-    """Compares the report of the working tree with those of base commits, each audited once.
+@dataclass(frozen=True)
+class PullRequestOptions:
+    """The options that the check of a pull request adds to those of its audit.
 
-    The methods take the report of the head, as earlier steps have changed it, and the Git
-    revision of the base.
+    Attributes:
+        fails: Returns whether a finding fails the check.
+        since: The Git revision whose findings are not new, or "".
+        allow_incomplete: Whether an incomplete audit passes.
+        baseline: The baseline, which comes from `Options.suppressions_from` if that is set.
+        var_files: The paths given to `--var-file`. The base uses its own versions of them.
+        tf_var_env: Whether the `TF_VAR_*` environment variables count.
+    """
+
+    fails: Callable[[Finding], bool]
+    since: str = ""
+    allow_incomplete: bool = False
+    baseline: BaselineOptions = field(default_factory=BaselineOptions)
+    var_files: Sequence[str] = ()
+    tf_var_env: bool = False
+
+
+def check_pull_request(
+    head: Report, paths: Sequence[str], options: Options, pull_request: PullRequestOptions
+) -> Report:
+    """Return the report of a change: its new findings, its effects and what trailers accept.
 
     Args:
         head: The report of the working tree.
         paths: The paths of that audit.
         options: The options of that audit.
-        var_files: The paths given to `--var-file`.
-        load_variables: Adds the variables of some files to the options. It is called with the
-            base's versions of `var_files`.
+        pull_request: The base is its `since`, or else `options.suppressions_from`.
+
+    Raises:
+        UsageError: The baseline is invalid, or cannot be read or written.
+    """
+    since = pull_request.since
+    trusted_revision = options.suppressions_from
+    base = since or trusted_revision
+    steps = _Steps(head, paths, options, pull_request)
+
+    report = steps.with_base_assumption(base)
+    if trusted_revision:
+        report = steps.limit_suppressions(report, trusted_revision)
+    if since and trusted_revision:  # Only the findings of the base count as old.
+        report = _with_baseline_labels(report, pull_request.baseline, trusted_revision)
+    else:
+        report = with_baseline(report, pull_request.baseline, trusted_revision)
+    if since:
+        report = steps.mark_old_findings(report, since)
+    report = steps.add_effects(report, base)
+    report = steps.guard_coverage(report, base)
+    return steps.apply_trailers(report, base)
+
+
+def _with_baseline_labels(report: Report, options: BaselineOptions, revision: str) -> Report:
+    """Label the findings that the baseline lists, without accepting any."""
+    try:
+        findings = with_baseline(report, replace(options, write_to=""), revision).findings
+    except UsageError:  # the change may be the repair of this file
+        return report
+    return replace(report, findings=tuple(finding._replace(new=True) for finding in findings))
+
+
+class _Steps:
+    """Compares the report of the working tree with those of base commits, each audited once.
+
+    The methods take the report of the head, as earlier steps have changed it, and the Git
+    revision of the base.
     """
 
     def __init__(
-        self,
-        head: Report,
-        paths: Sequence[str],
-        options: Options,
-        var_files: Sequence[str] = (),
-        load_variables: Callable[[Options, Sequence[str]], Options] = lambda options, _: options,
+        self, head: Report, paths: Sequence[str], options: Options, pull_request: PullRequestOptions
     ) -> None:
         self._head = head
         self._paths = paths
         self._options = options
-        self._var_files = var_files
-        self._load_variables = load_variables
+        self._pull_request = pull_request
         self._reports: dict[str, Report | None] = {}
         self._entries: dict[str, Mapping[str, Declaration]] = {}
 
@@ -203,25 +255,14 @@ class PullRequest:
         affected = comparison.affected(report.changes)
         return replace(report, affected=affected, notices=head.notices + crashes)
 
-    def apply_trailers(
-        self,
-        report: Report,
-        revision: str,
-        fails: Callable[[Finding], bool],
-        allow_incomplete: bool,
-    ) -> Report:
-        """Return the report with the results accepted that commit trailers list.
-
-        Args:
-            report: The report of the head.
-            revision: The base; only commits after its merge base with HEAD count.
-            fails: Returns whether a finding fails the check.
-            allow_incomplete: Whether an incomplete audit passes.
-        """
+    def apply_trailers(self, report: Report, revision: str) -> Report:
+        """Return the report with the results accepted that trailers since the merge base list."""
         if not self._options.suppressions:
             return report
         mandatory = self._options.configuration.mandatory_rules
-        policy = acceptance.Policy(mandatory, fails, allow_incomplete)
+        policy = acceptance.Policy(
+            mandatory, self._pull_request.fails, self._pull_request.allow_incomplete
+        )
         messages = git.messages_since(git.merge_base(revision))
         return acceptance.with_trailers(report, messages, policy)
 
@@ -272,7 +313,7 @@ class PullRequest:
         edited = git.edited_files(commit)
         if edited is None or len(edited) > _MAX_UNRELATED_FILES or STANDARD_INPUT in self._paths:
             return False
-        used = {*self._head.used_paths, *self._var_files}
+        used = {*self._head.used_paths, *self._pull_request.var_files}
         for declaration in self._options.configuration.clusters.values():
             used.update(declaration.input_files)
         if not _are_tracked_here(used):
@@ -303,7 +344,7 @@ class PullRequest:
         checkout = _Checkout(root)
         paths = [checkout.relative_path(path) for path in self._paths_on_disk()]
         var_files = []
-        for path in self._var_files:
+        for path in self._pull_request.var_files:
             var_files.append(_VarFile(checkout.relative_path(path), str(Path(path).absolute())))
         tracked = git.TrackedFiles()
         base_configuration = self._committed_configuration(commit, tracked)
@@ -355,9 +396,9 @@ class PullRequest:
 
         options = replace(self._options, gitignore=False, stdin=None)
         try:
-            return self._load_variables(options, paths)
+            return with_variables(options, paths, self._pull_request.tf_var_env)
         except UsageError:  # the change may be the repair of this file
-            return self._load_variables(options, ())
+            return with_variables(options, (), self._pull_request.tf_var_env)
 
 
 class _Checkout:

@@ -10,15 +10,13 @@ from typing import Any
 import click
 
 from kafkalint.audit import Inputs, audit_with_sources
+from kafkalint.audit.baselines import with_baseline
 from kafkalint.audit.options import with_variables
 from kafkalint.cli import options, outcome
 from kafkalint.cli.configured import Command, config_options
-from kafkalint.cli.outcome import apply_baseline, baseline_options
+from kafkalint.cli.outcome import baseline_of, baseline_options
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
-from kafkalint.core.errors import UsageError
-from kafkalint.core.record import replace
-from kafkalint.engine.findings import Report
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk
 from kafkalint.workspace.workspace import report_path
@@ -108,38 +106,23 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         progress=ctx.with_resource(progress()),
         stdin_filename=args.stdin_filename or "",
     )
-    supply = partial(with_variables, tf_var_env=args.tf_var_env)
-    chosen = supply(chosen, args.var_files)
+    chosen = with_variables(chosen, args.var_files, args.tf_var_env)
     report, sources = audit_with_sources(args.paths, chosen)
-    if not args.since and not args.suppressions_from:
-        return outcome.deliver(apply_baseline(report, ctx), args, chosen.progress, sources)
-    from kafkalint.audit.pull_requests import PullRequest
+    if args.since or args.suppressions_from:
+        from kafkalint.audit.pull_requests import PullRequestOptions, check_pull_request
 
-    pull_request = PullRequest(report, args.paths, chosen, args.var_files, supply)
-    base = args.since or args.suppressions_from
-    report = pull_request.with_base_assumption(base)
-    if args.suppressions_from:
-        report = pull_request.limit_suppressions(report, args.suppressions_from)
-    if not args.since or not args.suppressions_from:  # else only what is in the base is known
-        report = apply_baseline(report, ctx, revision=args.suppressions_from)
+        pull_request = PullRequestOptions(
+            fails=partial(outcome.fails, fail_on=args.fail_on),
+            since=args.since,
+            allow_incomplete=args.allow_incomplete,
+            baseline=baseline_of(ctx),
+            var_files=args.var_files,
+            tf_var_env=args.tf_var_env,
+        )
+        report = check_pull_request(report, args.paths, chosen, pull_request)
     else:
-        report = _label_baseline(report, ctx, args.suppressions_from)
-    if args.since:
-        report = pull_request.mark_old_findings(report, args.since)
-    report = pull_request.add_effects(report, base)
-    report = pull_request.guard_coverage(report, base)
-    fails = partial(outcome.fails, fail_on=args.fail_on)
-    report = pull_request.apply_trailers(report, base, fails, args.allow_incomplete)
+        report = with_baseline(report, baseline_of(ctx))
     return outcome.deliver(report, args, chosen.progress, sources)
-
-
-def _label_baseline(report: Report, ctx: click.Context, revision: str) -> Report:
-    """Label the findings that the baseline lists, without accepting any."""
-    try:
-        findings = apply_baseline(report, ctx, writes=False, revision=revision).findings
-    except UsageError:  # the change may be the repair of this file
-        return report
-    return replace(report, findings=tuple(finding._replace(new=True) for finding in findings))
 
 
 def _stdin(paths: Sequence[str], filename: str | None) -> bytes | None:

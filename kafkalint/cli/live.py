@@ -15,12 +15,13 @@ from click.core import ParameterSource
 from msgspec import structs
 
 from kafkalint.audit import Options, audit_against, audit_clusters, load_rules, merge_reports
+from kafkalint.audit.baselines import with_baseline
 from kafkalint.audit.configuration import NAME
 from kafkalint.audit.pipeline import gc_disabled
 from kafkalint.cli import options, outcome, running_cluster
 from kafkalint.cli.configured import Command, config_options, configuration_of
 from kafkalint.cli.options import Output
-from kafkalint.cli.outcome import Arguments, apply_baseline, baseline_options
+from kafkalint.cli.outcome import Arguments, baseline_of, baseline_options
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import crashes
@@ -157,7 +158,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     if args.all:
         report = _audit_all(args, chosen, rules)
         # A new baseline would lose the accepted findings of the unread clusters.
-        return outcome.deliver(apply_baseline(report, ctx, writes=not report.unread), args)
+        baseline = baseline_of(ctx, writes=not report.unread)
+        return outcome.deliver(with_baseline(report, baseline), args)
     if args.msk and (args.bootstrap or args.from_snapshot or args.against or args.since):
         raise click.UsageError(
             "--msk gets the brokers from AWS and cannot be combined with --bootstrap, "
@@ -174,7 +176,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         return outcome.unreachable(problem, _unread(problem, args, chosen, rules), args)
     with progress() as show:
         report = _audit(reading, args, replace(chosen, progress=show), rules)
-        return outcome.deliver(apply_baseline(report, ctx), args, show)
+        return outcome.deliver(with_baseline(report, baseline_of(ctx)), args, show)
 
 
 def _read(args: outcome.Arguments, chosen: Options) -> Snapshot | AuditedClusters:

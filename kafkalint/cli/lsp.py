@@ -17,8 +17,9 @@ import click
 
 from kafkalint import __version__
 from kafkalint.audit import Audit, audit_with_sources, with_edits
+from kafkalint.audit.baselines import with_baseline
 from kafkalint.cli import check, explain, options, outcome
-from kafkalint.cli.outcome import apply_baseline
+from kafkalint.cli.outcome import baseline_of
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
 from kafkalint.engine import catalogue
@@ -69,7 +70,9 @@ def audit(path: str, texts: Mapping[str, str]) -> Audit:
     # A production cluster may be among the files that an editor does not have open.
     chosen = outcome.audit_options(ctx, contents=contents, compose_default=DEVELOPMENT_COMPOSE)
     report, sources = audit_with_sources([path], chosen)
-    return Audit(_language.localized(apply_baseline(report, ctx, writes=False)), sources)
+    return Audit(
+        _language.localized(with_baseline(report, baseline_of(ctx, writes=False))), sources
+    )
 
 
 def _server() -> LanguageServer:

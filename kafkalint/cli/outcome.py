@@ -15,6 +15,7 @@ from click.core import ParameterSource
 
 from kafkalint import reporters
 from kafkalint.audit import Options, Sources, with_edits
+from kafkalint.audit.baselines import BaselineOptions
 from kafkalint.audit.log_messages import log_options
 from kafkalint.cli import BUG
 from kafkalint.cli.configured import configuration_of
@@ -263,19 +264,11 @@ def _why_incomplete(report: Report) -> str:
     return "no file describes a Kafka cluster"
 
 
-def apply_baseline(
-    report: Report, ctx: click.Context, writes: bool = True, revision: str = ""
-) -> Report:
-    """Apply the baseline (read from `revision` if given), or write and apply a new one."""
-    known = ctx.params["baseline"]
-    written = writes and ctx.params["write_baseline"]
-    if not known and not written:
-        return report
-    from kafkalint.engine import baseline
-
-    mandatory = configuration_of(ctx).mandatory_rules
-    if not written:
-        return baseline.read(known, revision, mandatory).apply(report)
-    today = baseline.known(report, baseline.empty(written, mandatory))
-    baseline.write(today)
-    return today.apply(report)
+def baseline_of(ctx: click.Context, writes: bool = True) -> BaselineOptions:
+    """Return the baseline options of a command; without `writes`, --write-baseline is ignored."""
+    write_to = ctx.params["write_baseline"] if writes else ""
+    return BaselineOptions(
+        read_from=ctx.params["baseline"] or "",
+        write_to=write_to or "",
+        mandatory=configuration_of(ctx).mandatory_rules,
+    )
