@@ -5,15 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TypeAlias
 
 import yaml
 
 from kafkalint.core.generated_names import korean_name
+from kafkalint.core.missing_inputs import MissingInput
 from kafkalint.core.package_data import read_data
-
-if TYPE_CHECKING:
-    from kafkalint.core.missing_inputs import MissingInput
 
 Argument: TypeAlias = "Reason | str | float"
 """The value of a placeholder: a name, a number or another reason."""

@@ -12,9 +12,9 @@ from types import MappingProxyType
 from typing import Any, Literal, NamedTuple
 
 from kafkalint.core import package_data
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.sentences import defaults_to
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.knowledge import versions
 

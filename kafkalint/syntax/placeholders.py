@@ -13,9 +13,10 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator
 from typing import NamedTuple, TypeVar
 
-from kafkalint.core.missing_inputs import InputKind, MissingInput, unrendered
+from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import unrendered
 from kafkalint.core.values import Value, unknown
 from kafkalint.syntax.text import Text, check_size
 

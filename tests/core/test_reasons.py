@@ -11,9 +11,9 @@ import pytest
 
 import kafkalint
 from kafkalint.core import render_commands
-from kafkalint.core.missing_inputs import because, missing_file
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, as_reason, joined, phrase, templates
+from kafkalint.core.unknown_reasons import because, missing_file
 from kafkalint.core.values import Undecided, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.readers.cloud.resource import referenced_name

@@ -10,9 +10,9 @@ import yaml
 
 from kafkalint import reporters
 from kafkalint.cli import run
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import Notice
 from kafkalint.core.sentences import defaults_to, joined_reasons
+from kafkalint.core.unknown_reasons import because
 from kafkalint.engine import catalogue, requirements
 from kafkalint.engine.findings import Report
 from kafkalint.reporters import _language

@@ -12,11 +12,11 @@ from collections.abc import Callable
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
-from kafkalint.core.missing_inputs import invalid_value
 from kafkalint.core.package_data import json_table, read_data
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
+from kafkalint.core.unknown_reasons import invalid_value
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.key_names import is_sensitive

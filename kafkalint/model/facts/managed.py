@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from kafkalint.core.missing_inputs import is_about, not_set_here
 from kafkalint.core.phrases import NO_REASON, as_reason, phrase
 from kafkalint.core.sentences import defaults_to
+from kafkalint.core.unknown_reasons import is_about, not_set_here
 from kafkalint.core.values import (
     Provenance,
     Undecided,

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.missing_inputs import not_set_here
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import not_set_here
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Listener, Node, Quorum, Running, Voter

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, overload
 
-from kafkalint.core.missing_inputs import not_set_here
+from kafkalint.core.unknown_reasons import not_set_here
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.knowledge import images
 from kafkalint.knowledge.definitions import settings as kafka_settings

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from typing import Any, Final, NamedTuple, TypeVar, overload
 
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import NamedTuple, TypeVar
 
-from kafkalint.core.missing_inputs import unrendered
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import unrendered
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model.inputs import Unit
 from kafkalint.syntax.placeholders import MORE_ENTRIES, placeholder

@@ -13,10 +13,10 @@ from functools import cache
 from heapq import merge
 from typing import Any
 
-from kafkalint.core.missing_inputs import not_set_here
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record, field
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import not_set_here
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model.cluster import ModuleRelease, StackState
 from kafkalint.model.kinds import Guard

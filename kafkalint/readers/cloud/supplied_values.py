@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
-from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Value, unknown
 from kafkalint.readers.cloud.resource import plain, snake
 from kafkalint.readers.interface import Workspace

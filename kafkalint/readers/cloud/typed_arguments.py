@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from kafkalint.core.errors import KafkalintError
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, known, quotable, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText

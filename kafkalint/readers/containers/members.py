@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, Node, Topic, Variable

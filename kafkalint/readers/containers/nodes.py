@@ -7,10 +7,10 @@ from posixpath import dirname
 
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import InputError
-from kafkalint.core.missing_inputs import invalid_value
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import invalid_value
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
 from kafkalint.knowledge import certificates, images, jaas, versions
 from kafkalint.knowledge.definitions.validation import rejection_of

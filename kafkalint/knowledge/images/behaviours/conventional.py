@@ -6,8 +6,8 @@ such an image writes by itself is not known, so everything that is not written s
 
 from __future__ import annotations
 
-from kafkalint.core.missing_inputs import unrendered
 from kafkalint.core.phrases import phrase
+from kafkalint.core.unknown_reasons import unrendered
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import jvm

@@ -16,10 +16,10 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.missing_inputs import invalid_value, not_set_here
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
+from kafkalint.core.unknown_reasons import invalid_value, not_set_here
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node

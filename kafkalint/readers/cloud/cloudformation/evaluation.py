@@ -17,10 +17,10 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.readers.cloud.assembled_text import Encoded, concatenate, interpolate, located_text

@@ -14,9 +14,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from kafkalint.core.errors import InputError, SyntaxProblem
-from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.readers.cloud import supplied_values
 from kafkalint.readers.cloud.cloudformation import is_json, is_template

@@ -11,9 +11,10 @@ from typing import Any, NamedTuple
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
+from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive

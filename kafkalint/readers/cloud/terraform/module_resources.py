@@ -8,9 +8,9 @@ from contextlib import suppress
 from itertools import islice
 
 from kafkalint.core.limits import BudgetExceeded
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import NO_REASON, joined
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
 from kafkalint.model.cluster import StackState, without_keys

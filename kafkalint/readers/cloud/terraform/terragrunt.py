@@ -20,10 +20,11 @@ from typing import Any, NamedTuple
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.readers.cloud.resource import walk_values

@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import cache
 
-from kafkalint.core.missing_inputs import InputKind, lacking
+from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.phrases import phrase
+from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Container, Node

@@ -12,10 +12,10 @@ from typing import Any, NamedTuple
 
 from kafkalint.core import crashes, render_commands
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.inputs import UnreadInput

@@ -11,10 +11,10 @@ from pathlib import PurePosixPath
 from kafkalint.core import crashes, render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.missing_inputs import because
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import joined
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
 from kafkalint.model import Unit
 from kafkalint.readers.interface import Selection, SourceFile, Workspace, read_or_none
 from kafkalint.readers.kubernetes import cfk, helm, koperator, strimzi, workloads

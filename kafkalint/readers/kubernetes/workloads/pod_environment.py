@@ -13,9 +13,9 @@ import re
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
-from kafkalint.core.missing_inputs import missing_file, unrendered
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import missing_file, unrendered
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.readers.containers.roles import UNRENDERED_VARIABLES

@@ -11,9 +11,9 @@ import re
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
-from kafkalint.core.missing_inputs import missing_file
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import missing_file
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Mount
 from kafkalint.model.kinds import MountKind
