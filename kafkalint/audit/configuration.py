@@ -227,8 +227,8 @@ class Configuration(Record):
             return name in FOR_PRODUCTION
         return environment_word(path).lower() in PRODUCTION
 
-    def configure_rules(self, rules: Sequence[Rule]) -> None:
-        """Give `rules` the severities of the file, in place.
+    def validate_selectors(self, rules: Sequence[Rule]) -> None:
+        """Check that each selector of the file refers to `rules`.
 
         Raises:
             FileError: The file has a selector that matches none of the rules.
@@ -243,8 +243,6 @@ class Configuration(Record):
             if where == ("severity", selector):
                 raise self.error(where, message, key=selector)
             raise self.error(where, message)
-        for rule in rules:
-            rule.configure_severities(self.values.severity)
 
     def _selectors(self) -> dict[checked_yaml.Path, str]:
         """Return the rule selectors of the file, by location."""

@@ -53,10 +53,11 @@ def _load_catalogue(directories: tuple[str, ...], options: Options) -> Sequence[
         directories,
         options.select,
         options.ignore,
-        options.configuration.configure_rules,
+        options.configuration.validate_selectors,
         base=options.suppressions_from,
         pedantic=options.pedantic,
         requested=options.configuration.requested_rules,
+        severities=options.configuration.values.severity.items(),
     )
 
 

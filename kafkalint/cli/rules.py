@@ -61,8 +61,13 @@ def command(ctx: click.Context, /, **params: Any) -> None:
     `kafkalint explain RULE` describes one of them.
     """
     args = Arguments(**params)
+    configuration = configuration_of(ctx)
     rules = catalogue.load(
-        args.rules_dirs, args.select, args.ignore, configuration_of(ctx).configure_rules
+        args.rules_dirs,
+        args.select,
+        args.ignore,
+        configuration.validate_selectors,
+        severities=configuration.values.severity.items(),
     )
     environment = without_detection(args.environment)
     if args.format_ == "text":

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 
 from kafkalint.core.errors import UsageError, did_you_mean
@@ -17,24 +17,26 @@ def load(
     directories: Sequence[str] = (),
     select: Sequence[str] = (),
     ignore: Sequence[str] = (),
-    configure: Callable[[Sequence[Rule]], None] = lambda rules: None,
+    validate: Callable[[Sequence[Rule]], None] = lambda rules: None,
     base: str = "",
     *,
     pedantic: bool = True,
     requested: Iterable[str] = (),
+    severities: Iterable[tuple[str, str]] = (),
 ) -> list[Rule]:
     """Load the built-in rules and those in `directories`, filtered by `select` and `ignore`.
 
-    `configure` is applied to all rules before they are filtered. `base` is passed to `Boundary`.
+    `validate` receives all rules before they are filtered. `base` is passed to `Boundary`.
     Without `pedantic`, a pedantic rule or code has to be in `select` or `requested`.
+    `severities` are those of `Selection`.
 
     Raises:
         FileError: With the errors of all invalid custom rules.
         UsageError: If a directory or selector does not exist.
     """
-    rules = built_in()
-    rules += custom_rules.load(directories, rules, base)
-    configure(rules)
+    custom = custom_rules.load(directories, built_in(), base)
+    rules = [*built_in(), *custom]
+    validate(rules)
     known = selectors(rules, (*select, *ignore))
     for name in (*select, *ignore):
         if name not in known:
@@ -44,10 +46,19 @@ def load(
         ignore=frozenset(ignore),
         requested=frozenset((*select, *requested)),
         pedantic=pedantic,
+        severities=frozenset(severities),
     )
-    for rule in rules:
-        rule.selection = selection
-    return [rule for rule in rules if rule.is_selected]
+    return [*_selected_built_in(selection), *_selected(custom, selection)]
+
+
+@lru_cache
+def _selected_built_in(selection: Selection) -> tuple[Rule, ...]:
+    return _selected(built_in(), selection)
+
+
+def _selected(rules: Iterable[Rule], selection: Selection) -> tuple[Rule, ...]:
+    copies = (rule.with_selection(selection) for rule in rules)
+    return tuple(rule for rule in copies if rule.is_selected)
 
 
 def with_requirement_rules(selected: Sequence[Rule]) -> list[Rule]:
@@ -59,9 +70,8 @@ def with_requirement_rules(selected: Sequence[Rule]) -> list[Rule]:
 
 @cache
 def _deselected(rule_id: str) -> Rule:
-    rule = _built_in_rule(next(data_dir("rules").glob(f"*/{rule_id}.yaml")))
-    rule.selection = Selection(ignore=frozenset({rule_id}))
-    return rule
+    [rule] = (rule for rule in built_in() if rule.id == rule_id)
+    return rule.with_selection(Selection(ignore=frozenset({rule_id})))
 
 
 def selectors(rules: Sequence[Rule], names: Iterable[str]) -> set[str]:
@@ -76,15 +86,11 @@ def find(name: str, rules: Iterable[Rule]) -> Rule | None:
     return next((rule for rule in rules if rule.id == name), None)
 
 
-def built_in() -> list[Rule]:
-    """Load the built-in rules, sorted by group and id."""
-    groups = sorted(entry.name for entry in data_dir("rules").iterdir() if entry.is_dir())
-    return [rule for group in groups for rule in built_in_group(group)]
-
-
-def built_in_group(group: str) -> list[Rule]:
-    """Load the built-in rules of one group, sorted by id."""
-    return [_built_in_rule(path) for path in sorted((data_dir("rules") / group).glob("*.yaml"))]
+@cache
+def built_in() -> tuple[Rule, ...]:
+    """Return the built-in rules, sorted by group and id. They are loaded once in a process."""
+    paths = sorted(data_dir("rules").glob("*/*.yaml"))
+    return tuple(map(_built_in_rule, paths))
 
 
 def _built_in_rule(path: Path) -> Rule:

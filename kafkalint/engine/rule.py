@@ -6,8 +6,8 @@ to check, and the rest when it finds a problem. Its check is imported when it ap
 
 from __future__ import annotations
 
+import copy
 import re
-from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
@@ -59,10 +59,13 @@ class Example(NamedTuple):
 class Rule:
     """A rule file. Expressions are compiled on first use.
 
+    Built-in rules are shared by all audits of a process, so never modify a rule.
+
     Attributes:
         group: The name of its directory.
         text: The content of the file.
-        selection: The user's choice of rules, which decides the codes that it reports.
+        selection: The user's choice of rules, which decides the codes that it reports and
+            their severities. See `with_selection`.
     """
 
     def __init__(self, path: str, group: str, text: str, built_in: bool = True) -> None:
@@ -74,8 +77,8 @@ class Rule:
         stem = path.rpartition("/")[2].removesuffix(".yaml")
         self.id = stem if built_in else rule_file.text(self._head, "id")
         self.selection = Selection(pedantic=True)
-        self._configured_severities: Mapping[str, str] = {}
-        self._problems: dict[tuple[str, str], ProblemType] = {}
+        # By code, language and configured severity, so that all selections can share them.
+        self._problems: dict[tuple[str, str, str], ProblemType] = {}
 
     def __repr__(self) -> str:
         return f"Rule({self.id})"
@@ -94,9 +97,15 @@ class Rule:
         """The default impact of its problems."""
         return find_member(rule_file.text(self._head, "impact"), IMPACTS) or "upkeep"
 
-    @cached_property
+    @property
     def severity(self) -> Severities:
-        """The default severities of its problems."""
+        """The default severities of its problems; one that the user sets applies everywhere."""
+        if word := self.configured_severity(self.id):
+            return dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
+        return self._declared_severity
+
+    @cached_property
+    def _declared_severity(self) -> Severities:
         return severities(self._field("severity"))
 
     @cached_property
@@ -171,19 +180,17 @@ class Rule:
         names = self.selectors(code, violated)
         return self.selection.includes(names, self.problem(code).is_pedantic)
 
-    def configure_severities(self, words: Mapping[str, str]) -> None:
-        """Apply the user's severities, keyed by selector, to every environment."""
-        self._configured_severities = words
-        self._problems.clear()
-        if word := self.configured_severity(self.id):
-            self.severity = dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
+    def with_selection(self, selection: Selection) -> Rule:
+        """Return a copy that follows the user's selection, and shares the compiled parts."""
+        selected = copy.copy(self)
+        selected.selection = selection
+        return selected
 
     def configured_severity(self, code: str, violated: tuple[str, ...] = ()) -> str:
         """Return the user's severity for a finding as a key of `SEVERITIES`; "" without one."""
-        for name in self.selectors(code, violated).for_overriding:
-            if word := self._configured_severities.get(name):
-                return word
-        return ""
+        if not self.selection.severities:
+            return ""
+        return self.selection.severity(self.selectors(code, violated))
 
     @property
     def codes(self) -> tuple[str, ...]:
@@ -197,9 +204,10 @@ class Rule:
             KeyError: If the rule file does not define the code.
         """
         code = code or self.id
-        if (code, language) not in self._problems:
-            self._problems[code, language] = self.parse_problem(code, language)
-        return self._problems[code, language]
+        key = code, language, self.configured_severity(code)
+        if key not in self._problems:
+            self._problems[key] = self.parse_problem(code, language)
+        return self._problems[key]
 
     def parse_problem(self, code: str, language: str, is_lenient: bool = False) -> ProblemType:
         """Return a problem type that is not cached. For `is_lenient`, see `Field`."""

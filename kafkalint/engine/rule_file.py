@@ -117,7 +117,7 @@ def body(content: str) -> Mapping:
     return parse_packaged(without_keys(content, _APPENDICES))
 
 
-@cache  # `fix` and the language server load the rules again for every check
+@cache
 def head(content: str) -> Mapping:
     """Parse the keys of a built-in rule that its evaluation needs.
 

@@ -46,7 +46,7 @@ class Selectors:
 
 @dataclass(frozen=True)
 class Selection:
-    """Decides which findings are reported.
+    """Decides which findings are reported, and with which severity.
 
     Attributes:
         select: The selectors to report, or none for all.
@@ -54,12 +54,22 @@ class Selection:
         requested: The names that the user wrote to ask for something. They enable a pedantic rule
             or code, but the name of its group or requirement does not.
         pedantic: Whether all pedantic rules and codes are enabled.
+        severities: Pairs of a selector and the severity that the user gives it.
     """
 
     select: frozenset[str] = frozenset()
     ignore: frozenset[str] = frozenset()
     requested: frozenset[str] = frozenset()
     pedantic: bool = False
+    severities: frozenset[tuple[str, str]] = frozenset()
+
+    def severity(self, names: Selectors) -> str:
+        """Return the user's severity for the most specific of these names; "" without one."""
+        severities = dict(self.severities)
+        for name in names.for_overriding:
+            if name in severities:
+                return severities[name]
+        return ""
 
     def includes(self, names: Selectors, is_pedantic: bool) -> bool:
         """Return whether a finding with these names is reported."""

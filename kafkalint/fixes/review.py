@@ -150,8 +150,8 @@ def objection_threshold(fixed: Iterable[Finding]) -> Severity:
 
 @cache
 def _change_rules() -> Sequence[Rule]:
-    """Load separate copies of the rules, which the user's configuration cannot weaken."""
-    return catalogue.built_in_group("changes")
+    """Return the rules without the user's selection, which must not weaken them."""
+    return [rule for rule in catalogue.built_in() if rule.group == "changes"]
 
 
 def _identity(finding: Finding) -> tuple[object, ...]:

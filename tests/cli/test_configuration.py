@@ -61,7 +61,7 @@ def test_documented_example_has_every_key(checkout: Path) -> None:
     example = document.partition("```yaml\n")[2].partition("```")[0]
     values = checked_yaml.validate("", example, "config")
     assert [*values] == [*checked_yaml.schema("config")["properties"]]
-    parse("", str(checkout), example.encode()).configure_rules(catalogue.built_in())
+    parse("", str(checkout), example.encode()).validate_selectors(catalogue.built_in())
 
 
 class TestPlace:

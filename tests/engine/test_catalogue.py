@@ -214,3 +214,22 @@ def test_a_mangled_rule_is_a_mistake_and_never_a_crash(data: st.DataObject) -> N
             for rule in custom_rules.load([directory]):
                 assert rule.title
                 assert rule.problem().fixes
+
+
+def test_compiled_problems_are_shared_between_selections() -> None:
+    name = "replication-factor-below-two"
+    [alone] = catalogue.load(select=[name])
+    among_others = catalogue.find(name, catalogue.load())
+    assert among_others is not None
+    assert alone.problem() is among_others.problem()
+
+
+def test_severities_of_one_audit_do_not_reach_another() -> None:
+    name = "replication-factor-below-two"
+    [default] = catalogue.load(select=[name])
+    expected = dict(default.problem().severity)
+
+    [lowered] = catalogue.load(select=[name], severities=[(name, "low")])
+
+    assert lowered.severity == lowered.problem().severity != expected
+    assert default.severity == default.problem().severity == expected
