@@ -76,6 +76,7 @@ def audit_with_sources(
         load_rules=cache(partial(_with_deselected_rules, rules, options)),
         is_new=options.is_new,
         is_unlimited=options.writes,
+        sensitive_variables=frozenset(linked.files.sensitive_variables),
     )
     return Audit(report, sources)
 

@@ -10,9 +10,9 @@ from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core import log
 from kafkalint.core.record import replace
 from kafkalint.engine.requirements import RequirementId
+from kafkalint.fixes.diff import Patch, unified_diff
 from kafkalint.fixes.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
-from kafkalint.fixes.source_text import Patch, unified_diff
 from kafkalint.fixes.targets.apply import reach_targets
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace import disk
@@ -60,7 +60,9 @@ def fix_paths(
 def patch(fixed: Outcome, path: str) -> Patch:
     """Return the diff of an edited or created file."""
     old = disk.content(path) if disk.exists(path) else None
-    return unified_diff(path, old, fixed.contents[path], fixed.first)
+    return unified_diff(
+        path, old, fixed.contents[path], fixed.first, fixed.sources.sensitive_variables
+    )
 
 
 def unsupported_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:

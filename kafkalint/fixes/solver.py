@@ -64,6 +64,7 @@ class Sources:
         load_rules: Returns all rules, including those that the user deselected.
         is_new: Whether the clusters do not run yet, so that edits have no effects.
         is_unlimited: Whether verification has no budget.
+        sensitive_variables: The names of the Terraform variables that are declared as secrets.
     """
 
     read: Read
@@ -71,6 +72,7 @@ class Sources:
     load_rules: Callable[[], Sequence[Rule]]
     is_new: bool = False
     is_unlimited: bool = False
+    sensitive_variables: frozenset[str] = frozenset()
 
 
 class Audit(NamedTuple):

@@ -84,6 +84,8 @@ class Workspace(Protocol):
     """The single files on the command line or in a declaration."""
     concealed: set[str]
     """Values that the files declare as secrets and that must never be printed."""
+    sensitive_variables: set[str]
+    """The names of the variables that are declared as secrets, whether or not they are used."""
 
     def leave_out(self, path: str, problem: InputError) -> None:
         """Record that a file's values are ignored although other tools may load them.

@@ -89,6 +89,7 @@ class Files:
         self._variables = {name: mask(name, text) for name, text in (variables or {}).items()}
         self._contents = {report_path(path): content for path, content in (contents or {}).items()}
         self.concealed: set[str] = set()
+        self.sensitive_variables: set[str] = set()
         self.declared = DeclaredInputs()
         self._absorbed: list[Files] = []
         self.left_out: set[Notice] = set()
@@ -104,6 +105,7 @@ class Files:
         """Add the files and secrets of another unit's workspace, for their common report."""
         self._absorbed.append(other)
         self.concealed |= other.concealed
+        self.sensitive_variables |= other.sensitive_variables
         for path, text in other._texts.items():
             if not isinstance(self._texts.get(path), Text):
                 self._texts[path] = text

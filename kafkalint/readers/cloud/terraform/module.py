@@ -31,6 +31,8 @@ from kafkalint.readers.cloud.terraform.module_files import (
     Configuration,
     ModuleLoader,
     call_source,
+    declares_secret,
+    has_flag,
     is_local_source,
     resolve_directory,
 )
@@ -38,7 +40,7 @@ from kafkalint.readers.cloud.terraform.remote_modules import FETCHED
 from kafkalint.readers.cloud.terraform.supplied_variables import SuppliedVariables, as_uncommitted
 from kafkalint.readers.cloud.terraform.terragrunt import Unit
 from kafkalint.readers.unread_forms import installs_broker_chart
-from kafkalint.syntax.hcl.tree import Attribute, Block, Body, Literal
+from kafkalint.syntax.hcl.tree import Attribute, Block, Literal
 from kafkalint.syntax.text import Text
 
 _MAX_MODULES = 500
@@ -347,7 +349,7 @@ class Module(EvaluationContext):
             return self._missing(f"var.{name}")
         value = self._passed(name)
         if value is not None and value.is_known and value.data is None:
-            value = None if _has_flag(block.body, "nullable", False) else value
+            value = None if has_flag(block.body, "nullable", False) else value
         default = block.body.attributes.get("default")
         may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
         if value is None and default is not None and not may_be_set_by_unit:
@@ -479,14 +481,9 @@ class Module(EvaluationContext):
         return Value(dict(zip(keys, held, strict=True)))
 
 
-def _has_flag(body: Body, name: str, what: bool) -> bool:
-    expression = body.expression(name)
-    return isinstance(expression, Literal) and expression.value is what
-
-
 def _mark_sensitive(value: Value[Any], block: Block) -> Value[Any]:
     """Mark the value as secret if its block is `sensitive` or `ephemeral`."""
-    if _has_flag(block.body, "sensitive", True) or _has_flag(block.body, "ephemeral", True):
+    if declares_secret(block):
         return map_values(value, Value.as_secret)
     return value
 

@@ -91,6 +91,9 @@ def load(directory: str, paths: Sequence[str], workspace: Workspace) -> Configur
         body = _read(path, workspace, configuration)
         if body is not None:
             configuration.declare(body, is_override(path))
+    for name, block in configuration.variables.items():
+        if declares_secret(block):
+            workspace.sensitive_variables.add(name)
     for path in variable_files(paths):
         body = _read(path, workspace, configuration)
         if body is not None:
@@ -205,6 +208,17 @@ def _overridden(block: Block, by: Block) -> Block:
 def _block_type(block: Block) -> str:
     """Return the type of a block, or of the blocks that a `dynamic` one generates."""
     return block.labels[0] if block.type == "dynamic" and block.labels else block.type
+
+
+def has_flag(body: Body, name: str, expected: bool) -> bool:
+    """Return whether an argument is the boolean literal `expected`, with or without quotes."""
+    expression = body.expression(name)
+    return isinstance(expression, Literal) and str(expression.value).title() == str(expected)
+
+
+def declares_secret(block: Block) -> bool:
+    """Return whether a variable or output is `sensitive` or `ephemeral`."""
+    return has_flag(block.body, "sensitive", True) or has_flag(block.body, "ephemeral", True)
 
 
 def call_source(block: Block) -> str:

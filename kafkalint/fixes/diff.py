@@ -1,0 +1,120 @@
+"""The unified diff of an edited file, without secrets."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from difflib import SequenceMatcher
+from io import BytesIO
+
+from kafkalint.core.visible import visible
+from kafkalint.engine.findings import Report
+from kafkalint.fixes.source_text import SourceText
+from kafkalint.fixes.variable_files import mask_unchanged_values
+from kafkalint.syntax.text import split_lines
+
+_MANY_LINES = 1_000
+_CONTEXT_LINES = 1
+"""The least that `git apply` needs. More would reach into other services and their secrets."""
+_MASKED = b"!"
+"""Starts a masked line. It is invalid in a unified diff, so no tool writes the mask to a file."""
+_Opcode = tuple[str, int, int, int, int]
+
+
+@dataclass(frozen=True)
+class Patch:
+    """The diff of one file. It does not apply if one of its lines had to be masked."""
+
+    content: bytes
+    applies: bool
+
+
+def unified_diff(
+    path: str, old: bytes | None, new: bytes, report: Report, sensitive_variables: Collection[str]
+) -> Patch:
+    """Return the diff of a file, in its encoding and line endings.
+
+    Args:
+        path: The path of the file.
+        old: Its content before the edits, or None for a new file.
+        new: Its content after the edits.
+        report: The report of the files before the edits.
+        sensitive_variables: The names of the Terraform variables that are declared as secrets.
+    """
+    old_text = SourceText(path, old or b"")
+    new_text = SourceText(path, new)
+    old_masked, new_masked = mask_unchanged_values(
+        old_text, new_text, report.clusters, sensitive_variables
+    )
+    before = _File(old_text, old or b"", old_masked, report)
+    after = _File(new_text, new, new_masked, report)
+    # `patch` ends a name at the first space unless a tab follows it.
+    name = visible(path) + ("\t" if " " in path else "")
+    former = "/dev/null" if old is None else f"a/{name}"
+    lines = [f"--- {former}\n+++ b/{name}\n".encode(), *_hunks(before, after)]
+    return Patch(b"".join(lines), not any(line.startswith(_MASKED) for line in lines))
+
+
+class _File:
+    def __init__(self, text: SourceText, data: bytes, masked: str, report: Report) -> None:
+        self.lines = [*filter(None, map(text.raw_line, range(len(text.starts))))]
+        self._masked_lines = split_lines(masked)
+        self._path = text.path
+        self._report = report
+        self._raw = BytesIO(data).readlines()
+        # Git finds no lines in UTF-16, or between carriage returns.
+        self._is_text = b"\0" not in data and len(self._raw) == len(self.lines)
+
+    def marked(self, sign: bytes, start: int, end: int) -> Iterator[bytes]:
+        for number in range(start, end):
+            line = self.lines[number].rstrip("\r\n")
+            shown = self._report.hide_line(self._path, self._masked_lines[number])
+            if shown != line or not self._is_text:
+                yield _MASKED + sign.strip() + shown.encode() + b"\n"
+            elif self._raw[number].endswith(b"\n"):
+                yield sign + self._raw[number]
+            else:
+                yield sign + self._raw[number] + b"\n\\ No newline at end of file\n"
+
+
+def _hunks(old: _File, new: _File) -> Iterator[bytes]:
+    # `autojunk` takes frequent lines such as "}" for changed ones, but long files need it.
+    matcher = SequenceMatcher(None, old.lines, new.lines, autojunk=len(old.lines) > _MANY_LINES)
+    for hunk in _without_masked_context(matcher.get_grouped_opcodes(_CONTEXT_LINES), old):
+        first = hunk[0]
+        last = hunk[-1]
+        yield f"@@ -{_range(first[1], last[2])} +{_range(first[3], last[4])} @@\n".encode()
+        for kind, start, end, new_start, new_end in hunk:
+            if kind == "equal":
+                yield from old.marked(b" ", start, end)
+            else:
+                yield from old.marked(b"-", start, end)
+                yield from new.marked(b"+", new_start, new_end)
+
+
+def _without_masked_context(
+    hunks: Iterable[Sequence[_Opcode]], old: _File
+) -> Iterator[Sequence[_Opcode]]:
+    """Start a new hunk after each masked line that is directly above a change.
+
+    The line below a change must stay: without it, `git apply` edits the end of the file.
+    """
+    for hunk in hunks:
+        kept: list[_Opcode] = []
+        for opcode in hunk:
+            kind, start, end, new_start, new_end = opcode
+            is_optional = kind == "equal" and opcode != hunk[-1] and (not kept or end - start > 1)
+            is_optional &= len(old.lines) > 1  # Git takes "-1,0" for an empty file.
+            if is_optional and next(old.marked(b" ", end - 1, end)).startswith(_MASKED):
+                if kept:
+                    yield [*kept, (kind, start, end - 1, new_start, new_end - 1)]
+                kept = []
+            else:
+                kept.append(opcode)
+        yield kept
+
+
+def _range(start: int, end: int) -> str:
+    """Format a hunk range: "3", "3,2", or "0,0" for an empty file."""
+    number = end - start
+    return f"{start + 1}" if number == 1 else f"{start + bool(number)},{number}"
