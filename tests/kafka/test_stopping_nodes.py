@@ -20,6 +20,7 @@ from conftest import Say
 from harness.cluster import SECONDS, Cluster, wait_until
 from harness.installation import Kafka
 from harness.shapes import three_racks
+from harness.tools import Tools
 from harness.workload import workload
 
 from kafkalint.cli import run
@@ -87,17 +88,26 @@ def test_process_reports_a_healthy_node_as_safe(cluster: Cluster, say: Say) -> N
     assert output.decode() == "Stop 1: ✓ safe\n"
 
 
-def test_kills_cause_the_predicted_damage(cluster: Cluster) -> None:
+def test_kills_cause_the_predicted_damage(cluster: Cluster, tools: Tools, tmp_path: Path) -> None:
     """Cover a last replica, an ISR at its minimum, and a quorum with a dead voter."""
     first, second, last = can_stop(cluster, "--wait", SECONDS)[1]["restart_order"]
     replicas = {
         "single": [first],
+        "shrunk": [first, second, last],
         "pair": [second, first],
         "capped": [last],
         "triple": [first, second, last],
     }
     cluster.make_topics(
         *(NewTopic(name, 1, replica_assignment=[ids]) for name, ids in replicas.items())
+    )
+    cluster.settle()
+    move = {"topic": "shrunk", "partition": 0, "replicas": [first]}
+    (tmp_path / "plan.json").write_text(json.dumps({"version": 1, "partitions": [move]}))
+    tools.run(
+        f"kafka-reassign-partitions.sh --bootstrap-server {cluster.bootstrap_servers} "
+        "--reassignment-json-file plan.json --execute",
+        tmp_path,
     )
     cluster.settle()
     writable = dict.fromkeys(replicas, "")
@@ -115,7 +125,7 @@ def test_kills_cause_the_predicted_damage(cluster: Cluster) -> None:
     offline = {name for name in replicas if topics[name].partitions[0].leader == -1}
     errors = write_errors(cluster, replicas.keys() - offline)
     assert (status, prediction["quorum_lost"]) == (1, False)
-    assert {part["topic"] for part in prediction["offline"]} == offline == {"single"}
+    assert {part["topic"] for part in prediction["offline"]} == offline == {"single", "shrunk"}
     assert prediction["refusing_writes"] == [{"topic": "pair", "partition": 0}]
     assert errors == {"pair": "NOT_ENOUGH_REPLICAS", "capped": "", "triple": ""}
 
