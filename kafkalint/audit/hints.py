@@ -14,7 +14,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.render_commands import advised_pipeline
 from kafkalint.core.values import PIPED
 from kafkalint.readers import input_hints
-from kafkalint.readers.kubernetes.helm.dependencies import chart_index
+from kafkalint.readers.helm.dependencies import chart_index
 from kafkalint.workspace.workspace import as_utf8, report_path
 
 _MAX_OPENED_FILES = 200

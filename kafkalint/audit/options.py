@@ -11,8 +11,8 @@ from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.record import Record, field, replace
 from kafkalint.engine.findings import Environment
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
-from kafkalint.readers.cloud.terraform.layout import TFVARS_ENDINGS
-from kafkalint.readers.cloud.terraform.module_files import read_variables
+from kafkalint.readers.terraform.layout import TFVARS_ENDINGS
+from kafkalint.readers.terraform.module_files import read_variables
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.boundary import Boundary

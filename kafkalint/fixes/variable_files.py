@@ -16,8 +16,8 @@ from kafkalint.fixes.source_text import SourceText
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Cluster
-from kafkalint.readers.cloud.terraform.layout import TFVARS_ENDINGS
-from kafkalint.readers.cloud.terraform.module_files import read_variables
+from kafkalint.readers.terraform.layout import TFVARS_ENDINGS
+from kafkalint.readers.terraform.module_files import read_variables
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.hcl import tree
 from kafkalint.syntax.text import Text

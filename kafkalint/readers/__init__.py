@@ -24,23 +24,23 @@ from kafkalint.workspace.discovery import Claims
 from kafkalint.workspace.exclusion import is_program
 from kafkalint.workspace.workspace import as_utf8
 
-_RENDERERS = {"kustomize": "kubernetes.kustomize.rendering", "helm": "kubernetes.helm.rendering"}
+_RENDERERS = {"kustomize": "kustomize.rendering", "helm": "helm.rendering"}
 _READERS = (
-    "properties.ansible",
+    "ansible",
     "kubernetes.cfk",
     "properties.clients",
-    "cloud.cloudformation",
-    "containers.compose",
-    "kubernetes.helm",
+    "cloudformation",
+    "compose",
+    "helm",
     "kubernetes.koperator",
     "kubernetes.workloads",
     "alerts",
     "cloud.outputs",
-    "cloud.pulumi",
+    "pulumi",
     "properties.brokers",
-    "kubernetes.strimzi",
-    "cloud.terraform",
-    "cloud.terraform.plans",
+    "strimzi",
+    "terraform",
+    "terraform.plans",
     "topics",
     "unread_forms",
     "properties.zookeeper",

@@ -17,9 +17,9 @@ from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import PIPED
 from kafkalint.readers.cloud import outputs
-from kafkalint.readers.cloud.terraform.plans import is_plan_file
-from kafkalint.readers.kubernetes.helm.dependencies import ChartIndex
-from kafkalint.readers.kubernetes.helm.prerequisites import prerequisites
+from kafkalint.readers.helm.dependencies import ChartIndex
+from kafkalint.readers.helm.prerequisites import prerequisites
+from kafkalint.readers.terraform.plans import is_plan_file
 from kafkalint.workspace.discovery import looks_like_kafka
 from kafkalint.workspace.exclusion import TEST_DATA
 

@@ -16,9 +16,8 @@ from kafkalint.cli import run
 from kafkalint.model import Cluster
 from kafkalint.model.facts import SUBJECTS, topics
 from kafkalint.model.facts.availability import failure_outcomes
+from kafkalint.readers import compose, terraform
 from kafkalint.readers.assembly import identity
-from kafkalint.readers.cloud import terraform
-from kafkalint.readers.containers import compose
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.live.snapshot import Acl, Broker, Config, Partition, Snapshot, Topic, to_json
 from kafkalint.reporters.redaction import Redaction

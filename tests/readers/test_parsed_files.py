@@ -11,7 +11,7 @@ import pytest
 from directories import write
 
 from kafkalint.audit import Options, read_clusters
-from kafkalint.readers.kubernetes.helm import local_charts
+from kafkalint.readers.helm import local_charts
 from kafkalint.syntax import dockerfile, dotenv, hcl, json, properties, yaml
 
 TREE = runpy.run_path(str(Path(__file__).parents[2] / "bench/tree.py"))

@@ -8,7 +8,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.model.cluster import MonitoringResource
 from kafkalint.model.kubernetes.objects import KubernetesObject, root
 from kafkalint.readers.interface import SourceFile, Workspace
-from kafkalint.readers.kubernetes.kustomize import PATCH_DEPTH
+from kafkalint.readers.kustomize import PATCH_DEPTH
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.tree_node import Mapping
 

@@ -12,8 +12,8 @@ from kafkalint.core.phrases import joined
 from kafkalint.core.regex import regex
 from kafkalint.core.values import is_piped
 from kafkalint.model.kubernetes.objects import KubernetesObject
+from kafkalint.readers import helm
 from kafkalint.readers.interface import Reading, SourceFile
-from kafkalint.readers.kubernetes import helm
 from kafkalint.syntax import placeholders, tree_node, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Scalar

@@ -6,8 +6,8 @@ import re
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.regex import regex
+from kafkalint.readers.ansible.variables import Variables
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.properties.ansible.variables import Variables
 from kafkalint.readers.properties.file import (
     SED_MARK,
     PropertyFile,

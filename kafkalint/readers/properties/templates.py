@@ -23,9 +23,9 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
+from kafkalint.readers.ansible.role_variables import RoleVariables
+from kafkalint.readers.ansible.variables import Locals, Resolved, Variables, unresolved
 from kafkalint.readers.interface import Workspace, read_or_none
-from kafkalint.readers.properties.ansible.role_variables import RoleVariables
-from kafkalint.readers.properties.ansible.variables import Locals, Resolved, Variables, unresolved
 from kafkalint.readers.properties.file import PropertyFile, explicit, has_placeholder_in_key
 from kafkalint.readers.properties.jinja_expressions import UnresolvedError, iterations
 from kafkalint.readers.properties.service_environment import Line

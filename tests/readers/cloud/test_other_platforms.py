@@ -14,7 +14,7 @@ from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.racks import zone_count
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.topics import min_isr, replication_factor
-from kafkalint.readers.cloud import terraform
+from kafkalint.readers import terraform
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES, clusters, load
 from kafkalint.readers.cloud.resource import Stack
 

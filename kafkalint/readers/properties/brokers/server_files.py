@@ -14,9 +14,9 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Gaps, Node, RelatedService
+from kafkalint.readers.ansible.host_services import RoleServices
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties import brokers, file_grouping
-from kafkalint.readers.properties.ansible.host_services import RoleServices
 from kafkalint.readers.properties.brokers.host_files import (
     HostFiles,
     memory_limit,

@@ -1,0 +1,171 @@
+"""The units, archives and restarts of brokers, from the plays that run on their hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import cache
+from posixpath import basename, dirname, join
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.limits import Budget
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, all_origins
+from kafkalint.model import RelatedService
+from kafkalint.model.host_setup import HostSetup
+from kafkalint.readers.ansible.hosts import Host, Site
+from kafkalint.readers.ansible.installation import Installation, source_paths
+from kafkalint.readers.ansible.inventory import Play, Projects
+from kafkalint.readers.ansible.role_variables import RoleVariables
+from kafkalint.readers.ansible.tasks import SOURCE_DIRECTORIES, Step, Tasks, words
+from kafkalint.readers.ansible.variables import Variables
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.properties.brokers.host_files import ROLE, HostFiles
+from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.readers.properties.file_grouping import Member
+from kafkalint.syntax.tree_node import Node
+
+_SOURCE_DIRECTORY = regex(r"(?:^|/)(?:files|templates)/")
+_MAY_BE_ONE_HOST = regex(r"\{\{|\[-?\d+\]")
+
+
+def attach_inventory_services(
+    site: Site, servers: Sequence[tuple[str, PropertyFile]], beside: HostFiles
+) -> list[RelatedService]:
+    """Give the file on each host its service files, and return the relevant plays and tasks."""
+    # Other playbooks must not use up the budget of the cluster or add to its inputs.
+    separate = replace(site, budget=Budget(), files={})
+    services: list[RelatedService] = []
+    restarts: dict[str, list[Node]] = {}
+    for host, file in servers:
+        installation = _run_playbooks(separate, host)
+        services += _attach(file, installation, beside)
+        origins = all_origins(line.value for lines in installation.files.values() for line in lines)
+        site.files.update({place.path: None for place in origins if place.path in separate.files})
+        if _is_broker(file):
+            restarts[host] = installation.parallel_restarts(file)
+    if len(restarts) > 1:
+        first, *others = restarts.values()
+        on_all_brokers = [play for play in first if all(play in plays for plays in others)]
+        services += _play_services(on_all_brokers)
+    return _distinct(services)
+
+
+def _run_playbooks(site: Site, name: str) -> Installation:
+    installation = Installation(site.project.tasks)
+    playbooks = [playbook for playbook in site.project.playbooks if playbook]
+    playbooks.sort(key=lambda playbook: not any(play.templates for play in playbook))
+    for playbook in playbooks:
+        with suppress(InputError):
+            host = Host(site, name, dirname(playbook[0].node.path))
+            for play in playbook:
+                steps = host.walk(play, site.hosts(play))
+                installation.run(play.node, ((step, host) for step in steps))
+    return installation
+
+
+class RoleServices:
+    """The tasks around broker files that no inventory applies."""
+
+    def __init__(self, workspace: Workspace, beside: HostFiles) -> None:
+        self._workspace = workspace
+        self._beside = beside
+        self._projects = Projects(workspace)
+        self._variables = cache(self._role_variables)
+
+    def attach(self, members: Iterable[Member]) -> list[RelatedService]:
+        """Give each installed file its service files, and return the relevant plays and tasks."""
+        services: list[RelatedService] = []
+        for member in members:
+            installation = None
+            with suppress(InputError):
+                installation = self._installation(member.file)
+            if installation is None:
+                continue
+            services += _attach(member.file, installation, self._beside)
+            if _is_broker(member.file) and not member.id:  # a literal ID fits only one host
+                services += _play_services(installation.parallel_restarts(member.file))
+        return _distinct(services)
+
+    def _installation(self, file: PropertyFile) -> Installation | None:
+        """Run the plays for the hosts that get a file, or else its role; None if neither has it."""
+        source_directory = _SOURCE_DIRECTORY.search(file.path)
+        if source_directory is None and not file.path.endswith(".j2"):
+            return None
+        project = self._projects.around(file.path)
+        tasks = project.tasks
+        installation = Installation(tasks)
+        plays = [play for playbook in project.playbooks for play in playbook]
+        patterns = {play.pattern for play in plays if self._locate(file, tasks, play.steps)}
+        for play in plays:
+            if play.pattern in patterns:
+                installation.run(play.node, self._with_variables(_steps(play)))
+        if patterns:
+            return installation
+        steps = [*tasks.of_role(file.path[: source_directory.start()])] if source_directory else []
+        if not self._locate(file, tasks, steps):
+            return None
+        installation.run(None, self._with_variables(steps))
+        return installation
+
+    def _locate(self, file: PropertyFile, tasks: Tasks, steps: Iterable[Step]) -> bool:
+        """Record the destination and handlers of a file, and return whether a step installs it."""
+        installing = (step for step in steps if step.action in SOURCE_DIRECTORIES)
+        for step, variables in self._with_variables(installing):
+            for local, _ in step.passes(variables):
+                if file.path in source_paths(tasks, step, variables, local):
+                    file.target = variables.text(step.argument("dest"), local)
+                    file.notifies = tuple(map(variables.text, step.notifies))
+                    return True
+        return False
+
+    def _with_variables(self, steps: Iterable[Step]) -> Iterator[tuple[Step, Variables]]:
+        for step in steps:
+            yield step, self._variables(step.directories[0])
+
+    def _role_variables(self, role: str) -> Variables:
+        variables = RoleVariables(join(role, "templates/*.j2"), self._workspace)
+        variables.run_tasks()
+        return variables
+
+
+def _steps(play: Play) -> list[Step]:
+    steps = [*play.steps, *play.handlers]
+    if is_loopback(play.pattern) or _MAY_BE_ONE_HOST.search(play.pattern):
+        return [replace(step, is_parallel=False) for step in steps]
+    return steps
+
+
+def _is_broker(file: PropertyFile) -> bool:
+    return file.text("process.roles") != "controller"
+
+
+def _attach(
+    file: PropertyFile, installation: Installation, beside: HostFiles
+) -> list[RelatedService]:
+    """Give a file its service files, and return the task that leaves Kafka's logging as it is."""
+    file.service_files = installation.files
+    file.task_files = tuple(installation.task_files)
+    if installation.archive is None or beside.may_limit_logs(file):
+        return []
+    return [_service(HostSetup(default_log4j=installation.archive))]
+
+
+def _play_services(plays: Iterable[Node]) -> list[RelatedService]:
+    by_playbook: dict[str, list[Value[str]]] = {}
+    for play in dict.fromkeys(plays):
+        if entry := play.entry("hosts"):
+            hosts = Value(",".join(words(entry.value)), (entry.origin,))
+            by_playbook.setdefault(play.path, []).append(hosts)
+    return [_service(HostSetup(parallel_hosts=tuple(hosts))) for hosts in by_playbook.values()]
+
+
+def _service(setup: HostSetup) -> RelatedService:
+    anchor = setup.origins[0]
+    return RelatedService(basename(anchor.path), anchor, role=ROLE, host_setup=setup)
+
+
+def _distinct(services: Iterable[RelatedService]) -> list[RelatedService]:
+    return [*{service.anchor: service for service in services}.values()]

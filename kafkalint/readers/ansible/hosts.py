@@ -1,0 +1,244 @@
+"""The variables of a host in Ansible's order of precedence, and the templates that it gets."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from posixpath import basename, dirname, join
+
+from kafkalint.core.errors import UnreadableError
+from kafkalint.core.limits import Budget
+from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.values import unknown
+from kafkalint.readers.ansible.inventory import Inventory, Play, Project
+from kafkalint.readers.ansible.tasks import EDITS, Step, elements, words
+from kafkalint.readers.ansible.variables import (
+    Resolved,
+    Variables,
+    definitions,
+    is_runtime_name,
+    unresolved,
+    variable_files,
+)
+from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.readers.properties.file_grouping import is_named_properties
+from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Lazy, UnresolvedError, combine
+from kafkalint.readers.properties.settings import read_settings
+from kafkalint.syntax.tree_node import Node, Scalar
+
+Layer = dict[str, Node]
+
+# Secrets usually come from a vault or the command line, so they are unknown rather than undefined.
+_VAULTED = regex(r"(?i)vault|passw|secret")
+_SETTING = regex(r"(?m)^\s{0,9}([\w.-]+)\s*=")
+
+
+@dataclass(frozen=True)
+class Site:
+    """An inventory with its project and extra variables. `files` collects its variable files."""
+
+    inventory: Inventory
+    project: Project
+    extra: Sequence[Layer]
+    budget: Budget = field(default_factory=Budget)
+    files: dict[str, None] = field(default_factory=dict)
+
+    def layers(self, host: str, playbook_directory: str) -> list[Layer]:
+        """Return the inventory variables of a host by rising precedence."""
+        inventory = self.inventory
+        load = self.project.tasks.variable_set
+        roots = dict.fromkeys((dirname(inventory.path), playbook_directory))
+        groups = inventory.groups_of(host) or ["all"]
+
+        def files(kind: str, names: Sequence[str]) -> list[Layer]:
+            return [x for root in roots for name in names for x in load(join(root, kind), name)]
+
+        layers = [inventory.groups[name].variables for name in groups]
+        layers += files("group_vars", groups[:1]) + files("group_vars", groups[1:])
+        if host in inventory.hosts:
+            layers += [inventory.hosts[host].variables, *files("host_vars", [host])]
+        return layers
+
+    def hosts(self, play: Play) -> list[str]:
+        """Return the hosts of a play."""
+        pattern = play.pattern
+        if "{{" in pattern:
+            pattern = Host(self, "", dirname(play.node.path)).text(pattern)
+        return [] if "{{" in pattern else self.inventory.match(pattern)
+
+
+class Host(Variables):
+    """The state of one host while a playbook runs."""
+
+    is_complete = True
+
+    def __init__(self, site: Site, name: str, directory: str) -> None:
+        super().__init__(site.project.tasks.workspace, site.budget)
+        self.site = site
+        self.name = name
+        self._directory = directory
+        self._tasks = site.project.tasks
+        self._inventory = site.layers(name, directory)
+        self._layers = self._inventory
+        self._parameters: Layer = {}
+        self._included: list[Layer] = []
+        self._play_hosts: list[str] = []
+        self._peers: dict[str, Host] = {}
+        self._written: dict[str, list[PropertyFile]] = {}
+
+    def definition(self, name: str) -> Resolved:
+        """Evaluate the definition with the highest precedence."""
+        if (special := self._special(name)) is not None:
+            return Resolved(special)
+        if extra := self._evaluated(name, self.site.extra):
+            if any(other.data != extra[0].data for other in extra):
+                raise UnresolvedError
+            return extra[0]
+        if name in self.facts and name not in self._parameters:
+            return self.facts[name]
+        layers = [layer for layer in (*self._layers, self._parameters) if name in layer]
+        if not layers:
+            if is_runtime_name(name) or _VAULTED.search(name):
+                raise UnresolvedError
+            return Resolved(UNDEFINED)
+        merges = self.site.project.merges_dictionaries
+        values = self._evaluated(name, layers if merges else layers[-1:])
+        if not isinstance(values[-1].data, dict):
+            return values[-1]
+        parts = [value.data for value in values if value.data is not None]
+        if not all(isinstance(part, dict) for part in parts):
+            raise UnresolvedError
+        return Resolved(combine(*parts, recursive=True), values[-1].origins)
+
+    def _evaluated(self, name: str, layers: Iterable[Layer]) -> list[Resolved]:
+        nodes = [layer[name] for layer in layers if name in layer]
+        self.site.files.update(dict.fromkeys(node.path for node in nodes))
+        return [self.convert(name, node) for node in nodes]
+
+    def _special(self, name: str) -> object:
+        inventory = self.site.inventory
+        if name == "group_names":
+            return sorted(inventory.groups_of(self.name)[1:])
+        if name in ("play_hosts", "ansible_play_hosts", "ansible_play_hosts_all"):
+            return self._play_hosts or None
+        return {
+            "inventory_hostname": self.name,
+            "inventory_hostname_short": self.name.partition(".")[0],
+            "groups": Lazy(
+                lambda group: inventory.members.get(group, UNDEFINED), inventory.members
+            ),
+            "hostvars": Lazy(lambda host: Lazy(lambda key: self._of_peer(host, key))),
+        }.get(name)
+
+    def _of_peer(self, host: str, name: str) -> object:
+        if name in self.facts and host == self.name:
+            return self.facts[name].data
+        if name in self.facts or host not in self.site.inventory.hosts:
+            raise UnresolvedError
+        if host not in self._peers:
+            self._peers[host] = Host(self.site, host, self._directory)
+            self._peers[host]._peers = self._peers
+        return self._peers[host].value(name).data
+
+    def run(self, playbook: Iterable[tuple[Play, list[str]]]) -> list[PropertyFile]:
+        """Run plays, given with their hosts, and return the server files that they may write."""
+        for play, hosts in playbook:
+            for step in self.walk(play, hosts):
+                if step.triggers is not None:
+                    continue
+                if step.action == "template":
+                    self._render(step)
+                elif step.action in EDITS and self._written:
+                    self._edit(step)
+        return [file for files in self._written.values() for file in files]
+
+    def walk(self, play: Play, hosts: list[str]) -> Iterator[Step]:
+        """Yield the tasks and handlers of a play on `hosts`, each while its variables apply."""
+        if self.name not in hosts:
+            return
+        self._play_hosts = hosts
+        roles = [
+            *dict.fromkeys(step.directories[0] for step in play.steps if step.action == "role")
+        ]
+        start = Step(play.node, (self._directory,))
+        layers = [definitions(node) for node in elements(play.node.get("vars"))]
+        layers += [_unknown({x.word("name"): x for x in elements(play.node.get("vars_prompt"))})]
+        for entry in elements(play.node.get("vars_files")):
+            self._enter(start, roles, layers)
+            for name in words(entry):
+                layers += self._variable_files(start, self.text(name), isinstance(entry, Scalar))
+        for step in (*play.steps, *play.handlers):
+            self.budget.steps -= 1
+            if self.budget.steps >= 0:
+                self._enter(step, roles, layers)
+                if step.triggers is None or step.action == "register":
+                    self._set_variables(step)
+                yield step
+
+    def _enter(self, step: Step, roles: Sequence[str], of_play: Sequence[Layer]) -> None:
+        defaults, of_roles = self._tasks.role_layers((*roles, *reversed(step.directories[:-1])))
+        self._layers = [*defaults, *self._inventory, *of_play, *of_roles, step.variables]
+        self._layers += self._included
+        self._parameters = step.parameters
+        self._values.clear()
+
+    def _set_variables(self, step: Step) -> None:
+        if step.action == "set_fact":
+            step.set_facts(self)
+        elif step.action == "register":
+            self.set_fact(step.argument(""), unresolved(step.argument("")))
+        elif step.action == "include_vars":
+            self._include_variables(step)
+
+    def _include_variables(self, step: Step) -> None:
+        if namespace := step.argument("name"):
+            self.set_fact(namespace, unresolved(namespace))
+            return
+        for local, is_certain in step.passes(self):
+            name = step.argument("file", "") or join(step.argument("dir"), "*")
+            self._included += self._variable_files(step, self.text(name, local), is_certain)
+
+    def _variable_files(self, step: Step, name: str, is_certain: bool) -> Iterator[Layer]:
+        if name.startswith(prefix := "{{ inventory_dir }}/"):
+            step = Step(step.task, (dirname(self.site.inventory.path),))
+        name = name.removeprefix(prefix).removeprefix("{{ playbook_dir }}/")
+        for path in self._tasks.find(step, "vars", name):
+            if path in variable_files(self.workspace, dirname(path)):
+                layer = definitions(self._tasks.load(path))
+                yield layer if is_certain and "{{" not in name else _unknown(layer)
+
+    def _render(self, step: Step) -> None:
+        for local, is_certain in step.passes(self):
+            source, target = (self.text(step.argument(name), local) for name in ("src", "dest"))
+            paths = self._tasks.find(step, "templates", source)
+            for path in sorted(self.site.project.templates.intersection(paths)):
+                if not is_named_properties(path) and not is_named_properties(target):
+                    continue
+                if any(name.endswith("_string") for name in step.arguments):
+                    raise UnreadableError("a task overrides the Jinja delimiters", path=path)
+                if text := self.workspace.read(path):
+                    if is_certain and "{{" not in source + target and not target.endswith("/"):
+                        self._written.pop(target, None)
+                    with self.bound(local):
+                        file = read_settings(text, self.workspace, self)
+                    file.target = target
+                    file.notifies = tuple(map(self.text, step.notifies))
+                    self._written.setdefault(target, []).append(file)
+
+    def _edit(self, step: Step) -> None:
+        """Make the settings unknown that a task may change in a rendered file."""
+        reason = phrase("ansible.task-edits", action=step.action)
+        for local, _ in step.passes(self):
+            name = basename(self.text(step.argument("path", "dest"), local))
+            keys = _SETTING.findall(self.text(step.argument("line", "block", "replace"), local))
+            for target, files in self._written.items():
+                for file in files if basename(target) == name else ():
+                    edited = keys or [*file.settings]
+                    file.settings.update(dict.fromkeys(edited, unknown(reason, step.task.origin)))
+                    if not keys:
+                        file.partial, file.is_open = reason, True
+
+
+def _unknown(layer: Layer) -> Layer:
+    return {name: Scalar(node.path, node.span, "", tag="!unknown") for name, node in layer.items()}

@@ -1,0 +1,217 @@
+"""The service files and archives that tasks install on a host, and the services they restart."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from posixpath import basename
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value
+from kafkalint.readers.ansible.tasks import (
+    COMMANDS,
+    EDITS,
+    SERVICE_MODULES,
+    SOURCE_DIRECTORIES,
+    Step,
+    Tasks,
+)
+from kafkalint.readers.ansible.variables import Locals, Variables
+from kafkalint.readers.interface import read_or_none
+from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.readers.properties.service_environment import (
+    ENVIRONMENT_FILE,
+    PACKAGED_UNITS,
+    Line,
+    installed_path,
+    unit_of,
+)
+from kafkalint.readers.properties.templates import read_lines
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Node, Scalar
+
+_SERVICE_CONTENT = regex(r"kafka-server-start|kafka\.Kafka\b|KAFKA_|JMX_PORT")
+_NOT_OF_SERVICE = regex(r"\.(?:properties|ya?ml|jar|t?gz|zip|rpm|deb|jks|p12)(?:\.j2)?\Z")
+_RELEASE_ARCHIVE = regex(r"kafka_(?:\d\.\d+|\{\{[^{}]*\}\})-")
+"""The name of Apache's binary releases, such as kafka_2.13-3.9.1.tgz."""
+_RESTART_COMMAND = regex(
+    r"(?m)(?:^|&& |; )(?:sudo )?(?:/[\w/]{1,20}/)?"
+    r"(?:systemctl restart ([\w.@ -]+)|service ([\w.@-]+) restart)"
+)
+_CHANGED = regex(r"\b(?:not )?\w+(?:\.| is (?:not )?| ?\| ?)changed\b")
+"""A test of whether an earlier task changed something. Both results occur in routine runs."""
+
+
+@dataclass(frozen=True)
+class _Restart:
+    """A restart of a service. `play` is set if it is proven to affect all its hosts at once."""
+
+    service: str
+    triggers: frozenset[str]
+    play: Node | None
+
+
+class Installation:
+    """The effects of tasks on one host.
+
+    Attributes:
+        files: The units, drop-ins and environment files, by their path on the host.
+        archive: The task that unpacks a Kafka release.
+        task_files: The files of all tasks.
+    """
+
+    def __init__(self, tasks: Tasks) -> None:
+        self.files: dict[str, list[Line]] = {}
+        self.archive: Origin | None = None
+        self.task_files: dict[str, None] = {}
+        self._tasks = tasks
+        self._playbooks: dict[str, str] = {}  # the first that installs each file
+        self._downloads: dict[str, str] = {}
+        self._restarts: list[_Restart] = []
+
+    def run(self, play: Node | None, steps: Iterable[tuple[Step, Variables]]) -> None:
+        """Record the steps of a play, or those of a role that no play applies."""
+        notified: set[str] = set()
+        for step, variables in steps:
+            triggers = frozenset(map(variables.text, step.triggers or ()))
+            if step.triggers is not None and notified.isdisjoint(triggers):
+                continue
+            self.task_files[step.task.path] = None
+            if step.notifies and _sends_notification(step, variables):
+                notified.update(map(variables.text, step.notifies))
+            for service, is_certain in _restarted_services(step, variables):
+                is_parallel = is_certain and step.is_parallel
+                self._restarts.append(_Restart(service, triggers, play if is_parallel else None))
+            if step.action in SOURCE_DIRECTORIES:
+                self._install(step, variables, play.path if play else "")
+            elif step.action in EDITS and self.files:
+                self._edit(step, variables)
+            if step.action in ("get_url", "copy", "unarchive"):
+                self._follow_archive(step, variables)
+
+    def parallel_restarts(self, broker: PropertyFile) -> list[Node]:
+        """Return the plays that restart a broker's service on all their hosts at once."""
+        names = self._service_names(broker)
+        plays = (restart.play for restart in self._restarts if restart.service in names)
+        return [play for play in plays if play is not None]
+
+    def _service_names(self, broker: PropertyFile) -> set[str]:
+        """Return the broker's unit, or else the service that a change of its file restarts."""
+        unit = unit_of(self.files, broker.installed_path)
+        if unit.path:
+            return {_service_name(basename(unit.path))}
+        notified = {
+            restart.service
+            for restart in self._restarts
+            if not restart.triggers.isdisjoint(broker.notifies)
+        }
+        return notified if len(notified) == 1 else set(map(_service_name, PACKAGED_UNITS))
+
+    def _install(self, step: Step, variables: Variables, playbook: str) -> None:
+        for local, is_certain in step.passes(variables):
+            destination = variables.text(step.argument("dest"), local)
+            if _NOT_OF_SERVICE.search(destination):
+                continue
+            sources = self._sources(step, variables, local)
+            for text in sources:
+                target = installed_path(text.path, destination)
+                has_known_path = ".service.d/" in target or ENVIRONMENT_FILE.search(target)
+                if not has_known_path and not _SERVICE_CONTENT.search(text.content):
+                    continue
+                # The order in which separate playbooks run is unknown.
+                is_same_playbook = self._playbooks.setdefault(target, playbook) == playbook
+                replaces = is_certain and len(sources) == 1 and is_same_playbook
+                with suppress(InputError), variables.bound(local):
+                    self._write(target, read_lines(text, variables.workspace, variables), replaces)
+
+    def _sources(self, step: Step, variables: Variables, local: Locals) -> list[Text]:
+        content = step.arguments.get("content")
+        if isinstance(content, Scalar):
+            return [content.embedded_text()]
+        paths = source_paths(self._tasks, step, variables, local)
+        candidates = (path for path in paths if not _NOT_OF_SERVICE.search(path))
+        texts = (read_or_none(variables.workspace, path) for path in candidates)
+        return [text for text in texts if text is not None]
+
+    def _write(self, target: str, lines: list[Line], replaces: bool) -> None:
+        earlier = self.files.get(target, [])
+        # Roles install their unit under conditions such as "the host runs systemd".
+        is_only_unit = target.endswith(".service") and not earlier
+        if replaces or is_only_unit:
+            self.files[target] = lines
+            return
+        known = {(line.key, line.value.data) for line in earlier}
+        added = [line for line in lines if (line.key, line.value.data) not in known]
+        self.files[target] = [*earlier, *(replace(line, is_certain=False) for line in added)]
+
+    def _edit(self, step: Step, variables: Variables) -> None:
+        """Make the values unknown that a task may write into an installed file."""
+        for local, _ in step.passes(variables):
+            target = variables.text(step.argument("path", "dest"), local)
+            if ".service.d/" in target:  # The task may create the drop-in.
+                self.files.setdefault(target, [])
+            if target not in self.files:
+                continue
+            written = variables.text(step.argument("line", "block", "replace"), local)
+            if option := step.argument("option"):
+                written = variables.text(f"{option}={step.argument('value')}", local)
+            for line in written.splitlines():
+                key, _equals, text = line.strip().removeprefix("export ").partition("=")
+                value = Value(text, (step.task.origin,), sensitive=True)
+                self.files[target].append(Line(key, value, is_certain=False))
+
+    def _follow_archive(self, step: Step, variables: Variables) -> None:
+        for local, _ in step.passes(variables):
+            source = variables.text(step.argument("url", "src"), local)
+            if step.action != "unarchive":
+                self._downloads[variables.text(step.argument("dest"), local)] = source
+            elif _RELEASE_ARCHIVE.match(basename(self._downloads.get(source, source))):
+                self.archive = step.arguments["src"].origin
+
+
+def source_paths(tasks: Tasks, step: Step, variables: Variables, local: Locals) -> list[str]:
+    """Return the files of the repository that a `template` or `copy` task may install."""
+    source = variables.text(step.argument("src"), local)
+    if not source or step.argument("remote_src").lower() in ("yes", "true"):
+        return []
+    pattern = f"{source}*" if source.endswith("/") else source
+    return tasks.find(step, SOURCE_DIRECTORIES[step.action], pattern)
+
+
+def _after_change(step: Step) -> Step:
+    """Return a step as it runs outside check mode, when its tests of earlier changes hold."""
+    conditions = tuple(
+        _CHANGED.sub("true", condition).replace("ansible_check_mode", "false")
+        for condition in step.conditions
+    )
+    return replace(step, conditions=conditions)
+
+
+def _sends_notification(step: Step, variables: Variables) -> bool:
+    if step.task.word("changed_when").lower() in ("false", "no"):
+        return False
+    holds = variables.decide_all(_after_change(step).conditions)
+    # A template under an unknown condition is audited as deployed, so its changes count too.
+    return step.action == "template" if holds is None else holds
+
+
+def _restarted_services(step: Step, variables: Variables) -> Iterator[tuple[str, bool]]:
+    """Yield each service that a task may restart, and whether it certainly does."""
+    command = step.argument("cmd", "") if step.action in COMMANDS else ""
+    if step.action not in SERVICE_MODULES and "restart" not in command:
+        return
+    for local, is_certain in _after_change(step).passes(variables):
+        names: list[str] = []
+        for units, service in _RESTART_COMMAND.findall(variables.text(command, local)):
+            names += (units or service).split()
+        if variables.text(step.argument("state"), local) == "restarted":
+            names.append(variables.text(step.argument("name", "service", "unit"), local))
+        for name in names:
+            yield _service_name(name), is_certain
+
+
+def _service_name(unit: str) -> str:
+    """Return the name of a unit without its instance and suffix."""
+    return unit.removesuffix(".service").partition("@")[0]

@@ -1,0 +1,338 @@
+"""Ansible inventories, and the playbooks, roles and variable files that belong to them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
+from functools import cache, cached_property
+from os.path import relpath
+from posixpath import basename, dirname, join, normpath
+
+from kafkalint.core.errors import InputError, LimitExceeded
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Span
+from kafkalint.readers.ansible import is_inventory, is_server_template, may_be_inventory
+from kafkalint.readers.ansible.tasks import Step, Tasks, elements, words
+from kafkalint.readers.ansible.variables import definitions
+from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.properties.file_grouping import is_named_properties
+from kafkalint.syntax import yaml
+from kafkalint.syntax.placeholders import blank_to_fill_in
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.workspace.exclusion import skips_directory
+
+_MAX_ENTRIES = 20_000
+_MAX_DEPTH = 20
+_SECTION = regex(r"\s*\[([^\s:\]]+)(?::(vars|children))?\]\s*(?:[#;].*)?")
+_WORD = regex(r"(?:<[\w .-]{1,64}>|\S)+")
+_RANGE = regex(r"\[(?:(\d{1,9}):(\d{1,9})|([a-zA-Z]):([a-zA-Z]))(?::([1-9]\d{0,8}))?\]")
+_HOST_VARIABLE = regex(r"""\s#.*|\s(\w+)=("[^"]*"|'[^']*'|\S*)""")
+_GROUP_VARIABLE = regex(r"^\s*(\w+)\s*=\s*(.*)")
+_PATTERN = regex(r"([!&]?)([^\s,:\[\]]+)(?:\[(\d{1,9})(:\d{0,9})?\])?")
+
+_MAX_LEVELS = 8
+_MAX_DIRECTORIES = 5_000
+_SKIPPED = ("molecule", "group_vars", "host_vars", "ansible_collections")
+_PLAY = regex(rb"(?m)^[ -]{2,6}(?:hosts|(?:ansible\.builtin\.)?import_playbook):")
+_LIST = regex(rb"(?:\s|#.*|---)*+-\s")
+_MERGE = regex(rb"(?m)^hash_behaviour\s*=\s*merge")
+
+
+@dataclass(frozen=True)
+class Member:
+    """A host or a group, with its inline variables and a group's direct members."""
+
+    origin: Origin
+    variables: dict[str, Node] = field(default_factory=dict)
+    hosts: list[str] = field(default_factory=list)
+    children: list[str] = field(default_factory=list)
+
+
+class Inventory:
+    """The hosts and groups of an inventory file. Raises InputError if it is invalid."""
+
+    def __init__(self, text: Text) -> None:
+        self.path = text.path
+        self.hosts: dict[str, Member] = {}
+        self.groups = {"all": Member(text.origin(1, 1, 1, 1))}
+        self._left = _MAX_ENTRIES
+        lines = text.content.splitlines()
+        if any(map(_SECTION.fullmatch, lines)) and not self.path.endswith((".yml", ".yaml")):
+            self._parse_ini(lines)
+        else:
+            for document in yaml.read(text):
+                for name, node in definitions(document.root).items():
+                    self._parse_group(name, node)
+
+    @cached_property
+    def members(self) -> dict[str, list[str]]:
+        """The hosts of each group and its descendants, in the order of Ansible's `groups`."""
+        members = {}
+        for name in self.groups:
+            groups = (self.groups[group] for level in self._levels([name]) for group in level)
+            members[name] = [*dict.fromkeys(host for group in groups for host in group.hosts)]
+            self._spend(len(members[name]) // 10)
+        return members | {"all": [*self.hosts]}
+
+    def groups_of(self, host: str) -> list[str]:
+        """Return the groups of a host by rising precedence: depth, priority, then name."""
+        return [name for name in self._ranked if host in self.members[name]]
+
+    def match(self, pattern: str) -> list[str]:
+        """Return the hosts that the `hosts` pattern of a play selects."""
+        selected: dict[str, list[list[str]]] = {"": [], "&": [], "!": []}
+        for sign, name, first, last in _PATTERN.findall(pattern)[:_MAX_DEPTH]:
+            groups = (hosts for group, hosts in self.members.items() if fnmatchcase(group, name))
+            hosts = [host for group in groups for host in group]
+            hosts += [host for host in self.hosts if fnmatchcase(host, name)]
+            if first:
+                hosts = hosts[int(first) : None if last == ":" else int(last[1:] or first) + 1]
+            selected[sign].append(hosts)
+        allowed = {*self.hosts}.intersection(*selected["&"]).difference(*selected["!"])
+        return [*dict.fromkeys(host for hosts in selected[""] for host in hosts if host in allowed)]
+
+    @cached_property
+    def _ranked(self) -> list[str]:
+        levels = self._levels(name for name in self.groups if name != "all")
+        depths = {name: depth for depth, level in enumerate(levels, 1) for name in level}
+
+        def rank(name: str) -> tuple[int, int, str]:
+            node = self.groups[name].variables.get("ansible_group_priority")
+            text = node.text[:9] if isinstance(node, Scalar) else ""
+            return depths.get(name, 0), int(text) if text.isdecimal() else 1, name
+
+        return sorted(self.groups, key=rank)
+
+    def _levels(self, names: Iterable[str]) -> Iterator[list[str]]:
+        level = [*names]
+        for _ in range(_MAX_DEPTH):
+            self._spend(len(level))
+            yield level
+            level = [*dict.fromkeys(x for name in level for x in self.groups[name].children)]
+            if not level:
+                return
+        raise LimitExceeded("groups are circular or nested too deeply", path=self.path)
+
+    def _spend(self, entries: int) -> None:
+        self._left -= entries
+        if self._left < 0:
+            raise LimitExceeded("has too many hosts and groups", path=self.path)
+
+    def _parse_group(self, name: str, node: Node) -> None:
+        self._spend(1)
+        group = self.groups.setdefault(name, Member(node.origin))
+        group.variables.update(definitions(node.get("vars")))
+        hosts = node.mapping("hosts")
+        repeated = [x for x in hosts.duplicates if blank_to_fill_in(x.key.text)] if hosts else []
+        for entry in (*repeated, *(hosts or ())):
+            self._add(group, entry.key.text, entry.key.origin, definitions(entry.value))
+        if host := node.word("hosts"):
+            self._add(group, host, node.origin, {})
+        for child, content in definitions(node.get("children")).items():
+            group.children.append(child)
+            self._parse_group(child, content)
+
+    def _parse_ini(self, lines: Iterable[str]) -> None:
+        group = self.groups["all"]
+        kind = None
+        for number, line in enumerate(lines, 1):
+            if line.strip()[:1] in "#;":
+                continue
+            name = _WORD.findall(line)[0]
+            origin = Origin(self.path, Span(number, 1, number, line.index(name) + len(name) + 1))
+            if section := _SECTION.fullmatch(line):
+                group = self.groups.setdefault(section[1], Member(origin))
+                kind = section[2]
+            elif kind == "children":
+                group.children.append(name)
+                self.groups.setdefault(name, Member(origin))
+            elif kind == "vars":
+                group.variables.update(self._assignments(line, number, is_host=False))
+            else:
+                self._add(group, name, origin, self._assignments(line, number, is_host=True))
+
+    def _assignments(self, line: str, number: int, is_host: bool) -> dict[str, Node]:
+        """Parse INI variables, which are Python literals: `False` is a boolean, `false` a text."""
+        variables: dict[str, Node] = {}
+        for match in (_HOST_VARIABLE if is_host else _GROUP_VARIABLE).finditer(line.rstrip()):
+            if match[1]:
+                text = match[2][1:-1] if match[2].startswith(("'", '"')) else match[2]
+                literal = text if is_host else match[2]
+                is_number = literal.isdecimal() and (literal == "0" or literal[0] != "0")
+                style = "" if is_number or literal in ("True", "False") else '"'
+                tag = "!collection" if literal.startswith(("[", "{'", '{"')) else ""
+                span = Span(number, match.start(2) + 1, number, match.end(2) + 1)
+                variables[match[1]] = Scalar(self.path, span, text, style, tag=tag)
+        return variables
+
+    def _add(self, group: Member, pattern: str, origin: Origin, variables: dict[str, Node]) -> None:
+        for address in self._expand(pattern[:255]):
+            name = address.partition(":")[0] if address.count(":") == 1 else address
+            if blank_to_fill_in(name) and name in group.hosts:  # each entry is another host
+                name = f"{name}-{len(group.hosts) + 1}"
+            self.hosts.setdefault(name, Member(origin)).variables.update(variables)
+            group.hosts.append(name)
+
+    def _expand(self, pattern: str) -> Iterator[str]:
+        self._spend(1)
+        match = _RANGE.search(pattern)
+        if match is None:
+            yield pattern
+            return
+        first, last = map(int, match.group(1, 2)) if match[1] else map(ord, match.group(3, 4))
+        for index in range(first, last + 1, int(match[5] or 1)):
+            part = str(index).zfill(len(match[1])) if match[1] else chr(index)
+            yield from self._expand(pattern[: match.start()] + part + pattern[match.end() :])
+
+
+@dataclass(frozen=True)
+class Play:
+    """A play with its steps, and the templates of servers that they may render."""
+
+    node: Node
+    steps: tuple[Step, ...]
+    templates: frozenset[str]
+    tasks: Tasks
+
+    @property
+    def pattern(self) -> str:
+        """The unrendered pattern of its hosts."""
+        return ",".join(words(self.node.get("hosts")))
+
+    @cached_property
+    def handlers(self) -> tuple[Step, ...]:
+        """The steps of its handlers; none if they cannot be parsed."""
+        try:
+            return tuple(self.tasks.handlers(self.node, self.steps))
+        except InputError:
+            return ()
+
+
+@dataclass(frozen=True)
+class Project:
+    """The playbooks that concern Kafka, and the templates of servers, below a directory."""
+
+    tasks: Tasks
+    playbooks: tuple[tuple[Play, ...], ...] = ()
+    templates: frozenset[str] = frozenset()
+    merges_dictionaries: bool = False
+    mentions_confluent: bool = False
+    directory: str = ""  # of the outermost playbook
+
+
+class Projects:
+    """Cached search for Ansible files."""
+
+    def __init__(self, workspace: Workspace) -> None:
+        self._workspace = workspace
+        self._below = cache(self._walk)
+        self._project = cache(self._load)
+        self._is_inventory = cache(
+            lambda path: may_be_inventory(path) and is_inventory(path, self._content(path))
+        )
+
+    def around(self, path: str) -> Project:
+        """Return the nearest project around a file. Raises InputError."""
+        projects = filter(None, map(self._project, self._ancestors(path)))
+        return next(projects, None) or Project(Tasks(self._workspace))
+
+    def inventories_near(self, path: str) -> list[str]:
+        """Return the inventories below the nearest parent directory that has any."""
+        for directory in self._ancestors(path):
+            if paths := [*filter(self._is_inventory, self._below(directory))]:
+                return paths
+        return []
+
+    def extra_variable_files(self, inventory: str) -> list[str]:
+        """Return the YAML files in an inventory's own directory, conventionally passed with -e."""
+        directory = dirname(inventory)
+        others = [path for path in self._workspace.list(directory) if path != inventory]
+        if self._project(directory or ".") or any(map(self._is_inventory, others)):
+            return []
+        return [path for path in others if path.endswith((".yml", ".yaml"))]
+
+    def _ancestors(self, path: str) -> Iterator[str]:
+        root = self._workspace.repository(path)
+        directory = dirname(path) or "."
+        for _ in range(_MAX_LEVELS):
+            yield directory
+            if relpath(directory, root) == ".":
+                return
+            directory = normpath(join(directory, ".."))
+
+    def _walk(self, root: str) -> list[str]:
+        directories = [(root, 0)]
+        paths = list[str]()
+        for directory, depth in directories:
+            paths += self._workspace.list(directory)
+            if depth < _MAX_LEVELS and len(directories) < _MAX_DIRECTORIES:
+                directories += [
+                    (child, depth + 1)
+                    for child in self._workspace.directories(directory)
+                    if basename(child) not in _SKIPPED and not skips_directory(basename(child), ())
+                ]
+        return paths
+
+    def _content(self, path: str) -> bytes:
+        text = read_or_none(self._workspace, path)
+        return text.content.encode(errors="replace") if text else b""
+
+    def _playbooks(self, paths: Iterable[str]) -> Iterator[tuple[str, bytes]]:
+        for path in paths:
+            if path.endswith((".yml", ".yaml")) and "/roles/" not in f"/{path}":
+                content = self._content(path)
+                if _LIST.match(content) and _PLAY.search(content):
+                    yield path, content
+
+    def _load(self, root: str) -> Project | None:
+        paths = self._below(root)
+        playbooks = dict(self._playbooks(paths))
+        if not playbooks:
+            return None
+        if relpath(root, self._workspace.repository(join(root, "ansible.cfg"))) != ".":
+            paths = [*paths, *self._below(normpath(join(root, "../roles")))]
+        candidates = frozenset(
+            path
+            for path in paths
+            if path.endswith(".j2") or "/templates/" in path
+            if is_server_template(path, content := self._content(path))
+            and b"_final_properties" not in content  # a copy of cp-ansible
+        )
+        parts = (dirname(path) for path in paths)
+        roles = {dirname(x) for x in parts if basename(x) in ("tasks", "defaults", "vars", "meta")}
+        tasks = Tasks(self._workspace, sorted(roles))
+        names = {"kafka", *(basename(path.partition("/templates/")[0]) for path in candidates)}
+        plays = tuple(
+            tuple(_play(node, tasks, candidates) for node in elements(tasks.load(path)))
+            for path, content in playbooks.items()
+            if any(name.encode() in content for name in names)
+        )
+        rendered = (play.templates for playbook in plays for play in playbook)
+        templates = frozenset(filter(is_named_properties, candidates)).union(*rendered)
+        settings = (self._content(path) for path in paths if basename(path) == "ansible.cfg")
+        is_confluent = any(
+            b"confluent." in content or b"name: kafka_broker" in content
+            for content in playbooks.values()
+        )
+        merges = any(map(_MERGE.search, settings))
+        directory = dirname(next(iter(playbooks)))
+        return Project(tasks, plays, templates, merges, is_confluent, directory or ".")
+
+
+def _play(node: Node, tasks: Tasks, candidates: frozenset[str]) -> Play:
+    steps = tuple(tasks.of_play(node))
+    sources = (
+        path
+        for step in steps
+        if step.action == "template"
+        for path in tasks.find(step, "templates", step.argument("src"))
+        if path in candidates and (is_named_properties(path) or _may_write_properties(step))
+    )
+    return Play(node, steps, frozenset(sources), tasks)
+
+
+def _may_write_properties(step: Step) -> bool:
+    target = step.argument("dest")
+    return is_named_properties(target) or target.endswith("}}")

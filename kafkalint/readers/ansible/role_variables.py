@@ -1,0 +1,200 @@
+"""The variables of a template that no static inventory applies.
+
+Role defaults, role vars, group_vars and host_vars apply in Ansible's order of precedence.
+A variable is unknown if it may differ between hosts or if files of equal precedence
+disagree. A variable with only a default is known.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import cached_property
+from pathlib import PurePosixPath
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import Budget
+from kafkalint.core.regex import regex
+from kafkalint.model import Unit
+from kafkalint.readers.ansible.tasks import Tasks
+from kafkalint.readers.ansible.variables import (
+    Resolved,
+    Variables,
+    is_runtime_name,
+    variable_files,
+)
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.properties.jinja_expressions import UNDEFINED, UnresolvedError
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.workspace import environment_files
+
+_YAML = (".yml", ".yaml")
+_DELIMITERS = frozenset(
+    f"{part}_{end}_string" for part in ("block", "comment", "variable") for end in ("start", "end")
+)
+"""Options of Ansible's `template` task."""
+_INVENTORIES = ("inventory", "inventories")
+_SETTING = ("tasks", *_INVENTORIES)
+_HOSTS = tuple(f"/{name}" for name in ("hosts", "inventory", *environment_files.PRODUCTION_NAMES))
+_WORD = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
+
+
+class RoleVariables(Variables):
+    """The variables available to the template at `path`, loaded lazily."""
+
+    def __init__(self, path: str, workspace: Workspace) -> None:
+        super().__init__(workspace, Budget())
+        self._name = PurePosixPath(path).name
+        directory = path.rpartition("/")[0]
+        role, templates, _ = f"/{path}".rpartition("/templates/")
+        self.is_ansible = bool(templates) and path.endswith(".j2")
+        self._role = role.lstrip("/") if templates else directory
+        parent, _, last = self._role.rpartition("/")[0].rpartition("/")
+        names = ("", *environment_files.PRODUCTION_NAMES)
+        inventories = [f"{base}/{name}".rstrip("/") for base in _INVENTORIES for name in names]
+        around = [parent, *(_join(parent, path) for path in inventories)] if last == "roles" else []
+        self._roots = around or [self._role]
+        self._is_partial = False  # variables of the role could not be read
+        self._disputed: set[str] = set()
+
+    def run_tasks(self) -> None:
+        """Apply the `set_fact` tasks that precede the template in its role."""
+        try:
+            for step in Tasks(self.workspace).of_role(self._role) if self.is_ansible else ():
+                if step.action == "template" and step.argument("src").endswith(self._name):
+                    break
+                if step.action == "set_fact":
+                    step.set_facts(self)
+        except InputError:
+            self.facts.clear()
+            self._values.clear()
+
+    @property
+    def unit(self) -> Unit | None:
+        """The role as a unit, if there are no inventory variables that override its defaults."""
+        roots = [*self._roots, *self._other_roots]
+        if not self.is_ansible or self._inventory_files(roots, "group_vars", "host_vars"):
+            return None
+        is_role = any(self.workspace.list(_join(self._role, x)) for x in ("tasks", "defaults"))
+        return (
+            Unit(self._role or "role", self._role or ".", uses_defaults=True) if is_role else None
+        )
+
+    def definition(self, name: str) -> Resolved:
+        """Evaluate the definition that applies to all hosts."""
+        if name in self.facts:
+            return self.facts[name]
+        if is_runtime_name(name):
+            raise UnresolvedError(name)
+        node = self._node(name)
+        return Resolved(UNDEFINED) if node is None else self.convert(name, node)
+
+    def _node(self, name: str) -> Node | None:
+        role_vars, usual, narrower = self._layers
+        if name in self._disputed:
+            raise UnresolvedError(name)
+        if name in role_vars:
+            return role_vars[name]
+        chosen = next((layer[name] for layer in usual if name in layer), None)
+        others = (layer[name] for layer in narrower if name in layer)
+        if any(chosen is None or not _same(chosen, other) for other in others):
+            raise UnresolvedError(name)
+        if name in self._mentioned or self._is_partial:
+            raise UnresolvedError(name)
+        return chosen
+
+    @cached_property
+    def _layers(self) -> tuple[dict[str, Node], list[dict[str, Node]], list[dict[str, Node]]]:
+        """The role vars, the general layers, and the host-, group- or platform-specific ones.
+
+        A role that uses a variable of only one group is assumed to run on that group.
+        """
+        defaults, role_vars = (
+            self._main(self._role, name, "main") for name in ("defaults", "vars")
+        )
+        everywhere = [x for root in self._roots for x in self._main(root, "group_vars", "all")]
+        groups = self._inventory_files(self._roots, "group_vars")
+        some = [*variable_files(self.workspace, _join(self._role, "vars")), *groups]
+        some += self._inventory_files(self._roots, "host_vars")
+        some += self._inventory_files(self._other_roots, "group_vars", "host_vars")
+        narrower = [self._read([path]) for path in some if path not in {*role_vars, *everywhere}]
+        of_groups = [self._read([path]) for path in groups]
+        return (
+            self._read(role_vars),
+            [self._read(everywhere), self._read(defaults), *of_groups],
+            narrower,
+        )
+
+    @cached_property
+    def _other_roots(self) -> list[str]:
+        """Inventories for a part of production (`prod-eu`), and the directory of playbooks."""
+        project = self._roots[0]
+        directories = [
+            x for y in _INVENTORIES for x in self.workspace.directories(_join(project, y))
+        ]
+        roots = [
+            *environment_files.for_production(directories, project),
+            _join(project, "playbooks"),
+        ]
+        return [root for root in roots if root not in self._roots]
+
+    def _inventory_files(self, roots: Iterable[str], *names: str) -> list[str]:
+        return [
+            path for root in roots for x in names for path in self._nested_files(_join(root, x))
+        ]
+
+    @property
+    def has_other_delimiters(self) -> bool:
+        """Whether a task may override the Jinja delimiters."""
+        return self.is_ansible and not _DELIMITERS.isdisjoint(self._mentioned)
+
+    @cached_property
+    def _mentioned(self) -> frozenset[str]:
+        """Names that tasks, playbooks and inventories set, however they do it."""
+        names: set[str] = set()
+        for root in dict.fromkeys([self._role, *self._roots, *self._other_roots]):
+            for directory in (root, *(_join(root, name) for name in _SETTING)):
+                for path in self.workspace.list(directory):
+                    if f"/{path}".endswith((*_YAML, ".ini", *_HOSTS)):
+                        text = self._text(path)
+                        names.update(_WORD.findall(text.content) if text else ())
+        return frozenset(names)
+
+    def _main(self, root: str, directory: str, name: str) -> list[str]:
+        """Return the files of a variable set, such as defaults/main.yml or defaults/main/*."""
+        base = _join(root, directory)
+        self._is_partial |= bool(self.workspace.refusal(base))
+        return [*variable_files(self.workspace, base, name)]
+
+    def _nested_files(self, directory: str) -> list[str]:
+        """Return the variable files in a directory and its direct subdirectories."""
+        directories = (directory, *self.workspace.directories(directory))
+        return [path for parent in directories for path in variable_files(self.workspace, parent)]
+
+    def _read(self, paths: Iterable[str]) -> dict[str, Node]:
+        variables: dict[str, Node] = {}
+        for path in paths:
+            roots = yaml.mappings(self._text(path))
+            defined = {entry.key.text: entry.value for root in roots for entry in root}
+            both = defined.keys() & variables.keys()
+            self._disputed.update(
+                name for name in both if not _same(defined[name], variables[name])
+            )
+            variables |= defined
+        return variables
+
+    def _text(self, path: str) -> Text | None:
+        try:
+            return self.workspace.read(path)
+        except InputError:
+            self._is_partial = True
+            return None
+
+
+def _same(one: Node, other: Node) -> bool:
+    return isinstance(one, Scalar) and isinstance(other, Scalar) and one.text == other.text
+
+
+def _join(directory: str, name: str) -> str:
+    return f"{directory}/{name}" if directory else name

@@ -1,0 +1,288 @@
+"""Plays and roles, flattened to the tasks that set variables, write files or restart services."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from fnmatch import fnmatchcase
+from functools import cache
+from posixpath import basename, dirname, join, normpath
+
+from kafkalint.core.errors import LimitExceeded
+from kafkalint.core.regex import regex
+from kafkalint.readers.ansible.variables import (
+    Locals,
+    Resolved,
+    Variables,
+    definitions,
+    unresolved,
+    variable_files,
+)
+from kafkalint.readers.interface import Workspace
+from kafkalint.syntax import yaml
+from kafkalint.syntax.tree_node import Node, Scalar, Sequence
+
+EDITS = ("lineinfile", "blockinfile", "replace", "ini_file")
+SOURCE_DIRECTORIES = {"template": "templates", "copy": "files"}
+"""The modules that install a file, and the directory of a role in which they find it."""
+SERVICE_MODULES = ("service", "systemd", "systemd_service", "sysvinit", "supervisorctl")
+COMMANDS = ("command", "shell")
+_ACTIONS = (
+    *("set_fact", "include_vars", "get_url", "unarchive", "notify"),
+    *(*SOURCE_DIRECTORIES, *EDITS, *SERVICE_MODULES, *COMMANDS),
+)
+_HOST_LIMITS = ("serial", "throttle", "run_once", "delegate_to")
+_UNKNOWN_CONDITION = "ansible_facts"
+_MAX_TASKS = 50_000
+_MAX_DEPTH = 20
+_EXPRESSION = regex(r"\{\{(?:(?!\{\{).){0,300}?\}\}")
+_ARGUMENT = regex(r"""\b(\w+)=(?:"([^"]*)"|'([^']*)'|((?:\{\{.{0,300}?\}\}|\S)*))""")
+
+
+@dataclass(frozen=True)
+class Step:
+    """A task with the conditions and variables that it inherits.
+
+    Attributes:
+        directories: The directories of the enclosing roles, innermost first, and of the playbook.
+        parameters: The parameters of roles and includes, which override facts.
+        variables: The `vars` of blocks and tasks, which facts override.
+        notifies: The handlers that it notifies.
+        triggers: The names and topics that run it if it is a handler, otherwise None.
+        is_parallel: Whether it runs on all hosts of its play at once.
+    """
+
+    task: Node
+    directories: tuple[str, ...]
+    action: str = ""
+    arguments: dict[str, Node] = field(default_factory=dict)
+    conditions: tuple[str, ...] = ()
+    parameters: dict[str, Node] = field(default_factory=dict)
+    variables: dict[str, Node] = field(default_factory=dict)
+    parents: tuple[str, ...] = ()
+    notifies: tuple[str, ...] = ()
+    triggers: tuple[str, ...] | None = None
+    is_parallel: bool = True
+
+    def argument(self, *names: str) -> str:
+        """Return the text of the first of these arguments; "" names the free-form one."""
+        return next((text for name in names for text in words(self.arguments.get(name))), "")
+
+    def enter(self, task: Node) -> Step:
+        """Return the step for a task within this one."""
+        conditions = (*self.conditions, *words(task.get("when")))
+        if "never" in words(task.get("tags")):
+            conditions += (_UNKNOWN_CONDITION,)
+        variables = self.variables | definitions(task.get("vars"))
+        triggers = self.triggers
+        if triggers is not None:
+            triggers += (*words(task.get("name")), *words(task.get("listen")))
+        # A handler may be qualified as "role : name".
+        notifies = tuple(name.rpartition(" : ")[2] for name in words(task.get("notify")))
+        return replace(
+            self,
+            task=task,
+            conditions=conditions,
+            variables=variables,
+            notifies=notifies or self.notifies,
+            triggers=triggers,
+            is_parallel=self.is_parallel and not _limits_hosts(task),
+        )
+
+    def passes(self, variables: Variables) -> Iterator[tuple[Locals, bool]]:
+        """Yield the loop variables of each possible run, and whether that run is certain."""
+        name = self.task.word("loop_control", "loop_var") or "item"
+        runs: list[Locals] = [{}]
+        is_known = True
+        for key, node in definitions(self.task).items():
+            if key == "loop" or key.startswith("with_"):
+                items, origins = variables.convert(name, node)
+                is_known = key in ("loop", "with_items", "with_list") and isinstance(items, list)
+                items = items if is_known else [unresolved(name).data]
+                runs = [{name: Resolved(item, origins)} for item in items]
+        for local in runs:
+            holds = variables.decide_all(self.conditions, local)
+            if holds is not False:
+                yield local, bool(holds) and is_known
+
+    def set_facts(self, variables: Variables) -> None:
+        """Run a `set_fact` task. A fact that may or may not be set becomes unknown."""
+        for local, is_certain in self.passes(variables):
+            facts = {
+                name: variables.convert(name, node, local) if is_certain else unresolved(name)
+                for name, node in self.arguments.items()
+            }
+            for name, fact in facts.items():
+                variables.set_fact(variables.text(name, local), fact)
+
+
+def elements(node: Node | None) -> list[Node]:
+    """Return the items of a sequence, or any other node as the only item."""
+    return node.items if isinstance(node, Sequence) else [] if node is None else [node]
+
+
+def words(node: Node | None) -> list[str]:
+    """Return the texts of a scalar or of a sequence of scalars."""
+    return [item.text for item in elements(node) if isinstance(item, Scalar)]
+
+
+def _limits_hosts(keywords: Node) -> bool:
+    values = (word for name in _HOST_LIMITS for word in words(keywords.get(name)))
+    return any(value.lower() not in ("false", "no", "0", "100%") for value in values)
+
+
+def _first_step(play: Node) -> Step:
+    return Step(play, (dirname(play.path),), is_parallel=not _limits_hosts(play))
+
+
+def _arguments(node: Node) -> dict[str, Node]:
+    if not isinstance(node, Scalar):
+        return definitions(node)
+    texts = {name: "".join(parts) for name, *parts in _ARGUMENT.findall(node.text)}
+    texts[""] = _ARGUMENT.sub("", node.text).strip()
+    return {name: Scalar(node.path, node.span, text) for name, text in texts.items() if text}
+
+
+class Tasks:
+    """Cached access to playbooks, roles and variable files. Methods raise InputError."""
+
+    def __init__(self, workspace: Workspace, roles: Iterable[str] = ()) -> None:
+        self.workspace = workspace
+        self._roles = tuple(roles)
+        self._left = _MAX_TASKS
+        self.load = cache(self._load)
+        self.variable_set = cache(self._variable_set)
+        self.role_layers = cache(self._role_layers)
+
+    def _load(self, path: str) -> Node | None:
+        text = self.workspace.read(path)
+        return next((document.root for document in yaml.read(text)), None) if text else None
+
+    def _variable_set(self, directory: str, name: str) -> list[dict[str, Node]]:
+        self.workspace.refusal(directory)
+        paths = variable_files(self.workspace, directory, name)
+        return [definitions(self.load(path)) for path in paths]
+
+    def _role_layers(self, roles: tuple[str, ...]) -> list[list[dict[str, Node]]]:
+        """Return the defaults and the vars of `roles`."""
+        return [
+            [layer for role in roles for layer in self.variable_set(f"{role}/{kind}", "main")]
+            for kind in ("defaults", "vars")
+        ]
+
+    def find(self, step: Step, kind: str, name: str) -> list[str]:
+        """Return the files that a task may mean by `name`; `kind` is a role's subdirectory."""
+        pattern = _EXPRESSION.sub("*", name)
+        pattern = pattern.removeprefix("*/") if "_dir" in name or "_path" in name else pattern
+        directories = [
+            place for directory in step.directories for place in (join(directory, kind), directory)
+        ]
+        for directory in (
+            (*directories, dirname(step.task.path)) if not name.startswith("/") else ()
+        ):
+            wanted = normpath(join(directory, pattern))
+            parent = dirname(wanted.partition("*")[0])
+            places = self.workspace.directories(parent) if "*" in dirname(wanted) else [parent]
+            paths = [path for place in places for path in self.workspace.list(place)]
+            if matches := [path for path in paths if fnmatchcase(path, wanted)]:
+                return matches
+        return []
+
+    def of_play(self, play: Node) -> Iterator[Step]:
+        """Yield the steps of a play in the order of execution."""
+        start = _first_step(play)
+        yield from self._tasks(play.get("pre_tasks"), start)
+        yield from self._listed_roles(play.get("roles"), start)
+        yield from self._tasks(play.get("tasks"), start)
+        yield from self._tasks(play.get("post_tasks"), start)
+
+    def handlers(self, play: Node, steps: Iterable[Step]) -> Iterator[Step]:
+        """Yield the steps of the handlers of a play and of the roles among its `steps`."""
+        roles = {step.directories[0]: step for step in steps if step.action == "role"}
+        sections = [
+            (self.load(path), step)
+            for role, step in roles.items()
+            for path in variable_files(self.workspace, join(role, "handlers"), "main")
+        ]
+        sections.append((play.get("handlers"), _first_step(play)))
+        by_name: dict[str | int, tuple[Node, Step]] = {}  # the last one of a name wins
+        for section, around in sections:
+            for handler in elements(section):
+                by_name[handler.word("name") or len(by_name)] = handler, around
+        for handler, around in by_name.values():
+            yield from self._tasks(handler, replace(around, conditions=(), triggers=()))
+
+    def of_role(self, role: str) -> Iterator[Step]:
+        """Yield the steps of a role without its dependencies."""
+        for path in variable_files(self.workspace, join(role, "tasks"), "main"):
+            if (root := self.load(path)) is not None:
+                yield from self._file(path, Step(root, (role,)))
+
+    def _listed_roles(self, entries: Node | None, around: Step) -> Iterator[Step]:
+        for entry in elements(entries):
+            name = entry.word("role") or entry.word("name") or "".join(words(entry))
+            step = replace(around.enter(entry), parameters=around.parameters | definitions(entry))
+            yield from self._role(name, step)
+
+    def _role(self, name: str, step: Step, start: str = "main") -> Iterator[Step]:
+        names = basename(name.rstrip("/")), name.rpartition(".")[2]
+        roles = [role for role in self._roles if basename(role) in names]
+        role = max(
+            roles, key=lambda path: path.startswith(join(step.directories[-1], "")), default=""
+        )
+        self._spend(step)
+        if not role:
+            argument = Scalar(step.task.path, step.task.span, name)
+            yield replace(step, action="missing_role", arguments={"": argument})
+        elif (entry := join(role, start)) not in step.parents:
+            step = replace(
+                step, directories=(role, *step.directories), parents=(*step.parents, entry)
+            )
+            for meta in self.variable_set(join(role, "meta"), "main"):
+                yield from self._listed_roles(meta.get("dependencies"), step)
+            yield replace(step, action="role")
+            for path in variable_files(self.workspace, join(role, "tasks"), start):
+                yield from self._file(path, step)
+
+    def _spend(self, step: Step) -> None:
+        self._left -= 1
+        if self._left < 0 or len(step.parents) > _MAX_DEPTH:
+            raise LimitExceeded("includes too many tasks", path=step.task.path)
+
+    def _file(self, path: str, step: Step) -> Iterator[Step]:
+        if path not in step.parents:
+            yield from self._tasks(self.load(path), replace(step, parents=(*step.parents, path)))
+
+    def _tasks(self, tasks: Node | None, around: Step) -> Iterator[Step]:
+        for task in elements(tasks):
+            self._spend(around)
+            step = around.enter(task)
+            for key, node in definitions(task).items():
+                action = key.rpartition(".")[2]
+                if action in ("block", "always"):
+                    yield from self._tasks(node, step)
+                elif action in (*_ACTIONS, "register"):
+                    yield replace(step, action=action, arguments=_arguments(node))
+                elif action.startswith(("include", "import_")):
+                    yield from self._include(replace(step, arguments=_arguments(node)), action)
+
+    def _include(self, step: Step, action: str) -> Iterator[Step]:
+        step = replace(step, parameters=step.parameters | definitions(step.task.get("vars")))
+        applied = step.arguments.get("apply")
+        if applied is not None and _limits_hosts(applied):
+            step = replace(step, is_parallel=False)
+        if action.endswith("_role"):
+            start = step.argument("tasks_from") or "main"
+            yield from self._role(step.argument("name", "role"), step, start)
+            return
+        name = step.argument("file", "")
+        for path in self.find(step, "tasks", name):
+            conditions = (*step.conditions, *_selecting(name, path))
+            yield from self._file(path, replace(step, conditions=conditions))
+
+
+def _selecting(name: str, path: str) -> Iterator[str]:
+    """Yield the condition under which a templated file name means `path`."""
+    if "{{" in (name := basename(name)):
+        expression = name.replace("{{", "' ~ (").replace("}}", ") ~ '")
+        yield f"('{expression}') == {basename(path)!r}"

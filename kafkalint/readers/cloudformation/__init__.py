@@ -1,0 +1,37 @@
+"""Reader for AWS CloudFormation templates, including CDK and SAM output."""
+
+from __future__ import annotations
+
+from kafkalint.core.regex import regex
+from kafkalint.readers.interface import reader
+from kafkalint.syntax.tree_node import Node
+
+NAME = "cloudformation"
+_TEMPLATE_NAME = regex(r"\.(?:ya?ml|json|template|cfn|cform)(?:[.\-_][\w.-]+)?$")
+_KAFKA_MARKERS = (b"AWS::MSK::", b"AWS::KafkaConnect::", b"AWS/Kafka", b"kafka-cluster:")
+_NESTED = (b"AWS::CloudFormation::Stack", b"AWS::Serverless::Application")
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Return whether a file may be a CloudFormation template related to Kafka."""
+    if b"AWS::" not in content or b"Resources" not in content:
+        return False
+    if _TEMPLATE_NAME.search(path.lower()) is None:
+        return False
+    return any(mark in content for mark in (*_KAFKA_MARKERS, *_NESTED))
+
+
+def is_template(root: Node | None) -> bool:
+    """Return whether a document declares AWS, SAM or custom CloudFormation resources."""
+    return any(
+        entry.key.text.startswith("Fn::") or "::" in entry.value.word("Type")
+        for entry in (root.mapping("Resources") if root else None) or ()
+    )
+
+
+def is_json(content: str) -> bool:
+    """Return whether the content starts like a JSON object."""
+    return content.lstrip("\ufeff \t\r\n").startswith("{")
+
+
+read = reader("kafkalint.readers.cloudformation.stacks")

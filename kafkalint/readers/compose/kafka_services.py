@@ -1,0 +1,468 @@
+"""Build clusters from the Kafka-related services of Compose projects."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from pathlib import PurePosixPath
+from posixpath import basename
+
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.knowledge.images import recognise
+from kafkalint.model import Cluster, Container, Mount, Unit
+from kafkalint.model.cluster import Surroundings
+from kafkalint.model.container import Definition, flatten
+from kafkalint.model.facts.listeners.client_connections import mentions_broker
+from kafkalint.model.inputs import UnreadInput
+from kafkalint.model.kinds import SOFTWARE
+from kafkalint.readers.compose import builds, grouping, service_environment, services
+from kafkalint.readers.compose.documents import Documents
+from kafkalint.readers.compose.interpolation import VariableValue
+from kafkalint.readers.compose.project import Project, load_project
+from kafkalint.readers.compose.services import Reader
+from kafkalint.readers.compose.trees import boolean, dependencies, pairs, scalars
+from kafkalint.readers.compose.volumes import ProjectFiles
+from kafkalint.readers.containers import command_lines, deployments, members, roles
+from kafkalint.readers.containers.deployments import Deployment, Program
+from kafkalint.readers.containers.files import ContainerFiles
+from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
+from kafkalint.readers.containers.roles import DescribedContainer
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.syntax import tree_node
+from kafkalint.syntax.escapes import has_keyword
+from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.tree_node import Entry, Mapping
+
+# Conventional variable names; Compose has no standard one for the environment.
+_ENVIRONMENT_VARIABLES = ("ENVIRONMENT", "DEPLOY_ENV", "ENV")
+
+OVERLAY = phrase("container.override-file")
+_GUESSED = phrase("image.assumed")
+
+_CONFIG_FILE = regex(r"(?i)\.(?:ya?ml|toml|conf|properties|alloy|river)(?:\Z|[\s\"'])")
+_SERVERS = regex(
+    r"""(?imx) ^ [^\#\n]*?
+    (?<![a-z]) (?:bootstrap[._-]?servers? | brokers?) ["']?
+   \s* [:=] \s* (?:-\s+|\[\s*)? ["']? (?: \$\{ [\w.]+ :-? )?
+    (?P<servers> [a-z][\w.-]*:\d+ (?:,\s*[a-z][\w.-]*:\d+)* )"""
+)
+# Deliberately broad: an address in a file proves nothing if a variable or profile may replace it.
+_OVERRIDES_SERVERS = regex(
+    r"(?i)broker|bootstrap|kafka.{0,60}(?:host|server|ur[il]|addr|port)|profiles"
+    r"|spring_(?:application_json|config|cloud)"
+)
+_IN_CONFIG_DIRECTORY = regex(r"\.(?:conf|alloy)\Z|/application\.(?:ya?ml|properties)\Z")
+_CONFIG_DIRECTORY = regex(r"/(?:alloy|etc|conf|config)/?\Z")
+_BUILT_IN_EXPORTER = regex(
+    r"(?m)^[ \t]*(?:prometheus\.exporter\.kafka\s|kafka_?metrics(?:/[\w-]+)?:|kafka_exporter:)"
+)
+"""The Kafka exporters of Grafana Alloy, the OpenTelemetry Collector and Grafana Agent."""
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """Return the clusters of every Compose project among `files`."""
+    reading = Reading()
+    documents = Documents(workspace)
+    for stack in grouping.stacks(files, documents):
+        known_notices = len(documents.notices)
+        project = load_project(documents, stack.layers, stack.own_directories)
+        project.overlay = stack.overlay
+        project.options = grouping.command_options(stack, documents)
+        project_clusters = _clusters(project)
+        is_relevant = project_clusters or project.is_cut_short
+        if not is_relevant and not any(
+            notice.kind == "skipped" for notice in documents.notices[known_notices:]
+        ):
+            del documents.notices[
+                known_notices:
+            ]  # Problems in a project without Kafka are irrelevant.
+        reading.clusters.extend(
+            _in_unit(cluster, stack, project)
+            for cluster in project_clusters
+            if stack.touched is None or any(n.name in stack.touched for n in cluster.nodes)
+        )
+        reading.consumed.update(project.used)
+        reading.mounted_paths.update(project.mounted_paths)
+    reading.notices.extend(dict.fromkeys(documents.notices))
+    return reading
+
+
+def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Cluster:
+    base = project.files[0]
+    documents = project.documents
+    if base in documents.playbooks or base in documents.workflows:
+        return cluster
+    variables = project.scopes[base].variables
+    declared = (variables[name] for name in _ENVIRONMENT_VARIABLES if name in variables)
+    env_files = (stack.env_file,) if stack.env_file else ()
+    unit = Unit(
+        name=f"{base} + {basename(stack.overlay)}" if stack.overlay else base,
+        path=stack.overlay or base,
+        files=(*(path for path, _ in stack.layers), *env_files),
+        environment=next((value.text for value in declared if not value.is_doubtful), ""),
+    )
+    reason = phrase("container.compose-file", path=stack.env_file)
+    unread = (
+        (UnreadInput(reason, phrase("advice.add-file"), default_files=frozenset(unit.files)),)
+        if stack.is_incomplete
+        else ()
+    )
+    return replace(
+        cluster,
+        unit=unit,
+        gaps=replace(cluster.gaps, unread=unread),
+        files=(*cluster.files, *env_files),
+        surroundings=Surroundings(lambda: _referrers(project, cluster)),
+    )
+
+
+def _referrers(project: Project, cluster: Cluster) -> Iterator[str]:
+    """Yield the other services with a broker's address in a variable, command or mounted file."""
+    nodes = {node.container.service for node in cluster.nodes if node.container}
+    for name, service in project.services.items():
+        if name in nodes or _is_template(project, service):
+            continue
+        reader = Reader(project, service)
+        variables, _ = service_environment.read(project, service)
+        texts = [value.or_else("") for value in variables.values()]
+        texts += [project.plain(word) for _, word in reader.command_line()]
+        texts += [file.content for file in _mounted_configurations(reader)]
+        if any(mentions_broker(text, cluster) for text in texts):
+            yield name
+
+
+def _record_mounts(reader: Reader) -> None:
+    """Record the mounted paths, except a whole project, which tools and editors mount."""
+    file = reader.anchor.path
+    whole_project = {str(parent) for parent in PurePosixPath(file).parents}
+    for mount in reader.mounts:
+        source = mount.source.or_else("")
+        if mount.kind != "volume" and source not in ("", *whole_project):
+            reader.project.mounted_paths.setdefault(source, f"{reader.name} in {file}")
+
+
+def _clusters(project: Project) -> list[Cluster]:
+    members = _read_members(project)
+    is_ansible = not project.documents.playbooks.isdisjoint(project.files)
+    deployment = Deployment(
+        platform="vm" if is_ansible else "swarm" if project.stack else "compose",
+        files=tuple(project.files),
+        programs=_programs(project),
+        partial=project.partial,
+        overlay=project.overlay,
+    )
+    clusters = deployments.clusters(deployment, members, project.documents.notices)
+    workflows = project.documents.workflows  # Their services start before the checkout.
+    return [
+        replace(cluster, source=replace(cluster.source, is_job_service=True))
+        if workflows and workflows >= cluster.used_files
+        else cluster
+        for cluster in clusters
+    ]
+
+
+def _read_members(project: Project) -> list[ContainerMember]:
+    """Return the Kafka-related services in order and add notices for skipped ones."""
+    described: list[tuple[Reader, DescribedContainer]] = []
+    servers: list[Mapping] = []
+    for service in project.services.values():
+        if _is_template(project, service):
+            continue
+        if not isinstance(service.value, Mapping):
+            if isinstance(service.value, tree_node.Sequence):
+                project.documents.notices.append(_misplaced(service))
+            continue
+        reader = Reader(project, service)
+        container = _described(reader)
+        if container is None or container.role in SOFTWARE:
+            _record_mounts(reader)
+        if container is None and _may_be_broker(reader):
+            project.documents.notices.append(_unknown_image(reader))
+        if container is None:
+            continue
+        if container.role == "redpanda":
+            project.documents.notices.append(_redpanda(reader))
+            continue
+        if container.role in SOFTWARE:
+            if len(servers) == MAX_SERVERS:
+                project.partial = as_reason(f"only the first {MAX_SERVERS} nodes are checked")
+                project.cut_short(str(project.partial), service.key)
+                break
+            servers.append(reader.node)
+        described.append((reader, container))
+    project.stack = bool(servers) and services.is_stack(project, servers)
+    return [_member(reader, container) for reader, container in described]
+
+
+def _programs(project: Project) -> Iterator[Program]:
+    """Yield every service of the project with its dependencies and configuration values."""
+    for name, entry in project.services.items():
+        if isinstance(entry.value, Mapping):
+            written = [entry.value.get("command")]
+            written += [variable.value for variable in pairs(entry.value.get("environment"))]
+            texts = tuple(project.plain(item) for node in written for item in scalars(node))
+            yield Program(name, tuple(dependencies(entry.value)), texts)
+
+
+def _is_template(project: Project, service: Entry) -> bool:
+    """Return whether an extended service never runs: it has no replicas or a unique profile."""
+    name = service.key.text
+    node = service.value
+    if name not in project.extended or not isinstance(node, Mapping):
+        return False
+    deploy = node.mapping("deploy")
+    copies = project.plain(node.get("scale") or (deploy.get("replicas") if deploy else None))
+    if copies == "0":
+        return True
+    profiles = {item.text for item in scalars(node.get("profiles"))}
+    return bool(profiles) and not any(
+        profiles & {item.text for item in scalars(other.value.get("profiles"))}
+        for other in project.services.values()
+        if other is not service and isinstance(other.value, Mapping)
+    )
+
+
+def _misplaced(service: Entry) -> Notice:
+    """Return the notice for an under-indented option that is parsed as a service."""
+    message = f"a list cannot be a service, so Docker refuses the file: {service.key.text}"
+    return Notice("unreadable", service.key.path, service.key.span.line, message)
+
+
+def _redpanda(reader: Reader) -> Notice:
+    message = phrase("input.redpanda", name=reader.name)
+    return Notice("skipped", reader.anchor.path, reader.anchor.line, message)
+
+
+def _may_be_broker(reader: Reader) -> bool:
+    """Return whether the service has a broker's name and an unrecognised image."""
+    repository = services.repository(reader)
+    return bool(repository) and roles.is_called_kafka(reader.name) and not recognise(repository)
+
+
+def _unknown_image(reader: Reader) -> Notice:
+    message = f"{reader.name} may be a broker, but nothing is known of its image: not checked"
+    return Notice("skipped", reader.anchor.path, reader.anchor.line, message)
+
+
+def _described(reader: Reader) -> DescribedContainer | None:
+    """Describe a service as a container; return None if it is unrelated to Kafka."""
+    project = reader.project
+    service = reader.service
+    builds_server = False
+    is_collector = _collects_metrics(reader)
+    if not (is_collector or _may_concern_kafka(reader)):
+        builds_server = builds.starts_server(reader)
+        if not builds_server:
+            return None
+    image = services.image(reader)
+    variables, missing = service_environment.read(project, service)
+    build = None
+    if builds_server or roles.may_be_built(reader.name, image, variables):
+        build = builds.read(reader, image)
+    family = roles.family_of(build.image if build else image)
+    if build is not None:
+        variables = {**build.environment, **variables}
+        if build.is_guess:
+            family = family or roles.family_of(image)
+            missing = missing or _GUESSED
+        else:
+            image = build.image
+    files = ContainerFiles(ProjectFiles(project), reader.mounts, build.copies if build else ())
+    start = command_lines.read(*_command_line(reader, build), family, files.script)
+    finished = project.awaited(reader.name, "service_completed_successfully")
+    awaited = start.runs == "unknown" and finished.is_known
+    role = roles.assign(
+        reader.name,
+        image,
+        variables,
+        start,
+        family,
+        _is_bare(reader),
+        awaited,
+        project.shares_env_file(reader.name),
+    )
+    if is_collector and role.name in (None, "client"):
+        role = role._replace(name="collector")
+    if not role.name:
+        return None
+    if role.name in ("ui", "exporter"):
+        variables = {**_mounted_client_settings(reader, variables), **variables}
+    return DescribedContainer(
+        reader.name,
+        reader.anchor,
+        role.name,
+        image,
+        role.family,
+        start,
+        variables,
+        reader.mounts,
+        files,
+        hostname=reader.text("hostname"),
+        expand=_expander(reader, variables),
+        command_line=tuple(reader.command_line()),
+        written_image=reader.raw("image").or_else("") or "",
+        image_volumes=build.volumes if build else (),
+        missing=missing or _incomplete_reason(project, reader),
+        is_built="build" in reader.node,
+        dockerfile=build.text if build else "",
+        may_be_partial=_replaces_images(project),
+        read_only=reader.typed(boolean, "true or false", "read_only"),
+    )
+
+
+def _may_concern_kafka(reader: Reader) -> bool:
+    node = reader.node
+    return "env_file" in node or roles.may_concern_kafka(
+        reader.name,
+        services.repository(reader),
+        pairs(node.get("environment")).entries,
+        (scalar.text for _, scalar in reader.command_line()),
+        is_built="build" in node,
+    )
+
+
+def _expander(
+    reader: Reader, environment: dict[str, Value[str]]
+) -> Callable[[Value[str]], Value[str]]:
+    """Return a function that expands the container's variables in command-line text."""
+
+    def expand(value: Value[str]) -> Value[str]:
+        variables = {
+            name: VariableValue(variable.data, variable.origins)
+            for name, variable in environment.items()
+            if variable.is_known
+        }
+        expanded = reader.project.interpolate(value.data, variables, reader.anchor)
+        return Value(expanded.text, (*value.origins, *expanded.origins))
+
+    return expand
+
+
+def _command_line(reader: Reader, build: builds.Build | None) -> tuple[Value[str], Value[str]]:
+    """Return the service's entrypoint and command, falling back to those of its Dockerfile."""
+    entrypoint = reader.words("entrypoint")
+    command = reader.words("command")
+    if build is None or not entrypoint.is_absent:
+        return entrypoint, command
+    return build.entrypoint, build.command if command.is_absent else command
+
+
+def _member(reader: Reader, described: DescribedContainer) -> ContainerMember:
+    project = reader.project
+    partial = _incomplete_reason(project, reader)
+    container = services.container(reader, described.image, described.mounts, partial)
+    options = project.options.get(reader.anchor.path, project.options[project.files[0]])
+    container = replace(container, compose_options=options)
+    member = members.member(
+        described,
+        container,
+        tuple(project.files),
+        services.host(project, container, reader.anchor),
+        links=tuple(_links(reader)),
+        incomplete=OVERLAY
+        if described.missing == OVERLAY or services.has_undefined_dependency(reader)
+        else NO_REASON,
+    )
+    if member.node is None:
+        return member
+    node = replace(member.node, definition=lambda: _definition(reader, described, container))
+    return member._replace(node=node)
+
+
+def _definition(reader: Reader, described: DescribedContainer, container: Container) -> Definition:
+    """Return the service's options, in one form for those that have several notations."""
+    project = reader.project
+    fields = {f"environment.{name}": value for name, value in described.environment.items()}
+    for key, entry in reader.node.entries.items():
+        if key not in ("environment", "env_file", "volumes", "ports"):
+            is_keyed = key in ("labels", "sysctls", "networks")
+            fields |= flatten(pairs(entry.value) if is_keyed else entry.value, key, project.plain)
+    for network in pairs(reader.node.get("networks")):
+        fields[f"networks.{network.key.text}"] = Value("", network.origins)
+    for mount in container.mounts:
+        source = mount.source.or_else(str(mount.source.reason)).removeprefix(f"{project.name}_")
+        text = f"{source}:{mount.read_only}"
+        fields[f"volumes.{mount.target.or_else('')}"] = Value(text, (mount.origin,))
+    ports = (f"{p.host_ip.data}:{p.published.data}:{p.target.data}" for p in container.ports)
+    fields["ports"] = Value(",".join(sorted(ports)), (reader.anchor,))
+    return Definition("service", reader.name, project.name, fields, bool(container.partial))
+
+
+def _incomplete_reason(project: Project, reader: Reader) -> Reason:
+    """Return why the service's definition is incomplete, or NO_REASON."""
+    lost = project.missing.get(reader.name)
+    if lost:
+        return as_reason(lost)
+    return OVERLAY if _is_bare(reader) else NO_REASON
+
+
+def _is_bare(reader: Reader) -> bool:
+    return "image" not in reader.node and "build" not in reader.node
+
+
+def _replaces_images(project: Project) -> bool:
+    """Return whether the project has several services that all set only `image`."""
+    services = [entry.value for entry in project.services.values()]
+    options = [
+        service.entries.keys() if isinstance(service, Mapping) else () for service in services
+    ]
+    return len(services) > 1 and all(keys == {"image"} for keys in options)
+
+
+def _links(reader: Reader) -> Iterator[tuple[str, str]]:
+    for item in scalars(reader.node.get("links")):
+        target, colon, alias = reader.project.plain(item).partition(":")
+        if colon:
+            yield target, alias
+
+
+def _collects_metrics(reader: Reader) -> bool:
+    """Return whether a mounted file configures an agent's built-in Kafka exporter."""
+    contents = (text.content for text in _mounted_configurations(reader) if "kafka" in text.content)
+    return any(map(_BUILT_IN_EXPORTER.search, contents))
+
+
+def _mounted_client_settings(reader: Reader, variables: Iterable[str]) -> dict[str, Value[str]]:
+    """Return `bootstrap.servers` from a service's mounted files, if they agree on one value.
+
+    Return nothing if one of its `variables` or command-line options may override the files.
+    """
+    texts = (*variables, *(scalar.text for _, scalar in reader.command_line()))
+    if any(map(_OVERRIDES_SERVERS.search, texts)):
+        return {}
+    candidates = [
+        (match["servers"], text, match.span("servers"))
+        for text in _mounted_configurations(reader)
+        if has_keyword(text.content, ("bootstrap", "broker", "kafka"))
+        for match in _SERVERS.finditer(text.content)
+    ]
+    if len({servers for servers, *_ in candidates}) != 1:
+        return {}
+    servers, text, span = candidates[0]
+    return {"bootstrap.servers": Value(servers, (Lines(text).origin(*span),))}
+
+
+def _mounted_configurations(reader: Reader) -> Iterator[Text]:
+    """Yield mounted configuration files, leaving them unconsumed for other readers."""
+    documents = reader.project.documents
+    command = " ".join(scalar.text for _, scalar in reader.command_line())
+    for mount in reader.mounts if "volumes" in reader.node else ():
+        source = mount.source.or_else("") if mount.kind == "bind" else ""
+        is_read = source and (_is_config_directory(mount) or _CONFIG_FILE.search(command))
+        inside = [
+            path
+            for path in (documents.workspace.list(source) if is_read else ())
+            if (_is_config_directory(mount) and _IN_CONFIG_DIRECTORY.search(path))
+            or basename(path) in command
+        ]
+        for path in (source, *inside):
+            is_here = _CONFIG_FILE.search(path) and documents.has(path)
+            if is_here and (text := documents.perhaps(path)):
+                yield text
+
+
+def _is_config_directory(mount: Mount) -> bool:
+    return bool(_CONFIG_DIRECTORY.search(mount.target.or_else("")))

@@ -1,0 +1,546 @@
+"""A Compose project: the files that are run together, merged into one tree of services."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property, reduce
+from typing import NamedTuple, TypeVar
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
+from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.readers.cloud import supplied_values
+from kafkalint.readers.compose.documents import Documents
+from kafkalint.readers.compose.interpolation import Variables, VariableValue, interpolate
+from kafkalint.readers.compose.trees import merge, scalars, unless_reset
+from kafkalint.readers.containers.files import join
+from kafkalint.syntax import dotenv, tree_node
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Entry, Node, Scalar, Sequence
+from kafkalint.workspace import environment_files
+
+T = TypeVar("T")
+
+_MAX_LAYERS = 100
+"""The maximum number of included files, or of services in an `extends` chain."""
+
+MAX_ITEMS = 2_000
+"""The maximum number of ports, volumes or variables per service."""
+
+_STEPS_PER_LINE = 10
+
+_SECTIONS = ("services", "volumes", "networks", "secrets", "configs")
+
+_ASSIGNED = regex(r"""(?<![\w.-])([\w.-]{1,200})=\\?["']?\$\{?(\w+)""")
+"""An option within a text that gets a variable: -Djavax.net.ssl.keyStorePassword=${PIN}."""
+
+_ENV_FILE = regex(r"(?:^|/)(?:[\w-]+\.env|\.env(?:\.[\w-]+)?)\Z")
+
+
+class FileContext(NamedTuple):
+    """The base directory and the interpolation variables of a Compose file."""
+
+    directory: str
+    variables: Variables
+
+
+class Project:
+    """The merged files of a Compose project.
+
+    Attributes:
+        root: The merged top-level sections.
+        headings: The location of each file's `services` key.
+        overlay: The last file, if its base is also audited separately.
+        partial: Why there may be more services, or "".
+        missing: Why `extends` could not be resolved, by service.
+        extended: Services that others in the same file extend.
+        used: Auxiliary files that were loaded, such as env files and Dockerfiles.
+        mounted_paths: A service that mounts each file or directory.
+        options: The options of `docker compose` that start each top-level file.
+        inline: The contents of inline configs, by synthetic path.
+        is_cut_short: Whether `budget` or another limit was exceeded, which a notice reports.
+    """
+
+    def __init__(self, documents: Documents, root: tree_node.Mapping) -> None:
+        """Create a project that has no registered files yet."""
+        self.documents = documents
+        self.root = root
+        self.name = ""
+        self.budget = Budget()
+        self.is_cut_short = False
+        self.files: list[str] = []
+        self.scopes: dict[str, FileContext] = {}
+        self.services: dict[str, Entry] = {}
+        self.headings: dict[str, Origin] = {}
+        self.overlay = ""
+        self.stack = False
+        self.partial = NO_REASON
+        self.missing: dict[str, str] = {}
+        self.extended: set[str] = set()
+        self.used: set[str] = set()
+        self.mounted_paths: dict[str, str] = {}
+        self.options: dict[str, tuple[str, ...]] = {}
+        self.inline: dict[str, Scalar] = {}
+        self._awaited: dict[tuple[str, str], Value[str]] | None = None
+        self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
+        self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
+
+    def take(self, path: str, root: tree_node.Mapping, scope: FileContext) -> None:
+        """Make the file at `path` a part of the project."""
+        self.scopes[path] = scope
+        self.files.append(path)
+        for name, value in scope.variables.items():
+            if is_sensitive(name):
+                self.documents.workspace.concealed.add(value.text)
+        services = root.entries.get("services")
+        if services is not None:
+            self.headings[path] = Origin(services.key.path, services.key.span, "services")
+
+    def value(self, scalar: Scalar, logical: str = "", via: tuple[Origin, ...] = ()) -> Value[str]:
+        """Return the interpolated text of `scalar` with its origins."""
+        return self.text(scalar.text, scalar, (Origin(scalar.path, scalar.span, logical), *via))
+
+    def entry_value(self, entry: Entry, logical: str, via: tuple[Origin, ...] = ()) -> Value[str]:
+        """Return an entry's interpolated value, located at its key; unknown if not a scalar."""
+        origins = (entry_origin(entry, logical), *entry.via, *via)
+        if isinstance(entry.value, Scalar):
+            return self.text(entry.value.text, entry.value, origins)
+        return unknown(f"{entry.key.text} is not a single value", *origins)
+
+    def text(self, text: str, written: Node, origins: tuple[Origin, ...]) -> Value[str]:
+        """Interpolate `text` with the variables of the file that contains `written`."""
+        if "$" not in text:
+            return Value(text, origins)
+        variables = self.scopes[written.path].variables
+        for key, name in _ASSIGNED.findall(text):
+            if name in variables and is_sensitive(key):
+                self.documents.workspace.concealed.add(variables[name].text)
+        value = self.interpolate(text, variables, written)
+        literal = value.text in (text, text.replace("$$", "$"))
+        how = Provenance.EXPLICIT if literal else Provenance.SUPPLIED
+        return Value(value.text, (*origins, *value.origins), how)
+
+    def interpolate(self, text: str, variables: Variables, written: Node | Origin) -> VariableValue:
+        """Substitute variables in `text`; leave it unchanged if the budget is exceeded."""
+        try:
+            return interpolate(text, variables, self.budget)
+        except BudgetExceeded as problem:
+            self._report(problem, written)
+            return VariableValue(text)
+
+    def shares_env_file(self, service: str) -> bool:
+        """Return whether another service loads one of the env files of a service."""
+        return any(service in users and len(users) > 1 for users in self._env_file_users)
+
+    @cached_property
+    def _env_file_users(self) -> list[set[str]]:
+        users: dict[str, set[str]] = {}
+        for name, entry in self.services.items():
+            node = entry.value.get("env_file")
+            for item in node.items if isinstance(node, Sequence) else filter(None, [node]):
+                path = item.text if isinstance(item, Scalar) else item.word("path")
+                users.setdefault(path.removeprefix("./"), set()).add(name)
+        return [*users.values()]
+
+    def affords(self, steps: int, written: Node | Origin) -> bool:
+        """Spend `steps` of the budget; report at `written` and return False if it is exceeded."""
+        try:
+            self.budget.spend(steps)
+        except BudgetExceeded as problem:
+            self._report(problem, written)
+            return False
+        return True
+
+    def try_spend_on_file(self, text: Text) -> bool:
+        """Charge the budget for parsing a file; return False if it is exceeded."""
+        steps = _STEPS_PER_LINE * text.content.count("\n")
+        return self.affords(steps, text.origin(1, 1, 1, 1))
+
+    def first(self, items: Iterable[T], what: str, written: Node | Origin) -> Iterator[T]:
+        """Yield at most `MAX_ITEMS` items and add a notice if there are more."""
+        for count, item in enumerate(items):
+            if count == MAX_ITEMS:
+                self.cut_short(f"only the first {MAX_ITEMS:,} {what} are checked", written)
+                return
+            yield item
+
+    def cut_short(self, message: str, written: Node | Origin) -> None:
+        """Mark the project as truncated and add a notice at `written`."""
+        self.is_cut_short = True
+        line = written.span.line if written.span else 0
+        self.documents.notices.append(Notice("unreadable", written.path, line, message))
+
+    def _report(self, problem: BudgetExceeded, written: Node | Origin) -> None:
+        """Report the first location at which the budget is exceeded."""
+        if self.budget.is_open:
+            self.budget.is_open = False
+            self.cut_short(str(problem), written)
+
+    def plain(self, node: Node | None) -> str:
+        """Return the interpolated text of a scalar, or "" for any other node."""
+        if not isinstance(node, Scalar) or node.is_null:
+            return ""
+        return self.text(node.text, node, ()).data or ""
+
+    def path(self, relative: str, written: Node) -> str:
+        """Convert a path in the file that contains `written` to a workspace path."""
+        return join(self.scopes[written.path].directory, relative)
+
+    def awaited(self, service: str, condition: str) -> Value[str]:
+        """Return the first service whose `depends_on` waits for `service` with `condition`."""
+        if self._awaited is None:
+            self._awaited = {}
+            for name, other in self.services.items():
+                after = (
+                    other.value.mapping("depends_on")
+                    if isinstance(other.value, tree_node.Mapping)
+                    else None
+                )
+                for entry in after or ():
+                    if isinstance(entry.value, tree_node.Mapping):
+                        stage = self.plain(entry.value.get("condition"))
+                        value = known(name, entry_origin(entry, f"services.{name}.depends_on"))
+                        self._awaited.setdefault((entry.key.text, stage), value)
+        return self._awaited.get((service, condition), absent())
+
+    @cached_property
+    def joined_networks(self) -> frozenset[str]:
+        """The services and containers that a `network_mode` refers to."""
+        modes = (self.plain(entry.value.get("network_mode")) for entry in self.services.values())
+        return frozenset(mode.partition(":")[2] for mode in modes if ":" in mode)
+
+    @cached_property
+    def changes_permissions(self) -> bool:
+        """Whether the command line of any service runs chown or chmod."""
+        return any(
+            "chown" in word.text or "chmod" in word.text
+            for entry in self.services.values()
+            for key in ("entrypoint", "command")
+            for word in scalars(entry.value.get(key))
+        )
+
+    def section(self, name: str) -> tree_node.Mapping:
+        """Return a top-level section, or an empty mapping if it is missing."""
+        return self.root.mapping(name) or tree_node.Mapping(self.files[0], self.root.span)
+
+
+def entry_origin(entry: Entry, logical: str) -> Origin:
+    """Return the origin of `entry` with the given logical path."""
+    return Origin(entry.key.path, entry.span, logical)
+
+
+def load_project(
+    documents: Documents, layers: list[tuple[str, tree_node.Mapping]], own_directories: bool = False
+) -> Project:
+    """Merge Compose files, base first, and their includes into a project.
+
+    Paths are relative to the base file, or to each file if `own_directories` is true.
+    """
+    base = posixpath.dirname(layers[0][0])
+    written = {"PWD": ".", **documents.workspace.variables()}  # A shell would set PWD.
+    variables = {name: VariableValue(text) for name, text in written.items()}
+    project = Project(documents, layers[0][1])
+    scopes: dict[str, FileContext] = {}
+    for directory in dict.fromkeys(
+        posixpath.dirname(path) if own_directories else base for path, _ in layers
+    ):
+        scopes[directory] = FileContext(
+            directory, _supplied_variables(project, directory, variables)
+        )
+    files = [
+        (path, root, scopes.get(posixpath.dirname(path), scopes[base])) for path, root in layers
+    ]
+    project.root = _Builder(documents, project).build(files)
+    project.name = _project_name(project, scopes[base].variables, base)
+    project.services = dict(project.section("services").entries)
+    return project
+
+
+def _project_name(project: Project, variables: Variables, directory: str) -> str:
+    written = project.plain(project.root.get("name"))
+    if written and not placeholder(written):
+        return written
+    name = variables.get("COMPOSE_PROJECT_NAME")
+    return name.text if name else posixpath.basename(directory)
+
+
+class _Including(NamedTuple):
+    """A file that may include others; `chain` are the files that led to it."""
+
+    root: tree_node.Mapping
+    scope: FileContext
+    chain: frozenset[str]
+
+
+class _Builder:
+    """Merges files and what they include; each file once."""
+
+    def __init__(self, documents: Documents, project: Project) -> None:
+        self.documents = documents
+        self.project = project
+
+    def build(self, layers: list[tuple[str, tree_node.Mapping, FileContext]]) -> tree_node.Mapping:
+        for path, root, scope in layers:
+            self.project.take(path, root, scope)
+        roots = [
+            layer
+            for path, root, scope in layers
+            for layer in (*self._included(_Including(root, scope, frozenset({path}))), root)
+        ]
+        merged = tree_node.Mapping(roots[0].path, roots[0].span)
+        for root in roots:
+            merged = merge(merge(merged, _extended(self.project, root, merged)), root)
+        return merged
+
+    def _included(self, including: _Including) -> list[tree_node.Mapping]:
+        """Return the transitively included documents, lowest precedence first."""
+        entry = unless_reset(including.root, "include")
+        listed = entry.value if entry and isinstance(entry.value, Sequence) else ()
+        items = [[*self._include(item, including)] for item in listed]
+        return [root for roots in reversed(items) for root in roots]
+
+    def _include(self, item: Node, including: _Including) -> Iterator[tree_node.Mapping]:
+        scope = including.scope
+        paths = [item] if isinstance(item, Scalar) else []
+        declared = env_files = None
+        if isinstance(item, tree_node.Mapping):
+            paths = list(scalars(item.get("path")))
+            declared = item.scalar("project_directory")
+            env_files = item.get("env_file")
+        names = [
+            join(scope.directory, self.project.interpolate(path.text, scope.variables, path).text)
+            for path in paths
+        ]
+        if not names:
+            return
+        directory = (
+            join(scope.directory, declared.text) if declared else posixpath.dirname(names[0])
+        )
+        inner = FileContext(directory, self._variables(directory, env_files, scope))
+        for name, path in zip(names, paths, strict=True):
+            root = self._open(name, path, including)
+            if root is not None:
+                self.project.take(name, root, inner)
+                yield from self._included(_Including(root, inner, including.chain | {name}))
+                yield _sections(root)
+
+    def _open(self, name: str, path: Scalar, including: _Including) -> tree_node.Mapping | None:
+        """Load an included file; return None if it is already loaded, cyclic or missing."""
+        if name in including.chain:
+            self._report_unresolved(path, f"{path.text} includes itself")
+            return None
+        if name in self.project.scopes:
+            return None
+        root = None
+        if len(self.project.scopes) < _MAX_LAYERS:
+            root = self.documents.load(name)
+        if root is None:
+            self.project.partial = phrase("container.include-missing", path=path.text)
+            self._report_unresolved(path, str(self.project.partial))
+        return root
+
+    def _variables(self, directory: str, env_files: Node | None, scope: FileContext) -> Variables:
+        names = [join(scope.directory, item.text) for item in scalars(env_files)]
+        variables = scope.variables
+        for name in reversed(names or [join(directory, ".env")]):
+            variables = _project_variables(self.project, self.documents.perhaps(name), variables)
+        return variables
+
+    def _report_unresolved(self, node: Node, message: str) -> None:
+        self.documents.notices.append(Notice("unresolved", node.path, node.span.line, message))
+
+
+def _sections(included: tree_node.Mapping) -> tree_node.Mapping:
+    """Return only the top-level sections that `include` imports."""
+    sections = tree_node.Mapping(included.path, included.span)
+    sections.entries = {name: included.entries[name] for name in _SECTIONS if name in included}
+    return sections
+
+
+def _extended(
+    project: Project, root: tree_node.Mapping, earlier: tree_node.Mapping
+) -> tree_node.Mapping:
+    """Return the inherited parts of a file's services, as a layer between `earlier` and `root`.
+
+    Compose resolves `extends` in each file before it merges the files.
+    """
+    written = root.mapping("services") or tree_node.Mapping(root.path, root.span)
+    services = tree_node.Mapping(written.path, written.span)
+    for entry in written:
+        if below := _Extension(project, entry, earlier).resolve(written):
+            services.entries[entry.key.text] = Entry(entry.key, below, entry.via)
+    layer = tree_node.Mapping(root.path, root.span)
+    if services.entries:
+        layer.entries["services"] = Entry(root.entries["services"].key, services)
+    return layer
+
+
+class _Extension:
+    """A service and the services that it extends, in this file and in others."""
+
+    def __init__(self, project: Project, entry: Entry, earlier: tree_node.Mapping) -> None:
+        self.project = project
+        self.entry = entry
+        self.earlier = earlier
+
+    def resolve(self, services: tree_node.Mapping) -> tree_node.Mapping | None:
+        """Merge all ancestors of the service; `services` is the section of its file."""
+        entry = self.entry
+        if not isinstance(entry.value, tree_node.Mapping) or "extends" not in entry.value:
+            return None
+        layers: list[tree_node.Mapping] = [entry.value]
+        seen = {(services.path, entry.key.text)}
+        while (extends := unless_reset(layers[-1], "extends")) is not None:
+            step = self._step(extends, services, seen)
+            if step is None:
+                break
+            services, layer = step
+            layers.append(layer)
+        if len(layers) == 1 or not self.project.affords(sum(map(_merge_cost, layers)), entry.value):
+            return None
+        return reduce(merge, reversed(layers[1:]), tree_node.Mapping(services.path, services.span))
+
+    def _step(
+        self, extends: Entry, services: tree_node.Mapping, seen: set[tuple[str, str]]
+    ) -> tuple[tree_node.Mapping, tree_node.Mapping] | None:
+        """Return the parent's `services` section and the parent, or None if it is unresolvable."""
+        project = self.project
+        node = extends.value
+        name = project.plain(node.get("service") if isinstance(node, tree_node.Mapping) else node)
+        file = node.get("file") if isinstance(node, tree_node.Mapping) else None
+        where = services.path
+        if file is not None:
+            where = project.path(project.plain(file), file)
+            root = project.documents.load(where)
+            if root is None:
+                self._report_unresolved(
+                    node, f"{project.plain(file)}, named in extends, does not exist"
+                )
+                return None
+            self._open(where, root, file)
+            services = root.mapping("services") or services
+        if (where, name) in seen or len(seen) > _MAX_LAYERS:
+            self._report_unresolved(node, f"service {name} extends itself")
+            return None
+        seen.add((where, name))
+        if file is None:
+            project.extended.add(name)
+        service = services.mapping(name)
+        if service is None and file is None:
+            service = self.earlier.mapping("services", name)
+        if service is None:
+            self._report_unresolved(node, f"service {name}, named in extends, does not exist")
+            return None
+        return services, service
+
+    def _open(self, path: str, root: tree_node.Mapping, named: Node) -> None:
+        project = self.project
+        if path not in project.scopes:
+            variables = project.scopes[named.path].variables
+            project.take(path, root, FileContext(posixpath.dirname(path), variables))
+
+    def _report_unresolved(self, node: Node, message: str) -> None:
+        service = self.entry.key.text
+        self.project.missing[service] = message
+        self.project.documents.notices.append(
+            Notice("unresolved", node.path, node.span.line, f"{service}: {message}")
+        )
+
+
+def _merge_cost(service: tree_node.Mapping) -> int:
+    """Count the entries and list items that merging the service processes."""
+    held = (entry.value for entry in service)
+    return len(service.entries) + sum(
+        len(node.entries) if isinstance(node, tree_node.Mapping) else len(node.items)
+        for node in held
+        if isinstance(node, (tree_node.Mapping, Sequence))
+    )
+
+
+def read_env_file(
+    project: Project, text: Text, outer: Variables, fallback: Variables, is_raw: bool = False
+) -> dict[str, VariableValue | None]:
+    """Parse and interpolate an env file; a name without a value maps to None.
+
+    References resolve to `outer`, then earlier lines, then `fallback`. Single-quoted values are
+    literal.
+
+    Raises:
+        InputError: The text is not a valid env file.
+    """
+    variables: dict[str, VariableValue | None] = {}
+    steps = len(outer) + len(fallback) + text.content.count("\n")
+    if not project.affords(steps, text.origin(1, 1, 1, 1)):
+        return variables
+    certain = {name: value for name, value in outer.items() if not value.is_doubtful}
+    known = {**outer, **fallback, **certain}
+    for entry in dotenv.read_raw(text) if is_raw else dotenv.read(text):
+        if not entry.is_set:  # Keep an earlier line unless the outer scope has a value.
+            variables[entry.key] = None if entry.key in certain else variables.get(entry.key)
+            continue
+        variable = VariableValue(entry.value)
+        if entry.quote != "'":
+            variable = project.interpolate(entry.value, known, entry.origin)
+        value = VariableValue(variable.text, (entry.origin, *variable.origins))
+        variables[entry.key] = value
+        known[entry.key] = certain.get(entry.key, value)
+    return variables
+
+
+def _project_variables(project: Project, text: Text | None, outer: Variables) -> Variables:
+    """Return the variables of a `.env` file, overridden by `outer`."""
+    if text is None:
+        return outer
+    try:
+        variables = read_env_file(project, text, outer, {})
+    except InputError as problem:
+        project.documents.workspace.leave_out(text.path, problem)
+        return outer
+    if not variables:
+        return outer
+    return {**{name: value for name, value in variables.items() if value is not None}, **outer}
+
+
+def _supplied_variables(project: Project, directory: str, outer: Variables) -> Variables:
+    """Return a project's variables from `.env` and from candidate `--env-file` files.
+
+    Production files take precedence, because Compose skips `.env` when given `--env-file`.
+    """
+    documents = project.documents
+    dotenv_path = join(directory, ".env")
+    workspace = documents.workspace
+    offered = [
+        path
+        for path in environment_files.candidate_files(
+            directory, workspace.list, workspace.directories
+        )
+        if _ENV_FILE.search(path) and path != dotenv_path
+    ]
+    if offered:
+        files = {path: _project_variables(project, documents.perhaps(path), {}) for path in offered}
+        supplied = supplied_values.select_by_environment(
+            directory,
+            {
+                path: {name: Value(value.text, value.origins) for name, value in variables.items()}
+                for path, variables in files.items()
+            },
+        )
+        outer = {**_as_variables(supplied.production), **outer}
+    outer = _project_variables(project, documents.perhaps(dotenv_path), outer)
+    return {**_as_variables(supplied.others, True), **outer} if offered else outer
+
+
+def _as_variables(
+    values: Mapping[str, Value[str]], is_doubtful: bool = False
+) -> dict[str, VariableValue]:
+    """Convert values for interpolation; an unknown value remains a `${NAME}` reference."""
+    return {
+        name: VariableValue(value.or_else(f"${{{name}}}"), value.origins, is_doubtful)
+        for name, value in values.items()
+    }

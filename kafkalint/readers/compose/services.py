@@ -1,0 +1,527 @@
+"""A Compose or Swarm service as a container: its options, ports, DNS names and host."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property
+from typing import Any, NamedTuple, TypeVar
+
+from kafkalint.core.hosts import is_address
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.model import Container, Image, Mount, Port
+from kafkalint.readers.compose import volumes
+from kafkalint.readers.compose.project import Project, entry_origin
+from kafkalint.readers.compose.trees import (
+    boolean,
+    dependencies,
+    number,
+    pairs,
+    scalars,
+    seconds,
+    size,
+    stringified,
+)
+from kafkalint.readers.containers.image_references import parse_image, repository_of
+from kafkalint.syntax import tree_node
+from kafkalint.syntax.placeholders import literal, placeholder, typed
+from kafkalint.syntax.scalar import whole_number
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+
+T = TypeVar("T")
+
+
+_SCALAR_FIELDS = (
+    "hostname command entrypoint restart restart_policy stop_grace memory_limit open_files "
+    "healthcheck network_mode user replicas deploy_mode max_replicas_per_node"
+).split()
+"""The fields of a container that hold one value, absent unless it is written."""
+
+_SHORT_PORT = regex(
+    r"(?:(?:(?P<ip>\[[^\]]*\]|[^:]*|(?:[0-9a-fA-F]*:){2,}[0-9a-fA-F.]*):)?(?P<published>[^:]*):)?"
+    r"(?P<target>[^:/]+)(?:/(?P<protocol>[a-zA-Z]+))?\Z"
+)
+MAX_PORT_RANGE = 1024
+"""The longest port range that is expanded; a longer one is reduced to its two ends."""
+
+_DEFAULT_NETWORKS = frozenset({"default"})
+_BRIDGE = "bridge"
+"""Docker's default network, where only `links` make names resolvable."""
+
+# Stacks and Compose projects share a format, so the file name serves as supporting evidence.
+_STACK_NAME = regex(r"(?i)swarm|(?:^|[/._-])stack(?:[/._-]|$)")
+_NODE_CONSTRAINT = regex(r"\s*node\.(hostname|id)\s*==\s*(\S+)\s*\Z")
+_TASK_TEMPLATE = regex(r"\{\{\s*\.(?:Node|Task|Service)\.")
+_UPDATES = frozenset({"update_config", "rollback_config"})
+_TEMPLATED = ("hostname", "environment", "volumes")
+"""The options in which `docker service create` fills in templates."""
+SINGLE_HOST = "the Docker host"
+
+
+class Reader:
+    """An accessor for one service's options; `nothing` is the value of an absent option."""
+
+    def __init__(self, project: Project, service: Entry) -> None:
+        """Wrap a service entry, treating a value that is not a mapping as empty."""
+        self.project = project
+        self.service = service
+        self.name = service.key.text
+        node = service.value
+        self.node = node if isinstance(node, Mapping) else Mapping(node.path, node.span)
+        self.anchor = Origin(service.key.path, service.key.span, f"services.{self.name}")
+        self.nothing: Value[str] = absent(self.anchor)
+
+    @cached_property
+    def mounts(self) -> tuple[Mount, ...]:
+        """All mounts of the service."""
+        return volumes.read(self.project, self.service)
+
+    def find(self, *keys: str) -> tuple[Entry, tuple[Origin, ...]] | None:
+        """Return the entry at a key path and the alias locations that its parents came through."""
+        node: Node | None = self.node
+        via = self.service.via
+        entry: Entry | None = None
+        for key in keys:
+            if not isinstance(node, Mapping) or (entry := node.entries.get(key)) is None:
+                return None
+            node = entry.value
+            via = (*entry.via, *via)
+        return (entry, via[len(entry.via) :]) if entry else None
+
+    def raw(self, *keys: str) -> Value[str]:
+        """Return the interpolated text at a key path; absent if it is missing or null."""
+        option = self.find(*keys) if keys[0] in self.node.entries else None
+        if option is None:
+            return self.nothing
+        entry, via = option
+        if isinstance(entry.value, Scalar) and entry.value.is_null:
+            return absent(entry.origin)
+        return self.project.entry_value(entry, f"services.{self.name}.{'.'.join(keys)}", via)
+
+    def text(self, *keys: str) -> Value[str]:
+        """Return the text at a key path; unknown if it has an unresolved variable."""
+        return literal(self.raw(*keys))
+
+    def typed(self, parse: Callable[[str], T | None], what: str, *keys: str) -> Value[T]:
+        """Parse the text at a key path; unknown if it is invalid. `what` names the type."""
+        return typed(self.raw(*keys), parse, what)
+
+    def words(self, key: str) -> Value[str]:
+        """Return a command in string or list form as one line, keeping unresolved variables."""
+        node = self.node.get(key)
+        if not isinstance(node, tree_node.Sequence):
+            return self.raw(key)
+        entry = self.node.entries[key]
+        text = " ".join(self.project.plain(item) for item in scalars(node))
+        origin = Origin(entry.key.path, entry.key.span, f"services.{self.name}.{key}")
+        return Value(text, (origin, *entry.via, *self.service.via))
+
+    def command_line(self) -> Iterator[tuple[str, Scalar]]:
+        """Yield the logical path and source scalar of each part of `command` and `entrypoint`."""
+        for key in ("command", "entrypoint"):
+            for scalar in scalars(self.node.get(key)):
+                yield f"services.{self.name}.{key}", scalar
+
+    def texts(self, *keys: str) -> dict[str, Value[str]]:
+        """Return an option in mapping or list form, such as `labels`, as a dictionary."""
+        option = self.find(*keys) if keys[0] in self.node.entries else None
+        if option is None:
+            return {}
+        entry, via = option
+        logical = f"services.{self.name}.{'.'.join(keys)}."
+        values = {}
+        for item in pairs(entry.value):
+            if isinstance(item.value, Scalar):
+                origins = (entry_origin(item, logical + item.key.text), *item.via, *entry.via, *via)
+                text = stringified(item.value)
+                values[item.key.text] = literal(self.project.text(text, item.value, origins))
+        return values
+
+
+def container(
+    reader: Reader,
+    image: Image | None,
+    mounts: tuple[Mount, ...],
+    partial: Reason = NO_REASON,
+) -> Container:
+    """Build a `Container` from the service's runtime options."""
+    options: dict[str, Any] = dict.fromkeys(_SCALAR_FIELDS, reader.nothing)
+    for key, read in _OPTIONS.items():
+        if key in reader.node.entries:
+            options.update(read(reader))
+    names = tuple(dict.fromkeys(filter(None, _network_names(reader))))
+    return Container(
+        service=reader.name,
+        image=image,
+        mounts=mounts,
+        names=names,
+        virtual_names=_virtual_names(reader) if reader.project.stack else frozenset(),
+        resolves=_resolvable_names(reader),
+        is_network_joined=not reader.project.joined_networks.isdisjoint(names),
+        has_prepared_mounts=reader.project.changes_permissions,
+        is_built="build" in reader.node,
+        partial=partial,
+        **options,
+    )
+
+
+def _open_files(reader: Reader) -> Value[int]:
+    """Return the hard `nofile` limit, to which the JVM raises its soft limit."""
+    hard = reader.typed(whole_number, "number", "ulimits", "nofile", "hard")
+    return reader.typed(whole_number, "number", "ulimits", "nofile") if hard.is_absent else hard
+
+
+def _deploy(reader: Reader) -> dict[str, Any]:
+    """Return the container fields from `deploy`, which overrides the legacy options."""
+    mode = reader.text("deploy", "mode")
+    copies = reader.typed(number, "number", "deploy", "replicas")
+    if mode.or_else("") == "global":
+        copies = unknown(phrase("placement.global-service"), *mode.origins)
+    memory = reader.typed(size, "size", "deploy", "resources", "limits", "memory")
+    most = reader.typed(number, "number", "deploy", "placement", "max_replicas_per_node")
+    options: dict[str, Any] = {
+        "deploy_mode": mode,
+        "restart_policy": reader.text("deploy", "restart_policy", "condition"),
+        "constraints": tuple(_constraints(reader)),
+        "max_replicas_per_node": most,
+        "labels": {**reader.texts("labels"), **reader.texts("deploy", "labels")},
+    }
+    for field, value in (("replicas", copies), ("memory_limit", memory)):
+        if not value.is_absent:
+            options[field] = value
+    return options
+
+
+def _constraints(reader: Reader) -> Iterator[Value[str]]:
+    option = reader.find("deploy", "placement", "constraints")
+    for item in scalars(option[0].value) if option else ():
+        logical = f"services.{reader.name}.deploy.placement.constraints"
+        yield literal(reader.project.value(item, logical))
+
+
+def _other_hosts(reader: Reader) -> dict[str, Any]:
+    """Return the container fields for the host names that `extra_hosts` and `links` define."""
+    plain = reader.project.plain
+    names = [entry.key.text for entry in reader.node.mapping("extra_hosts") or ()]
+    for item in scalars(reader.node.get("extra_hosts")):
+        names.append(plain(item).replace("=", ":", 1).partition(":")[0])
+    names += [plain(item).rpartition(":")[2] for item in scalars(reader.node.get("links"))]
+    return {"other_hosts": tuple(names)}
+
+
+def _healthcheck(reader: Reader) -> Value[str]:
+    """Return the health check command as one line, or "" if it is disabled."""
+    entry = reader.node.entries.get("healthcheck")
+    if entry is None or not isinstance(entry.value, Mapping):
+        return absent(reader.anchor)
+    plain = reader.project.plain
+    test = entry.value.entries.get("test")
+    words = [plain(item) for item in scalars(test.value)] if test else []
+    if boolean(plain(entry.value.get("disable"))) is True:
+        words = ["NONE"]
+    elif test is None:
+        return absent(reader.anchor)
+    key = test.key if test else entry.key
+    origin = Origin(key.path, key.span, f"services.{reader.name}.healthcheck")
+    if words[:1] == ["CMD-SHELL"]:
+        words = words[:2]  # `sh -c` takes further arguments as $0, $1 and so on.
+    start = 1 if words[:1] in (["NONE"], ["CMD"], ["CMD-SHELL"]) else 0
+    return known(" ".join(words[start:]), origin)
+
+
+_OPTIONS: dict[str, Callable[[Reader], dict[str, Any]]] = {
+    "ports": lambda r: {"ports": _published_ports(r.project, r.name, r.node.get("ports"))},
+    "extra_hosts": _other_hosts,
+    "links": _other_hosts,
+    "hostname": lambda r: {"hostname": r.text("hostname")},
+    "command": lambda r: {"command": r.words("command")},
+    "entrypoint": lambda r: {"entrypoint": r.words("entrypoint")},
+    "restart": lambda r: {"restart": r.text("restart")},
+    "stop_grace_period": lambda r: {
+        "stop_grace": r.typed(seconds, "duration", "stop_grace_period")
+    },
+    "healthcheck": lambda r: {"healthcheck": _healthcheck(r)},
+    "net": lambda r: {"network_mode": r.text("net")},
+    "network_mode": lambda r: {"network_mode": r.text("network_mode")},
+    "user": lambda r: {"user": r.text("user")},
+    "profiles": lambda r: {
+        "profiles": tuple(r.project.plain(item) for item in scalars(r.node.get("profiles")))
+    },
+    "labels": lambda r: {"labels": r.texts("labels")},
+    "mem_limit": lambda r: {"memory_limit": r.typed(size, "size", "mem_limit")},
+    "ulimits": lambda r: {"open_files": _open_files(r)},
+    "scale": lambda r: {"replicas": r.typed(number, "number", "scale")},
+    "deploy": _deploy,
+}
+"""Parsers of container fields by service key; later entries override earlier ones."""
+
+
+def image(reader: Reader) -> Image | None:
+    """Parse the service's `image`; return None if it has none."""
+    reference = reader.raw("image")
+    return None if reference.is_absent else parse_image(reference)
+
+
+def repository(reader: Reader) -> str:
+    """Return the repository of the service's image, or "" if it is absent or unresolved."""
+    return repository_of(reader.project.plain(reader.node.get("image")))
+
+
+class _PortRange(NamedTuple):
+    """The ports of "9092" or "9092-9094"; None where they are not known."""
+
+    ports: list[int] | None
+    reason: Reason = NO_REASON
+
+
+def _published_ports(project: Project, service: str, node: Node | None) -> tuple[Port, ...]:
+    """Return a service's published ports, with ranges expanded and duplicates removed."""
+    if not isinstance(node, tree_node.Sequence):
+        return ()
+    ports: dict[object, Port] = {}
+    logical = f"services.{service}.ports"
+    listed = (port for item in node for port in _port_mapping(project, item, logical))
+    for port in project.first(listed, "ports", node):
+        key = (
+            port.target.data or port.target.reason,
+            port.published.data or port.published.reason,
+            port.host_ip.data or port.host_ip.reason,
+            port.protocol,
+        )
+        ports[key] = port
+    if project.stack:  # docker stack deploy ignores the address and publishes on all of them
+        return tuple(replace(port, host_ip=Value("", (port.origin,))) for port in ports.values())
+    return tuple(ports.values())
+
+
+def _port_mapping(project: Project, item: Node, logical: str) -> Iterator[Port]:
+    if isinstance(item, Scalar):
+        yield from _short_ports(project.value(item, logical))
+    elif isinstance(item, Mapping):
+        yield from _long_ports(project, item, logical)
+
+
+def _short_ports(value: Value[str]) -> Iterator[Port]:
+    if value.data is None:  # a template's statement decides it
+        any_port = _PortRange(None, value.reason)
+        host_ip = unknown(value.reason, *value.origins)
+        yield from _ports(any_port, any_port, host_ip, value.origins, "tcp")
+        return
+    match = _SHORT_PORT.match(value.data.strip())
+    if match is None:
+        return
+    host_ip = _host_ip((match["ip"] or "").strip("[]"), value.origins)
+    protocol = (match["protocol"] or "tcp").lower()
+    targets = _port_range(match["target"])
+    published = _port_range(match["published"] or "")
+    yield from _ports(targets, published, host_ip, value.origins, protocol)
+
+
+def _long_ports(project: Project, item: Mapping, logical: str) -> Iterator[Port]:
+    parts = {entry.key.text: project.plain(entry.value) for entry in item}
+    origins = (Origin(item.path, item.span, logical),)
+    target = item.entries.get("target")
+    if target is not None:
+        origins = (Origin(item.path, target.origin.span, logical),)
+    ports = _ports(
+        _port_range(parts.get("target", "")),
+        _port_range(parts.get("published", "")),
+        _host_ip(parts.get("host_ip", "").strip("[]"), origins),
+        origins,
+        parts.get("protocol", "tcp") or "tcp",
+        mode=parts.get("mode", ""),
+        long_syntax=True,
+    )
+    yield from ports
+
+
+def _ports(
+    targets: _PortRange,
+    published: _PortRange,
+    host_ip: Value[str],
+    origins: tuple[Origin, ...],
+    protocol: str,
+    mode: str = "",
+    long_syntax: bool = False,
+) -> Iterator[Port]:
+    inside: list[Value[int]] = _port_values(targets, origins)
+    outside: list[Value[int]] = _port_values(published, origins)
+    if len(outside) != len(inside):
+        lone = unknown("Docker picks a port from the range", *origins)
+        outside = outside * len(inside) if len(outside) == 1 else [lone] * len(inside)
+    for target, public in zip(inside, outside, strict=True):
+        yield Port(target, public, host_ip, origins[0], protocol, mode, long_syntax)
+
+
+def _port_values(numbers: _PortRange, origins: tuple[Origin, ...]) -> list[Value[int]]:
+    if numbers.ports is None:
+        return [unknown(numbers.reason, *origins)]
+    if not numbers.ports:
+        return [absent(*origins)]
+    return [Value(port, origins) for port in numbers.ports]
+
+
+def _port_range(text: str) -> _PortRange:
+    text = text.strip()
+    if text.isdecimal() and len(text) < 6 and int(text) < 65536:
+        return _PortRange([int(text)])
+    if not text:
+        return _PortRange([])
+    unresolved = placeholder(text)
+    if unresolved is not None:
+        return _PortRange(None, phrase("unknown.no-value", name=unresolved))
+    first, dash, last = text.partition("-")
+    low = number(first)
+    high = number(last if dash else first)
+    if low is None or high is None or high < low or high > 65535:
+        return _PortRange(None, phrase("port.invalid", text=text))
+    if high - low > MAX_PORT_RANGE:
+        return _PortRange([low, high])
+    return _PortRange(list(range(low, high + 1)))
+
+
+def _host_ip(text: str, origins: tuple[Origin, ...]) -> Value[str]:
+    unresolved = placeholder(text)
+    if unresolved is not None:
+        return unknown(phrase("unknown.no-value", name=unresolved), *origins)
+    return Value(text, origins)
+
+
+def has_undefined_dependency(reader: Reader) -> bool:
+    """Return whether `depends_on` has an undefined service, which requires another file."""
+    services = reader.project.services
+    return any(name not in services for name in dependencies(reader.node))
+
+
+def _resolvable_names(reader: Reader) -> frozenset[str] | None:
+    """Return the lower-case names that a service can resolve, or None if there may be more."""
+    project = reader.project
+    node = reader.node
+    if project.partial or project.overlay or project.missing or project.documents.playbooks:
+        return None
+    if has_undefined_dependency(reader):
+        return None
+    mode = project.plain(node.get("network_mode") or node.get("net"))
+    if mode not in ("", _BRIDGE) or "external_links" in node or _has_external_networks(project):
+        return None
+    if mode:
+        return frozenset({project.plain(node.get("hostname")).lower()})
+    networks = _networks(node)
+    if networks not in project.names_in:
+        others = (entry for entry in project.services.values() if isinstance(entry.value, Mapping))
+        near = (Reader(project, entry) for entry in others if networks & _networks(entry.value))  # type: ignore[arg-type]
+        project.names_in[networks] = frozenset(
+            name.lower() for peer in near for name in _network_names(peer)
+        )
+    resolvable = project.names_in[networks]
+    return None if any(map(placeholder, resolvable)) else resolvable
+
+
+def _network_names(reader: Reader) -> Iterator[str]:
+    """Yield the host names and static addresses by which other containers reach the service."""
+    node = reader.node
+    plain = reader.project.plain
+    hostname = plain(node.get("hostname"))
+    domain = plain(node.get("domainname"))
+    yield from (reader.name, plain(node.get("container_name")))
+    if not is_address(hostname):  # clients never look up an address as a name
+        yield hostname
+    if hostname and domain:
+        yield f"{hostname}.{domain}"
+    for entry in node.mapping("networks") or ():
+        if isinstance(entry.value, Mapping):
+            yield from map(plain, scalars(entry.value.get("aliases")))
+            yield plain(entry.value.get("ipv4_address"))
+
+
+def _virtual_names(reader: Reader) -> frozenset[str]:
+    """Return the names that resolve to a Swarm service's virtual IP from inside the service.
+
+    The hostname is excluded: Docker maps it to the container's address in /etc/hosts.
+    """
+    mode = reader.text("deploy", "endpoint_mode")
+    if not (mode.is_absent or mode.data == "vip"):
+        return frozenset()
+    excluded = {reader.project.plain(reader.node.get("hostname")).lower(), ""}
+    return frozenset(map(str.lower, _network_names(reader))) - excluded
+
+
+def _networks(node: Mapping) -> frozenset[str]:
+    """Return the project networks that a service joins, taking `network_mode` into account."""
+    mode = node.scalar("network_mode") or node.scalar("net")
+    if mode is not None and mode.text in (_BRIDGE, "host", "none"):
+        return frozenset()
+    written = node.get("networks")
+    listed = written.entries if isinstance(written, Mapping) else {s.text for s in scalars(written)}
+    return frozenset(listed) or _DEFAULT_NETWORKS
+
+
+def _has_external_networks(project: Project) -> bool:
+    networks = (entry.value for entry in project.section("networks"))
+    externals = (network.get("external") for network in networks if isinstance(network, Mapping))
+    return any(flag is not None and project.plain(flag).lower() != "false" for flag in externals)
+
+
+def is_stack(project: Project, services: Sequence[Mapping]) -> bool:
+    """Return whether the project is deployed to a swarm, based on its nodes' `services`.
+
+    `deploy:` alone is no proof: Compose honours resources, replicas and restart policies. It
+    ignores placement, updates and global mode. Overlay networks need a swarm, but attachable ones
+    also serve Compose containers on separate hosts.
+    """
+    deployed = any(service.mapping("deploy") is not None for service in services)
+    if any(
+        _is_overlay_network(project, entry.value, deployed) for entry in project.section("networks")
+    ):
+        return True
+    named = any(_STACK_NAME.search(path.rpartition("/")[2]) for path in project.files)
+    return any(_means_swarm(project, service, named) for service in services)
+
+
+def _is_overlay_network(project: Project, network: object, deployed: bool) -> bool:
+    if not isinstance(network, Mapping) or project.plain(network.get("driver")) != "overlay":
+        return False
+    return deployed or boolean(project.plain(network.get("attachable"))) is not True
+
+
+def _has_task_template(node: tree_node.Node | None) -> bool:
+    """Return whether a value has a Swarm template such as `{{.Node.Hostname}}`."""
+    if isinstance(node, Scalar):
+        return _TASK_TEMPLATE.search(node.text) is not None
+    if isinstance(node, Mapping):
+        return any(_has_task_template(entry.value) for entry in node)
+    return isinstance(node, tree_node.Sequence) and any(map(_has_task_template, node))
+
+
+def _means_swarm(project: Project, service: Mapping, named: bool) -> bool:
+    if any(_has_task_template(service.get(key)) for key in _TEMPLATED):
+        return True
+    deploy = service.mapping("deploy")
+    if deploy is not None:
+        placement = deploy.mapping("placement")
+        if placement is not None and placement.entries:
+            return True
+        if project.plain(deploy.get("mode")) == "global" or deploy.entries.keys() & _UPDATES:
+            return True
+        if named and deploy.entries.keys() - {"resources"}:  # older Compose has limits only here
+            return True
+    ports = service.get("ports")
+    return (
+        named
+        and isinstance(ports, tree_node.Sequence)
+        and any(isinstance(port, Mapping) and "mode" in port for port in ports)
+    )
+
+
+def host(project: Project, container: Container, anchor: Origin) -> Value[str]:
+    """Return the host that a service runs on; Docker Compose uses one host for all services."""
+    if not project.stack:
+        place = project.headings.get(anchor.path, anchor)
+        return known(SINGLE_HOST, place, reason=phrase("placement.single-host"))
+    for constraint in container.constraints:
+        match = _NODE_CONSTRAINT.match(constraint.data) if constraint.is_known else None
+        if match:
+            return Value(f"{match[1]} {match[2]}", constraint.origins)
+    return unknown(phrase("placement.no-constraint"), anchor)

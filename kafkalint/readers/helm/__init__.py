@@ -1,0 +1,90 @@
+"""Helm charts of Kafka: values files, and the inline values of Argo CD and Flux."""
+
+from __future__ import annotations
+
+from kafkalint.core.regex import regex
+from kafkalint.readers.interface import SourceFile, reader
+
+NAME = "helm"
+
+_MARKS = regex(
+    rb"(?:chart|chartRef|helm|replicaCount|brokers|controller|broker"
+    rb"|overrideConfiguration|extraConfig|configurationOverrides|clientProtocol"
+    rb"|offsetsTopicReplicationFactor)[\"']?\s*:"
+)
+_KEY_START = regex(rb"(?<![^\s{,\"'])")  # at the start of _MARKS, it would be tried at every byte
+_KAFKA_HINTS = (b"kafka", b"sentry-kubernetes", b"offsetsTopicReplicationFactor")
+"""Kafka itself, a chart that bundles it, or a key that only Kafka charts have."""
+_TEMPLATE = regex(rb"(?m)^\{\{-")
+VALUES_FILE_KEYS = (
+    "valuesFile",
+    "valuesFiles",
+    "valueFiles",
+    "values_files",
+    "additionalValuesFiles",
+)
+"""The keys for values files of Kustomize, Skaffold, Fleet, Helmsman, Argo CD and Ansible."""
+_VALUES_FILE_KEY = regex(rb"alues?(?:F|_f)iles?:")
+_HELM_CALL = regex(rb'helm(?:_release"| [^\n]{0,200}?\b(?:install|upgrade) )')
+_INSTALLER_ENDINGS = (
+    ".yaml",
+    ".yml",
+    ".sh",
+    ".bash",
+    ".tf",
+    ".mk",
+    "Makefile",
+    "justfile",
+    "Jenkinsfile",
+)
+_DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
+_HELMFILE = regex(r"(?:^|/)(?:helmfile\.d/|(?:[^/]*[._-])?helmfile)[^/]*\.ya?ml(?:\.gotmpl)?\Z")
+
+
+def is_helmfile(path: str) -> bool:
+    """Return whether a file is named like a helmfile."""
+    return "helmfile" in path and _HELMFILE.search(path) is not None
+
+
+def helmfile_environment(file: SourceFile) -> tuple[str, str] | None:
+    """Return the helmfile and the environment that a manifest was rendered for, if any."""
+    if file.unit and is_helmfile(path := file.unit.path.partition(":")[0]):
+        return path, file.unit.environment
+    return None
+
+
+def _may_deploy_local_chart(content: bytes) -> bool:
+    is_argo = b"argoproj.io/" in content and b"repoURL" in content and b"path:" in content
+    return is_argo or (b"HelmRelease" in content and b"GitRepository" in content)
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Return whether the file may set values for a Kafka chart, or pass them to it."""
+    return may_hold_values(path, content) or may_pass_values(path, content)
+
+
+def may_pass_values(path: str, content: bytes) -> bool:
+    """Return whether the file may be a script, a CI job or a tool's file that installs a chart."""
+    if not path.endswith(_INSTALLER_ENDINGS):
+        return False
+    return bool(_HELM_CALL.search(content) or _VALUES_FILE_KEY.search(content))
+
+
+def may_hold_values(path: str, content: bytes) -> bool:
+    """Return whether the file may be values, a chart or a release that concerns Kafka."""
+    if is_helmfile(path):
+        return True
+    if not path.lower().endswith((".yaml", ".yml")) or _TEMPLATE.search(content[:200]):
+        return False
+    if not any(hint in content for hint in _KAFKA_HINTS) and "kafka" not in path:
+        return _may_deploy_local_chart(content)
+    keys = (_KEY_START.match(content, mark.start()) for mark in _MARKS.finditer(content))
+    return path.endswith(_DEPENDENCIES) or any(keys) or _may_deploy_local_chart(content)
+
+
+def may_set_values(file: SourceFile) -> bool:
+    """Return whether a file may set Kafka values, rather than just belong to a chart."""
+    return bool(file.text.built) or may_hold_values(file.path, file.text.plain.encode())
+
+
+read = reader("kafkalint.readers.helm.known_charts", may_set_values)

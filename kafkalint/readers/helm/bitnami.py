@@ -1,0 +1,581 @@
+"""The pods of bitnami/kafka: by role from chart 24, and configured by variables before.
+
+Source: templates/_helpers.tpl (kafka.listeners, kafka.commonConfig, kafka.kraftConfig) and the
+configmap.yaml of each role; before chart 24, templates/statefulset.yaml and _helpers.tpl
+(kafka.listenerType).
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from kafkalint.core.phrases import phrase
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value, absent, all_origins, derive, known, unknown
+from kafkalint.knowledge import images, versions
+from kafkalint.model import Container, Image, Node, Pod, Port, Variable
+from kafkalint.model.container import PortProbe
+from kafkalint.model.kinds import Separation, StorageKind
+from kafkalint.model.kubernetes.objects import Field
+from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.readers.helm.chart_values import ChartValues, role_definition
+from kafkalint.readers.kubernetes import node_parts
+from kafkalint.readers.kubernetes.node_parts import (
+    DirectorySpec,
+    ListenerPurpose,
+    ListenerSpec,
+    comma_separated,
+    join_pairs,
+    supplied,
+)
+
+_PURPOSES: dict[str, ListenerPurpose] = {
+    "client": "client",
+    "interbroker": "inter-broker",
+    "external": "external",
+    "controller": "controller",
+}
+_ROLE_SECRETS = {
+    "sasl.client.passwords": "KAFKA_CLIENT_PASSWORDS",
+    "sasl.interbroker.password": "KAFKA_INTER_BROKER_PASSWORD",
+    "sasl.controller.password": "KAFKA_CONTROLLER_PASSWORD",
+    "tls.keystorePassword": "KAFKA_TLS_KEYSTORE_PASSWORD",
+    "tls.keyPassword": "KAFKA_TLS_PEM_KEY_PASSWORD",
+}
+_AS_SETTINGS = {
+    "listeners.overrideListeners": "listeners",
+    "listeners.securityProtocolMap": "listener.security.protocol.map",
+}
+"""Values that hold the text of a setting."""
+_USERS = (
+    "org.apache.kafka.common.security.{module} required "
+    'username="{user}" password="${{password}}" user_{user}="${{password}}";'
+)
+"""The chart lists users in the configuration; their passwords are in a Secret."""
+_SASL_USERS = {
+    "inter-broker": ("interbroker.user", "inter_broker_user", "interBrokerMechanism"),
+    "controller": ("controller.user", "controller_user", "controllerMechanism"),
+}
+"""By listener purpose: the user's key under `sasl`, its default, and the mechanism's key."""
+_OVERRIDES = ("extraConfig", "extraConfigYaml", "overrideConfiguration")
+_WHY = phrase("chart.sets")
+
+_LEGACY_PROTOCOLS = {
+    "plaintext": "PLAINTEXT",
+    "tls": "SSL",
+    "mtls": "SSL",
+    "sasl": "SASL_PLAINTEXT",
+}
+_LEGACY_PORTS = {"CLIENT": 9092, "INTERNAL": 9094, "CONTROLLER": 9093, "EXTERNAL": 9095}
+_LEGACY_SECRETS = {
+    "auth.sasl.jaas.clientPasswords": "KAFKA_CLIENT_PASSWORDS",
+    "auth.sasl.jaas.interBrokerPassword": "KAFKA_INTER_BROKER_PASSWORD",
+    "auth.sasl.jaas.zookeeperPassword": "KAFKA_ZOOKEEPER_PASSWORD",
+    "auth.tls.password": "KAFKA_CERTIFICATE_PASSWORD",
+}
+_VOTERS = "kraft.controllerQuorumVoters"
+_LEGACY_SUPPLIED = frozenset(
+    {
+        *("node.id", "broker.id", "listeners", "advertised.listeners", "log.dirs"),
+        *("listener.security.protocol.map", "inter.broker.listener.name", "process.roles"),
+        *("controller.listener.names", "controller.quorum.voters", "zookeeper.connect"),
+    }
+)
+_ROLE_SUPPLIED = _LEGACY_SUPPLIED | {"log.dir", "controller.quorum.bootstrap.servers"}
+
+_DATA = "/bitnami/kafka/data"
+_PRESETS: dict[str, Separation] = {"soft": "preferred", "hard": "required", "": "none"}
+_MEBIBYTES = {
+    **{"nano": 192, "micro": 384, "small": 768, "medium": 1536},
+    **{"large": 3072, "xlarge": 6144, "2xlarge": 12288},
+}
+"""Memory limits of presets: common.resources.preset of Bitnami's common chart."""
+_PROCESS_PROBE_SINCE = (28, 2, 6)
+"""The first chart version whose liveness probe checks the process instead of the port."""
+_CUSTOM_PROBE_WINS_SINCE = (19, 0, 0)
+"""The first major version where a custom probe replaces an enabled one (bitnami/charts#12510)."""
+_LABELS = {
+    "app.kubernetes.io/name": "kafka",
+    "app.kubernetes.io/managed-by": "Helm",
+    "app.kubernetes.io/part-of": "kafka",
+}
+
+
+# From chart 24: pods for each role, with a server.properties.
+
+
+def nodes_by_role(values: ChartValues) -> Iterator[Node]:
+    """Yield one node for each role (controller, broker) that has replicas."""
+    is_kraft = values.flag("kraft.enabled")
+    if values.chart.ignores("kraft"):
+        is_kraft = known(True, values.place)
+    for role in ("controller", "broker"):
+        replicas = values.number(f"{role}.replicaCount")
+        if replicas.or_else(1) > 0 and not (role == "controller" and is_kraft.data is False):
+            yield _role_node(values, role, is_kraft)
+
+
+def _role_node(values: ChartValues, role: str, is_kraft: Value[bool]) -> Node:
+    roles = supplied("broker", values.field("broker").place, _WHY)
+    if role == "controller":
+        alone = values.flag("controller.controllerOnly")
+        roles = alone.map(lambda is_alone: "controller" if is_alone else "broker,controller")
+    listeners = [
+        listener
+        for listener in _role_listeners(values, is_kraft)
+        if _roles_have_listener(listener.purpose, roles)
+    ]
+    replaced, written, added = (
+        values.properties(*_paths(values, role, *names))
+        for names in (("config",), _OVERRIDES, ("secretConfig",))
+    )
+    # `config` replaces the generated file; `secretConfig` is appended in both cases.
+    configured = {**(replaced or written), **added}
+    settings = (
+        configured
+        if replaced
+        else {**_role_settings(values, roles, is_kraft, listeners), **configured}
+    )
+    names_listeners = replaced or any(map(values.written, _AS_SETTINGS))
+    fields = (values.field(path) for path in _OVERRIDES)
+    return _pod_node(
+        values,
+        f"{role}.",
+        listeners,
+        _ROLE_SECRETS,
+        names_listeners=bool(names_listeners or configured.keys() & set(_AS_SETTINGS.values())),
+        settings=settings,
+        partial=values.unseen,
+        unread=values.elsewhere(*_paths(values, role, "existingConfigmap", "existingSecretConfig")),
+        supplied=_ROLE_SUPPLIED - configured.keys(),
+        settings_anchor=next((field.place for field in fields if field.is_known), values.place),
+    )
+
+
+def _roles_have_listener(purpose: ListenerPurpose, roles: Value[str]) -> bool:
+    return ("controller" if purpose == "controller" else "broker") in roles.or_else("broker")
+
+
+def _role_listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[ListenerSpec]:
+    shown = values.flag("externalAccess.enabled")
+    for name, purpose in _PURPOSES.items():
+        if name == "external" and not shown.or_else(False):
+            continue
+        if name == "controller" and is_kraft.data is False:
+            continue
+        path = f"listeners.{name}"
+        yield ListenerSpec(
+            values.text(f"{path}.name").or_else(name.upper()),
+            purpose,
+            values.text(f"{path}.protocol").map(str.upper),
+            values.number(f"{path}.containerPort"),
+            values.field(f"{path}.protocol").place,
+        )
+    for extra in values.field("listeners.extraListeners").items():
+        yield ListenerSpec(
+            extra.get("name").text().or_else("?"),
+            "client",
+            extra.get("protocol").text().map(str.upper),
+            extra.get("containerPort").integer(),
+            extra.place,
+        )
+
+
+def _role_settings(
+    values: ChartValues, roles: Value[str], is_kraft: Value[bool], listeners: list[ListenerSpec]
+) -> dict[str, Value[str]]:
+    """Return the server.properties settings that the chart generates."""
+    settings = {
+        "listeners": join_pairs(
+            "://:", ((listener.name.upper(), listener.port) for listener in listeners)
+        ),
+        "listener.security.protocol.map": join_pairs(
+            ":", ((listener.name.upper(), listener.protocol) for listener in listeners)
+        ),
+        "inter.broker.listener.name": values.text("listeners.interbroker.name"),
+        "ssl.client.auth": values.text("tls.sslClientAuth"),
+        "ssl.endpoint.identification.algorithm": values.text("tls.endpointIdentificationAlgorithm"),
+    }
+    mechanisms = {
+        "sasl.enabled.mechanisms": "sasl.enabledMechanisms",
+        "sasl.mechanism.inter.broker.protocol": "sasl.interBrokerMechanism",
+    }
+    if is_kraft.data is not False:
+        settings["process.roles"] = roles
+        settings["controller.listener.names"] = values.text("listeners.controller.name")
+        mechanisms["sasl.mechanism.controller.protocol"] = "sasl.controllerMechanism"
+    settings |= {key: values.text(path).map(str.upper) for key, path in mechanisms.items()}
+    settings.update(_authentication(values, listeners))
+    for path, key in _AS_SETTINGS.items():
+        settings[key] = values.written(path) or settings[key]
+    is_aware = values.flag("brokerRackAwareness.enabled").or_else(True)
+    if is_aware or values.written("brokerRackAssignment"):
+        reason = phrase("placement.zone-from-host")
+        settings["broker.rack"] = unknown(reason, values.place)
+    return settings
+
+
+def _authentication(
+    values: ChartValues, listeners: list[ListenerSpec]
+) -> Iterator[tuple[str, Value[str]]]:
+    """Yield the per-listener authentication settings if any listener uses SASL."""
+    if not any("SASL" in listener.protocol.or_else("SASL") for listener in listeners):
+        return
+    has_plain = "PLAIN" in values.text("sasl.enabledMechanisms").or_else("").upper().split(",")
+    paths = {purpose: path for path, purpose in _PURPOSES.items()}
+    for spec in listeners:
+        prefix = f"listener.name.{spec.name.lower()}."
+        wanted = values.written(f"listeners.{paths[spec.purpose]}.sslClientAuth")
+        if wanted is not None:
+            yield f"{prefix}ssl.client.auth", wanted
+        if "SASL" not in spec.protocol.or_else(""):
+            continue
+        path, user, mechanism = _SASL_USERS.get(spec.purpose, ("client.users", "user", ""))
+        if mechanism and (written := values.written(f"sasl.{path}")):
+            user = written.or_else("${user}")
+        used = (values.text(f"sasl.{mechanism}").or_else("") or "").lower() if mechanism else ""
+        modules = {"plain": "plain.PlainLoginModule"} if has_plain else {}
+        if used.startswith("scram"):
+            modules[used] = "scram.ScramLoginModule"
+        for name, module in modules.items():
+            text = _USERS.format(module=module, user=user)
+            place = values.field("sasl.client.users").place
+            yield f"{prefix}{name}.sasl.jaas.config", supplied(text, place, _WHY)
+
+
+def _paths(values: ChartValues, role: str, *names: str) -> list[str]:
+    """Return the value paths for `names`: global ones first, then the role's overrides."""
+    read = [name for name in names if not values.chart.ignores(name)]
+    return [*read, *(f"{role}.{name}" for name in read)]
+
+
+_LEGACY_PROTOCOLS["sasl_tls"] = "SASL_SSL"
+
+
+# Up to chart 23: one kind of pod, configured by variables of its image.
+
+
+def legacy_nodes(values: ChartValues) -> Iterator[Node]:
+    """Yield one node for all pods of the chart's StatefulSet."""
+    is_kraft = values.flag("kraft.enabled")
+    variables = _legacy_variables(values)
+    config = values.properties("config")
+    paths = {**values.chart.settings, _VOTERS: "controller.quorum.voters"}
+    written = {key for path, key in paths.items() if values.written(path)}
+    names_listeners = (
+        {"listeners", "listener.security.protocol.map"} & {*variables, *config}
+        or values.field("listeners").items()
+        or values.written("listenerSecurityProtocolMap")
+    )
+    yield _pod_node(
+        values,
+        "",
+        list(_legacy_listeners(values, is_kraft)),
+        _LEGACY_SECRETS,
+        names_listeners=bool(names_listeners),
+        settings=config
+        or {**_legacy_settings(values, is_kraft), **variables},  # `config` replaces all others
+        partial=values.unseen,
+        unread=values.elsewhere("existingConfigmap", "extraEnvVarsCM", "extraEnvVarsSecret"),
+        supplied=_LEGACY_SUPPLIED - written - variables.keys() - config.keys(),
+        settings_anchor=values.place,
+    )
+
+
+def _legacy_settings(values: ChartValues, is_kraft: Value[bool]) -> dict[str, Value[str]]:
+    settings = {
+        key: value
+        for path, key in values.chart.settings.items()
+        if not (value := values.text(path)).is_absent
+    }
+    listeners = values.field("listeners").items()
+    if listeners:
+        settings["listeners"] = comma_separated(item.text() for item in listeners)
+    protocols = values.written("listenerSecurityProtocolMap")
+    if protocols:
+        settings["listener.security.protocol.map"] = protocols
+    settings["inter.broker.listener.name"] = values.text("interBrokerListenerName")
+    for path, key in (
+        ("auth.sasl.mechanisms", "sasl.enabled.mechanisms"),
+        ("auth.sasl.interBrokerMechanism", "sasl.mechanism.inter.broker.protocol"),
+    ):
+        settings[key] = values.text(path).map(str.upper)
+    settings["ssl.client.auth"] = _client_auth(values)
+    if is_kraft.is_known and is_kraft.data:
+        settings["process.roles"] = values.text("kraft.processRoles")
+        settings["controller.listener.names"] = values.text("kraft.controllerListenerNames")
+        settings["controller.quorum.voters"] = values.written(_VOTERS) or absent()
+    elif is_kraft.is_known:
+        settings["zookeeper.connect"] = known("kafka-zookeeper", values.field("zookeeper").place)
+    if values.written("brokerRackAssignment"):
+        reason = phrase("placement.zone-from-host")
+        settings["broker.rack"] = unknown(reason, values.field("brokerRackAssignment").place)
+    return {key: value for key, value in settings.items() if not value.is_absent}
+
+
+def _client_auth(values: ChartValues) -> Value[str]:
+    """Return ssl.client.auth, which one mtls listener sets for all TLS listeners."""
+    protocols = [values.text(f"auth.{name}Protocol") for name in ("client", "externalClient")]
+    protocol = next((value for value in protocols if value.or_else("") == "mtls"), protocols[0])
+    return protocol.map(lambda text: "required" if text == "mtls" else "none")
+
+
+def _legacy_variables(values: ChartValues) -> dict[str, Value[str]]:
+    """Return the settings from `extraEnvVars`, which override those of the chart."""
+    family = images.recognise("bitnami/kafka")
+    assert family is not None
+    items = values.field("extraEnvVars").items()
+    written = {
+        images.property_of(family, item.get("name").word): item.get("value") for item in items
+    }
+    return {key: field.text() for key, field in written.items() if key and not field.is_absent}
+
+
+def _legacy_listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[ListenerSpec]:
+    yield _legacy_listener(values, "CLIENT", "client", "auth.clientProtocol")
+    yield _legacy_listener(values, "INTERNAL", "inter-broker", "auth.interBrokerProtocol")
+    if is_kraft.or_else(False):
+        yield _legacy_listener(values, "CONTROLLER", "controller", "auth.controllerProtocol")
+    if values.flag("externalAccess.enabled").or_else(False):
+        external = "auth.externalClientProtocol"  # defaults to auth.clientProtocol
+        path = external if values.written(external) else "auth.clientProtocol"
+        yield _legacy_listener(values, "EXTERNAL", "external", path)
+
+
+def _legacy_listener(
+    values: ChartValues, name: str, purpose: ListenerPurpose, path: str
+) -> ListenerSpec:
+    place = values.field(path).place
+    protocol = values.text(path).map(lambda text: _LEGACY_PROTOCOLS.get(text, text.upper()))
+    if values.flag("auth.enabled").or_else(True):  # of charts before 11, with other values
+        protocol = unknown(phrase("chart.old-authentication"), place)
+    return ListenerSpec(name, purpose, protocol, known(_LEGACY_PORTS[name], place), place)
+
+
+# All chart versions.
+
+
+def _pod_node(
+    values: ChartValues,
+    role: str,
+    listeners: Sequence[ListenerSpec],
+    secrets: dict[str, str],
+    names_listeners: bool,
+    **parts: Any,
+) -> Node:
+    """Build one node for all pods of a role, given as a prefix such as "broker." or "".
+
+    `secrets` maps value paths to the environment variables that receive them.
+    """
+    run = _image(values)
+    replicas = values.number(f"{role}replicaCount")
+    grace = values.field(f"{role}terminationGracePeriodSeconds").integer()
+    heap = values.text(f"{role}heapOpts")
+    pod = values.field(role[:-1]) if role else values.root
+    probes = node_parts.probe_commands(_custom_probes(values, role))
+    return node_parts.node(
+        f"kafka-{role[:-1]}" if role else "kafka",
+        values.anchor(f"{role}replicaCount"),
+        None if names_listeners else listeners,
+        list(_directories(values, role, parts["settings"])),
+        version=_version(values, run),
+        container=Container(
+            service="kafka",
+            image=run,
+            variables=tuple(_secrets(values, secrets)),
+            ports=tuple(_ports(values, role, listeners)),
+            memory_limit=_memory_limit(values, role),
+            stop_grace=grace.map(float),
+        ),
+        replicas=replicas,
+        separation=_spread(values, role),
+        zone_placement=node_parts.zone_placement(pod, _LABELS, _rack_label(values)),
+        pod=Pod(
+            workload=known("StatefulSet", values.place),
+            evictable=_evictable(values, f"{role}pdb", replicas),
+            starts_one_by_one=known(False, values.place),
+            startup_probe=_startup_probe(values, role, listeners),
+            probes=probes,
+            chart_variables=tuple(_probe_variables(values, role)) if probes else (),
+        ),
+        jvm_options=() if heap.is_absent else (heap,),
+        definition=lambda: role_definition(values, role),
+        files=values.files,
+        **parts,
+    )
+
+
+def _directories(
+    values: ChartValues, role: str, settings: Mapping[str, Value[str]]
+) -> Iterator[DirectorySpec]:
+    """Yield the log directories. Only those on the chart's volume are persistent."""
+    default = values.directory(role, _DATA)
+    written = settings.get("log.dirs") or settings.get("log.dir")
+    mount = values.field(f"{role}persistence.mountPath").word or posixpath.dirname(_DATA)
+    if written is None or not written.is_known:
+        yield default
+        return
+    outside: StorageKind = "pod" if default.kept_by.data == "pod" else "container"
+    for path in filter(None, map(str.strip, written.data.split(","))):
+        kept = (
+            default.kept_by
+            if f"{posixpath.normpath(path)}/".startswith(f"{mount}/")
+            else known(outside, *written.origins)
+        )
+        yield default._replace(name=path, place=written.origins[0], kept_by=kept)
+
+
+def _custom_probes(values: ChartValues, role: str) -> Iterator[Field]:
+    for name in node_parts.PROBES:
+        is_enabled = values.field(f"{role}{name}.enabled").boolean().or_else(name != "startupProbe")
+        if values.chart.newest >= _CUSTOM_PROBE_WINS_SINCE or not is_enabled:
+            yield values.field(f"{role}custom{name[0].upper()}{name[1:]}")
+
+
+def _probe_variables(values: ChartValues, role: str) -> Iterator[Variable]:
+    """Yield the variables of the Kafka container that are not settings; later ones win."""
+    yield Variable("KAFKA_HEAP_OPTS", values.text(f"{role}heapOpts"))
+    if (jmx := values.flag("metrics.jmx.enabled")).or_else(False):
+        port = values.written("metrics.jmx.kafkaJmxPort") or known("5555", *jmx.origins)
+        yield Variable("JMX_PORT", port)
+    for path in dict.fromkeys((f"{role}extraEnvVars", "extraEnvVars")):
+        for item in values.field(path).items():
+            if not (name := item.get("name").word).startswith("KAFKA_CFG_"):
+                yield Variable(name, item.get("value").text())
+
+
+def _startup_probe(
+    values: ChartValues, role: str, listeners: Sequence[ListenerSpec]
+) -> PortProbe | None:
+    """Return the chart's probe, which dials the controller port of controller-eligible nodes."""
+    purpose = "controller" if role == "controller." else "client"
+    ports = [listener.port for listener in listeners if listener.purpose == purpose]
+    timeout = _startup_timeout(values, role)
+    if timeout.is_absent or not ports:
+        return None
+    return PortProbe(ports[0], timeout)
+
+
+def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
+    """Return the seconds that the probes of older charts allow for opening the port."""
+    probe = values.field(f"{role}livenessProbe")
+    first = values.field(f"{role}startupProbe")
+    is_off = probe.get("enabled").boolean().or_else(True) is False
+    if (
+        is_off
+        or values.chart.newest >= _PROCESS_PROBE_SINCE
+        or values.written(f"{role}customLivenessProbe")
+    ):
+        return absent(probe.place)
+    if first.get("enabled").boolean().or_else(False):
+        return node_parts.probe_timeout(first, 30, threshold=15)
+    return node_parts.probe_timeout(probe, 10)
+
+
+def _image(values: ChartValues) -> Image:
+    """Return the configured image, falling back to the chart's default."""
+    repository = values.text("image.repository")
+    tag = values.text("image.tag")
+    chart = values.chart
+    if tag.is_absent:
+        reason = phrase("chart.default-tag", source=chart.title)
+        tag = unknown(reason, *repository.origins)
+        if chart.kafka:
+            tag = supplied(chart.kafka, repository.origins[0], reason)
+        image = replace(parse_image(repository), tag=tag)
+    else:
+        image = values.image("image.repository", "image.tag")
+    registry = values.written("global.imageRegistry") or values.written("image.registry")
+    if registry is None or registry.data == "docker.io":
+        return image
+    return replace(
+        image, reference=derive(lambda name, host: f"{host}/{name}", image.reference, registry)
+    )
+
+
+def _version(values: ChartValues, run: Image) -> Value[str]:
+    """Return the Kafka version from the image tag, assuming Bitnami's tag scheme."""
+    if run.tag.is_unknown:
+        return run.tag
+    if not run.tag.is_default:
+        return node_parts.kafka_version(replace(run, repository="bitnami/kafka"))
+    minor = versions.minor(run.tag.or_else(""))
+    return supplied(
+        minor,
+        run.tag.origins[0],
+        phrase("chart.installs", source=values.chart.title, version=minor),
+    )
+
+
+def _memory_limit(values: ChartValues, role: str) -> Value[int]:
+    """Return the configured memory limit, or the preset's if no resources are set."""
+    resources = values.field(f"{role}resources")
+    written = resources.get("limits", "memory").quantity()
+    preset = values.text(f"{role}resourcesPreset")
+    if not written.is_absent or resources.is_open or resources.is_filled or preset.is_absent:
+        return written
+    if preset.is_known and preset.data == "none":
+        return absent(*preset.origins)
+    if preset.is_known and preset.data not in _MEBIBYTES:
+        return unknown(f"the chart has no preset {preset.data}", *preset.origins)
+    return preset.map(lambda name: _MEBIBYTES[name] << 20)
+
+
+def _secrets(values: ChartValues, variables: dict[str, str]) -> Iterator[Variable]:
+    for path, name in variables.items():
+        field = values.field(path)
+        written = [item.text() for item in field.items() or [field]]
+        if all(text.is_known and text.data for text in written):
+            text = ",".join(part.data for part in written)
+            yield Variable(name, Value(text, all_origins(written), sensitive=True))
+
+
+def _ports(values: ChartValues, role: str, listeners: Sequence[ListenerSpec]) -> Iterator[Port]:
+    """Yield the external ports that the chart's Services publish for a role."""
+    services = {"client": "service", "external": f"externalAccess.{role}service"}
+    for listener in listeners:
+        service = values.field(services.get(listener.purpose, "?"))
+        kind = service.get("type")
+        numbers = service.get("nodePorts")
+        if kind.word == "NodePort":
+            number = next(iter(numbers.items()), numbers.get("client")).integer()
+            picked = number if number.or_else(0) else unknown("Kubernetes picks it", kind.place)
+            yield Port(listener.port, picked, known("", kind.place), kind.place)
+        elif kind.word == "LoadBalancer" and listener.purpose == "client":
+            reach = unknown(phrase("port.load-balancer"), kind.place)
+            yield Port(listener.port, listener.port, reach, kind.place)
+
+
+def _evictable(values: ChartValues, path: str, replicas: Value[int]) -> Value[int]:
+    """Return how many pods the chart's PodDisruptionBudget allows to be evicted."""
+    most, least = (values.text(f"{path}.{key}") for key in ("maxUnavailable", "minAvailable"))
+    create = values.flag(f"{path}.create")
+    if create.is_unknown:
+        return unknown(create.reason, *create.origins)
+    if not create.data:
+        return absent(values.field(path).place)
+    most = most if most.or_else("") else known("1", *most.origins)
+    return node_parts.evictable(most, least if least.or_else("") else absent(), replicas)
+
+
+def _rack_label(values: ChartValues) -> Value[str]:
+    """Return the zone label if the chart asks the cloud for the zone of each pod's machine."""
+    is_aware = values.flag("brokerRackAwareness.enabled").or_else(False)
+    if is_aware or values.written("brokerRackAssignment"):
+        return known(node_parts.ZONE_LABEL, values.place)
+    return absent(values.place)
+
+
+def _spread(values: ChartValues, role: str) -> Value[Separation]:
+    """Return the anti-affinity of a role's pods: "required", "preferred" or "none"."""
+    preset = values.text(f"{role}podAntiAffinityPreset")
+    field = values.field(role[:-1]) if role else values.root
+    configured = node_parts.separation(field, _LABELS)
+    if configured.is_unknown or configured.data != "none":
+        return configured
+    for constraint in (field.get("affinity"), field.get("topologySpreadConstraints")):
+        if constraint.is_known and constraint.is_filled:
+            return unknown(phrase("chart.labels"), constraint.place)
+    return configured if preset.is_absent else preset.map(lambda text: _PRESETS.get(text, "none"))

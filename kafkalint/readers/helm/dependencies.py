@@ -1,0 +1,276 @@
+"""Local Helm charts and the charts in the repository that they depend on."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Iterator, Sequence
+from fnmatch import fnmatchcase
+from functools import cache, lru_cache
+from typing import Any, NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.readers.helm import chart_values
+from kafkalint.syntax import yaml
+from kafkalint.syntax.escapes import has_keyword
+from kafkalint.syntax.go_templates.data import DependencyValues, from_node
+from kafkalint.syntax.go_templates.number_functions import meets
+from kafkalint.syntax.source_map import Marks
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node
+
+Load = Callable[[str], Text | None]
+"""Returns the text of a file, or None if it is unavailable."""
+List = Callable[[str], Sequence[str]]
+"""Returns the paths of the files in or below a directory."""
+
+# A monorepo may hold the source of a chart that it installs from a registry. The limit is our own.
+_SEARCH_LEVELS = 6
+_PUBLIC_REPOSITORY = regex(r"bitnami|confluentinc|charts\.helm\.sh|strimzi\.io")
+_CLUSTER = regex(r"(?m)^kind: *[\"']?Kafka\b")
+_CLUSTER_PART = regex(
+    r"(?m)^kind: *[\"']?Kafka|\b(?:image|repository):.{0,300}(?:kafka|zookeeper|cp-server)"
+    r"|\bkafka_(?:server|controller|consumergroup)_"
+)
+_NAME_OVERRIDES = ("nameOverride", "fullnameOverride")
+"""Values that `helm create` reserves for the users of a chart, and leaves empty."""
+
+
+class Dependency(NamedTuple):
+    """An entry of `dependencies`; `directory` is None if the chart is not in the repository.
+
+    `key` is its alias or name, under which the parent chart sets its values.
+    """
+
+    key: str
+    directory: str | None
+    entry: dict[str, Any]
+
+
+class ChartIndex:
+    """Cached access to the charts of one workspace."""
+
+    def __init__(self, load: Load, below: List) -> None:
+        self._load = load
+        self.below = cache(below)
+        self.files = cache(self._files)
+        self._mapping = cache(lambda path: yaml.mapping(self.read(path)))
+        self.dependencies = cache(self._dependencies)
+        self._by_name = cache(self._charts_by_name)
+        self._has_part = cache(self._has_cluster_part)
+
+    def read(self, path: str) -> Text | None:
+        """Return a file's text, or None if it is missing or unreadable."""
+        try:
+            return self._load(path)
+        except InputError:
+            return None
+
+    def mentions(self, directory: str, name: str, word: str) -> bool:
+        """Return whether a file of a chart contains a word, without parsing it."""
+        text = self.read(posixpath.join(directory, name))
+        return text is not None and word in text.plain
+
+    def used_by(self, directory: str) -> Iterator[str]:
+        """Yield the directories of a chart's direct and indirect dependencies, enabled or not."""
+        seen = {directory}
+        pending = [directory]
+        while pending:
+            for dependency in self.dependencies(pending.pop()):
+                if dependency.directory is not None and dependency.directory not in seen:
+                    seen.add(dependency.directory)
+                    pending.append(dependency.directory)
+                    yield dependency.directory
+
+    def installs_kafka(self, directory: str) -> bool:
+        """Return whether a chart or a dependency has Kafka's images, resources or alerts."""
+        return self._has_part(directory) or any(map(self._has_part, self.used_by(directory)))
+
+    def _has_cluster_part(self, directory: str) -> bool:
+        # Many charts share a library, and few of them use its helpers for topics or users.
+        return any(
+            (_CLUSTER if "/_" in path else _CLUSTER_PART).search(text.plain)
+            for path in self.files(directory)
+            if path.endswith((".yaml", ".yml", ".tpl")) and (text := self.read(path))
+            if has_keyword(text.plain, ("kafka", "zookeeper", "cp-server"))
+        )
+
+    def _files(self, directory: str) -> list[str]:
+        files = self.below(directory)
+        ignored = _ignored_files(directory, files, self.read)
+        return [path for path in files if path not in ignored]
+
+    def description(self, directory: str, name: str = "Chart.yaml") -> Mapping | None:
+        """Return a parsed file of a chart, or None if it is missing or invalid."""
+        return self._mapping(posixpath.join(directory, name))
+
+    def _word(self, directory: str, key: str) -> str:
+        description = self.description(directory)
+        return description.word(key) if description else ""
+
+    def _dependencies(self, directory: str) -> list[Dependency]:
+        start = posixpath.join(directory, "charts/")
+        vendored = {
+            self._word(chart, "name") or posixpath.basename(chart): chart
+            for path in self.below(directory)
+            if path.startswith(start) and path[len(start) :].split("/")[1:] == ["Chart.yaml"]
+            if path in self.files(directory)
+            for chart in [posixpath.dirname(path)]
+        }
+        owners = [
+            self.description(directory, name)
+            for name in ("Chart.yaml", "requirements.yaml")
+            if self.mentions(directory, name, "dependencies")
+        ]
+        items = [x for owner in filter(None, owners) for x in owner.sequence("dependencies") or ()]
+        vendored = self._archives(directory, items) | vendored
+        declared = [
+            Dependency(
+                item.word("alias") or name,
+                vendored.get(name) or self._locate(item, directory),
+                from_node(item, Marks()),
+            )
+            for item in items
+            if (name := item.word("name"))
+        ]
+        used = {dependency.directory for dependency in declared}
+        implicit = [Dependency(name, at, {}) for name, at in vendored.items() if at not in used]
+        return list({item.key: item for item in (*implicit, *declared)}.values())
+
+    def _archives(self, directory: str, declared: Sequence[Node]) -> dict[str, str]:
+        """Return the packed subcharts by name, except known charts.
+
+        The data for a known chart also covers its start scripts, which rendering leaves unread.
+        """
+        references = [[x.word(key) for key in ("repository", "name", "version")] for x in declared]
+        known = {
+            x[1] for x in references if chart_values.recognise(*x) or chart_values.find_bundle(*x)
+        }
+        if known:  # The data for Bitnami's Kafka also covers its ZooKeeper as a sibling.
+            known |= {x[1] for x in references if x[1] == "zookeeper" and "bitnami" in x[0]}
+        return {
+            name: path
+            for path in self.below(directory)
+            if path.endswith(".tgz")
+            and posixpath.dirname(path) == posixpath.join(directory, "charts")
+            if path in self.files(directory) and (name := self._word(path, "name"))
+            if name not in known
+        }
+
+    def _locate(self, dependency: Node, parent: str) -> str | None:
+        """Find a chart by its path, or else the nearest one with its name and version."""
+        repository = dependency.word("repository")
+        constraint = dependency.word("version")
+        if repository.startswith("file://"):
+            directory = _join(parent, repository.removeprefix("file://"))
+            return directory if self.description(directory) else None
+        if _PUBLIC_REPOSITORY.search(repository):
+            return None
+        around = parent
+        for _ in range(_SEARCH_LEVELS):
+            located = [
+                directory
+                for directory in self._by_name(around).get(dependency.word("name"), ())
+                if posixpath.abspath(directory) != posixpath.abspath(parent)
+                and meets(
+                    constraint.replace(" - ", " "), self._word(directory, "version").split("-")[0]
+                )
+            ]
+            if located:
+                return located[0] if len(located) == 1 else None
+            around = _join(around, "..")
+        return None
+
+    def _charts_by_name(self, around: str) -> dict[str, list[str]]:
+        charts: dict[str, list[str]] = {}
+        for directory, name in map(posixpath.split, self.below(around)):
+            if name == "Chart.yaml":
+                charts.setdefault(self._word(directory, "name"), []).append(directory)
+        return charts
+
+
+chart_index = lru_cache(maxsize=1)(ChartIndex)
+"""Returns the index of a workspace, which all its charts and releases share."""
+
+
+def _join(directory: str, path: str) -> str:
+    joined = posixpath.normpath(posixpath.join(directory, path))
+    return "" if joined == "." else joined
+
+
+def is_enabled(dependency: Dependency, values: dict[str, Any], tags: Any) -> bool:
+    """Return whether a dependency is enabled by its first set condition, or else by its tags."""
+    for condition in str(dependency.entry.get("condition") or "").split(","):
+        if isinstance(value := _value_at(values, condition.strip()), bool):
+            return value
+    flags = [table(tags).get(str(tag)) for tag in _items(dependency.entry.get("tags"))]
+    known = [flag for flag in flags if isinstance(flag, bool)]
+    return any(known) or not known
+
+
+def imported_values(dependency: Dependency, values: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the tables that `import-values` copies from a dependency's values to its parent."""
+    for item in _items(dependency.entry.get("import-values")):
+        paths = item if isinstance(item, dict) else {"child": f"exports.{item}"}
+        imported = table(_value_at(values, str(paths.get("child"))))
+        for key in reversed(str(paths.get("parent", "")).split(".")):
+            imported = {key: imported} if key and imported else imported
+        yield imported
+
+
+def with_unknown_defaults(written: dict[str, object], path: str) -> DependencyValues:
+    """Return the values of an absent dependency, given those that its parents set at `path`."""
+    entries: dict[str, object] = {}
+    unset = set(_NAME_OVERRIDES)
+    for key, value in written.items():
+        if value is None:  # Null deletes a default.
+            unset.add(key)
+        elif isinstance(value, dict):
+            entries[key] = with_unknown_defaults(value, f"{path}.{key}")
+        else:
+            entries[key] = value
+    return DependencyValues(entries, path, frozenset(unset))
+
+
+def table(value: Any) -> dict[str, Any]:
+    """Return the value if it is a map, or else an empty map."""
+    return value if isinstance(value, dict) else {}
+
+
+def _items(value: Any) -> list[Any]:
+    return value if isinstance(value, list) else []
+
+
+def _value_at(values: Any, path: str) -> Any:
+    for key in path.split("."):
+        values = table(values).get(key)
+    return values
+
+
+def _ignored_files(
+    directory: str, files: Sequence[str], load: Callable[[str], Text | None]
+) -> frozenset[str]:
+    """Return the files of a chart that its `.helmignore` excludes."""
+    path = posixpath.join(directory, ".helmignore")
+    text = load(path) if path in files else None
+    lines = [line.strip() for line in text.plain.splitlines()] if text else []
+    patterns = [line for line in lines if line and line[0] != "#"]
+
+    if not patterns:
+        return frozenset()
+
+    def matches(name: str, pattern: str) -> bool:
+        glob = pattern.strip("/")
+        parts = name.split("/")
+        parts = parts[:-1] if pattern.endswith("/") else parts
+        candidates = (
+            ["/".join(parts[: glob.count("/") + 1])] if "/" in pattern.rstrip("/") else parts
+        )
+        return any(fnmatchcase(candidate, glob) for candidate in candidates)
+
+    return frozenset(
+        path
+        for path in files
+        for name in [posixpath.relpath(path, directory or ".")]
+        if any(matches(name, pattern) for pattern in patterns)
+    )

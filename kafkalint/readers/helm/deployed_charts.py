@@ -1,0 +1,408 @@
+"""Releases that Argo CD applications, application sets and Flux resources define.
+
+https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
+https://fluxcd.io/flux/components/helm/helmreleases/#values-references
+https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/Generators/
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Collection, Iterator, Sequence
+from typing import Any
+
+from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.model import Unit
+from kafkalint.model.kubernetes.objects import Field, root
+from kafkalint.readers.helm import releases
+from kafkalint.readers.helm.chart_values import merged, recognise
+from kafkalint.readers.helm.releases import ChartReference, Layer, Release, resolve
+from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.kubernetes import objects
+from kafkalint.syntax import tree_node, yaml
+from kafkalint.syntax.go_templates.data import from_node, text_of
+from kafkalint.syntax.go_templates.evaluation import Evaluator
+from kafkalint.syntax.go_templates.syntax import TemplateError, parse
+from kafkalint.syntax.source_map import Marks, without_marks
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, nested
+from kafkalint.workspace.environment_files import environment_word
+
+_SOURCE_REFERENCE = regex(r"(?:\$[\w-]+)?/")
+"""`$values/kafka.yaml` and `/kafka.yaml` are relative to the root of the repository."""
+_DATA = {"ConfigMap": "data", "Secret": "stringData"}
+
+Filter = Callable[[ChartReference], bool]
+
+UNRESOLVED = "${generated}"
+"""The placeholder for a parameter that only Argo CD knows, such as the name of a cluster."""
+_UNRESOLVED_PATCH = "templatePatch"
+"""The key under which a generated application keeps a patch that could not be applied."""
+_SOURCE_KEY = regex(r"\bsources?\b")
+_TAG = regex(r"\{\{([^{}]*)\}\}")
+_PARAMETER_OF_PATH = regex(r"path(?:\[(\d{1,3})\])?")
+_NOT_IN_NAMES = regex(r"[^a-z0-9.-]")
+
+Parameters = dict[str, Any]
+
+
+def read(
+    text: Text,
+    workspace: Workspace,
+    notices: list[Notice],
+    is_wanted: Filter,
+    built: Sequence[Text] = (),
+    local_charts: Collection[str] = (),
+) -> list[Release]:
+    """Return the releases of the wanted charts.
+
+    `built` holds the manifests applied with `text`, and `local_charts` the directories of the
+    charts whose published copies Argo CD may install.
+    """
+    if "Application" not in text.plain and "HelmRelease" not in text.plain:
+        return []
+    defined: list[Release] = []
+    budget = Budget()
+    try:
+        for resource in objects.read(text).objects:
+            field = root(resource)
+            if resource.kind == "HelmRelease":
+                defined += _flux_release(field, text.path, workspace, is_wanted, built)
+            elif resource.kind == "Application":
+                defined += _argo_releases(field, text.path, workspace, is_wanted, local_charts)
+            elif resource.kind == "ApplicationSet" and (spec := field.get("spec").node):
+                for node in ApplicationSet(spec, workspace, budget).applications():
+                    budget.spend(200)  # for its values files
+                    application = Field(resource, node, node.origin)
+                    defined += _argo_releases(
+                        application, text.path, workspace, is_wanted, local_charts
+                    )
+    except BudgetExceeded as problem:
+        message = f"this application set {problem}; check the chart with --values"
+        if defined or "kafka" in text.plain:
+            notices.append(Notice("unreadable", text.path, 0, message))
+        return []
+    return list(releases.with_distinct_paths(defined))
+
+
+def _unit(resource: Field, path: str, namespace: str, layers: Sequence[Layer]) -> Unit:
+    name = resource.get("metadata", "name").word
+    hints = ("", *(layer.name for layer in layers), namespace, name)
+    files = releases.layer_files(layers, path)
+    return Unit(f"{path}:{name}" if name else path, path, files, environment_word(" ".join(hints)))
+
+
+def _flux_release(
+    resource: Field, path: str, workspace: Workspace, is_wanted: Filter, built: Sequence[Text]
+) -> Iterator[Release]:
+    spec = resource.get("spec")
+    top = releases.repository_root(path, workspace)
+    source = spec.get("chart", "spec")
+    namespace = resource.get("metadata", "namespace").word
+
+    def referenced(reference: Field) -> Field | None:
+        return _find_resource(reference, namespace, workspace, built)
+
+    name = source.get("chart").word
+    layers = []
+    chart = ChartReference(source.get("sourceRef", "name").word, name, source.get("version").word)
+    if source.get("sourceRef", "kind").word == "GitRepository":
+        chart = chart._replace(directory=resolve(top, name))
+    elif spec.get("chartRef").is_filled and (oci := referenced(spec.get("chartRef"))):
+        repository, _, name = oci.get("spec", "url").word.rpartition("/")
+        chart = ChartReference(repository, name, oci.get("spec", "ref", "tag").word)
+    if not is_wanted(chart):
+        return
+    for item in source.get("valuesFiles").items() if chart.directory is not None else ():
+        layers += _file(item.word, top, top, source.get("ignoreMissingValuesFiles"), workspace)
+    layers += [_values_from(item, referenced(item)) for item in spec.get("valuesFrom").items()]
+    if spec.get("postRenderers").is_filled:
+        layers.append(Layer("postRenderers", None))
+    layers += _inline(spec)
+    target = spec.get("targetNamespace").word
+    default_name = f"{target}-{resource.get('metadata', 'name').word}".strip("-")
+    unit = _unit(resource, path, target or namespace, layers)
+    name = spec.get("releaseName").word or default_name
+    yield Release(chart, source.place, tuple(layers), unit, name, target or namespace)
+
+
+def _argo_releases(
+    resource: Field,
+    path: str,
+    workspace: Workspace,
+    is_wanted: Filter,
+    local_charts: Collection[str],
+) -> Iterator[Release]:
+    spec = resource.get("spec")
+    top = releases.repository_root(path, workspace)
+    name = resource.get("metadata", "name").word
+    namespace = spec.get("destination", "namespace")
+    has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
+    for source in spec.get("sources").items() or [spec.get("source")]:
+        helm = source.get("helm")
+        source_path = _with_parameters(source.get("path"))
+        chart_name = _with_parameters(source.get("chart"))
+        if has_unresolved_patch and source.is_absent:
+            chart_name = UNRESOLVED
+        chart = ChartReference(
+            source.get("repoURL").word, chart_name, source.get("targetRevision").word
+        )
+        directory = resolve(top, source_path)
+        if source_path and not chart.name:
+            chart = ChartReference(directory=directory)
+        elif (original := _local_source(chart, local_charts, workspace)) is not None:
+            directory = original
+            chart = ChartReference(directory=directory)
+        if not is_wanted(chart):
+            continue
+        layers: list[Layer] = []
+        for item in helm.get("valueFiles").items():
+            layers += _file(
+                item.word, directory, top, helm.get("ignoreMissingValueFiles"), workspace
+            )
+        layers += _argo_layers(helm)
+        if has_unresolved_patch or source.get("plugin").is_filled:
+            layers.append(Layer(UNRESOLVED, None))
+        if chart.directory is not None:
+            for suffix in ("", f"-{name}"):  # Argo CD writes overrides back to these files
+                overrides = resolve(directory, f".argocd-source{suffix}.yaml")
+                if held := releases.load_layer(overrides, workspace).values:
+                    layers += _argo_layers(Field(resource.owner, held, source.place).get("helm"))
+        names = (helm.get("releaseName").word or name, namespace.word)
+        unit = _unit(resource, path, namespace.word, layers)
+        known = ("" if "{" in word else word for word in names)
+        yield Release(chart, source.place, tuple(layers), unit, *known)
+
+
+def _local_source(
+    chart: ChartReference, directories: Collection[str], workspace: Workspace
+) -> str | None:
+    """Return the directory of the only local chart with a private chart's name and major version.
+
+    The rest of the version may differ, because a chart is published before its releases follow.
+    """
+    if (
+        not chart.name
+        or not chart.version
+        or recognise(chart.repository, chart.name, chart.version)
+    ):
+        return None
+    name = posixpath.basename(chart.name)
+    matches = set()
+    for directory in directories:
+        text = read_or_none(workspace, posixpath.join(directory, "Chart.yaml"))
+        described = yaml.mapping(text) if text and name in text.plain else None
+        if described is None or described.word("name") != name:
+            continue
+        if described.word("version").partition(".")[0] == chart.version.partition(".")[0]:
+            matches.add(directory)
+    return matches.pop() if len(matches) == 1 else None
+
+
+def _with_parameters(field: Field) -> str:
+    """Return the text of a field, with UNRESOLVED for each parameter or template tag."""
+    return _TAG.sub(UNRESOLVED, field.node.text) if isinstance(field.node, Scalar) else ""
+
+
+def _argo_layers(helm: Field) -> Iterator[Layer]:
+    yield from _inline(helm)
+    for parameter in helm.get("fileParameters").items():
+        yield Layer(parameter.get("path").word, None)
+    for parameter in helm.get("parameters").items():
+        if value := parameter.get("value").node:
+            is_text = parameter.get("forceString").word == "true"
+            yield releases.parameter(parameter.get("name").word, value, is_text)
+
+
+def _inline(field: Field) -> Iterator[Layer]:
+    """Yield the inline values. Argo CD prefers `valuesObject` to `values`."""
+    for key in ("valuesObject", "values"):
+        node = field.get(key).node
+        values = yaml.mapping(node.embedded_text()) if isinstance(node, Scalar) else node
+        if isinstance(values, Mapping):
+            yield Layer("", values)
+            return
+        if isinstance(node, Scalar) and UNRESOLVED in node.text:
+            yield Layer(UNRESOLVED, None)
+
+
+def _file(
+    name: str, directory: str, top: str, optional: Field, workspace: Workspace
+) -> list[Layer]:
+    if not name or UNRESOLVED in name or "{{" in name:
+        return [Layer(UNRESOLVED, None)]
+    shared = _SOURCE_REFERENCE.match(name)
+    path = resolve(top, name[shared.end() :]) if shared else resolve(directory, name)
+    if optional.word == "true" and not releases.exists(path, workspace):
+        return []
+    return [releases.load_layer(path, workspace)._replace(name=name)]
+
+
+def _values_from(reference: Field, resource: Field | None) -> Layer:
+    kind = reference.get("kind").word
+    name = reference.get("name").word
+    key = reference.get("valuesKey").word or "values.yaml"
+    held = resource.get(_DATA.get(kind, ""), key).node if resource else None
+    if not isinstance(held, Scalar):
+        return Layer(f"{kind} {name}", None)
+    if target := reference.get("targetPath").word:
+        return releases.parameter(target, held)
+    return Layer(name, yaml.mapping(held.embedded_text()))
+
+
+def _find_resource(
+    reference: Field, namespace: str, workspace: Workspace, built: Sequence[Text]
+) -> Field | None:
+    """Return the referenced resource from `built` or from the directory of the reference."""
+    kind = reference.get("kind").word
+    name = reference.get("name").word
+    paths = workspace.list(posixpath.dirname(reference.place.path))
+    beside = (read_or_none(workspace, path) for path in paths if path.endswith((".yaml", ".yml")))
+    for text in (*built, *beside):
+        for resource in objects.read(text).objects if text and name in text.plain else ():
+            is_near = not namespace or resource.namespace in ("", namespace)
+            if (resource.kind, resource.name) == (kind, name) and is_near:
+                return root(resource)
+    return None
+
+
+class _Incomplete(Parameters):
+    """The parameters of a generator that queries a cluster or a service."""
+
+    def get(self, key: str, default: Any = None) -> Any:
+        return super().get(key, UNRESOLVED)
+
+
+class ApplicationSet:
+    """The `spec` of an ApplicationSet."""
+
+    def __init__(self, spec: Node, workspace: Workspace, budget: Budget) -> None:
+        self._spec = spec
+        self._workspace = workspace
+        self._budget = budget
+        self._root = releases.repository_root(spec.path, workspace)
+
+    def applications(self) -> Iterator[Node]:
+        """Yield the template for each set of parameters. Raises BudgetExceeded."""
+        template = self._spec.mapping("template")
+        if template is None:
+            return
+        for generator in self._spec.sequence("generators") or ():
+            own_template = _with_generator_template(template, generator)
+            for parameters in self._generate(generator):
+                yield self._patched(self._substitute(own_template, parameters), parameters)
+
+    def _patched(self, application: Node, parameters: Parameters) -> Node:
+        """Apply `templatePatch`; if it cannot be evaluated, the values become unresolved."""
+        written = self._spec.scalar("templatePatch")
+        if written is None or not isinstance(application, Mapping):
+            return application
+        if not _SOURCE_KEY.search(written.text):
+            return application
+        rendered = without_marks(self._render(written.text, parameters))
+        patch = yaml.mapping(Text(written.path, rendered if rendered.strip() else "{}"))
+        if patch is not None:
+            for node in patch.all():
+                node.move(written.origin)
+                for entry in node if isinstance(node, Mapping) else ():
+                    entry.key.move(written.origin)
+            application = merged(application, patch)
+        if patch is None or UNRESOLVED in rendered or isinstance(parameters, _Incomplete):
+            return merged(application, nested([_UNRESOLVED_PATCH], written))
+        return application
+
+    def _generate(self, generator: Node) -> Iterator[Parameters]:
+        factors = generator.sequence("matrix", "generators")
+        if elements := generator.sequence("list", "elements"):
+            yield from map(_parameters, elements)
+        elif git := generator.mapping("git"):
+            for parameters in self._from_git(git):
+                values = _parameters(self._substitute(git, parameters)).get("values")
+                yield {"values": values, **parameters}
+        elif factors and len(factors) == 2:
+            for first in self._generate(factors.items[0]):
+                for second in self._generate(self._substitute(factors.items[1], first)):
+                    is_incomplete = _Incomplete in (type(first), type(second))
+                    yield _Incomplete(second | first) if is_incomplete else second | first
+        else:
+            yield _Incomplete(values=_parameters(generator.get("clusters", "values")))
+
+    def _from_git(self, git: Mapping) -> Iterator[Parameters]:
+        for directory in self._matches(git, "directories"):
+            yield {"path": self._path_parameters(directory, "")}
+        for path in self._matches(git, "files"):
+            text = read_or_none(self._workspace, path)
+            self._budget.write(len(text.content) if text else 0)
+            location = self._path_parameters(*posixpath.split(path))
+            for document in yaml.roots(text):
+                for item in document if isinstance(document, tree_node.Sequence) else (document,):
+                    yield {**_parameters(item), "path": location}
+
+    def _matches(self, git: Mapping, key: str) -> list[str]:
+        included: set[str] = set()
+        excluded: set[str] = set()
+        for item in git.sequence(key) or ():
+            pattern = item.word("path").replace(UNRESOLVED, "*")
+            paths = releases.glob(
+                self._root, pattern, self._workspace, self._budget, key != "files"
+            )
+            (excluded if item.word("exclude") == "true" else included).update(paths)
+        return sorted(included - excluded)
+
+    def _path_parameters(self, directory: str, filename: str) -> Parameters:
+        path = posixpath.relpath(directory or ".", self._root or ".")
+        names = {"basename": posixpath.basename(path), "filename": filename}
+        names |= {f"{k}Normalized": _NOT_IN_NAMES.sub("-", v.lower()) for k, v in names.items()}
+        return {"path": path, "segments": path.split("/"), **names}
+
+    def _substitute(self, node: Node, parameters: Parameters) -> Node:
+        self._budget.spend()
+        if isinstance(node, Mapping):
+            mapping = Mapping(node.path, node.span)
+            for key, entry in node.entries.items():
+                mapping.entries[key] = Entry(entry.key, self._substitute(entry.value, parameters))
+            return mapping
+        if isinstance(node, tree_node.Sequence):
+            sequence = tree_node.Sequence(node.path, node.span)
+            sequence.items = [self._substitute(item, parameters) for item in node]
+            return sequence
+        if isinstance(node, Scalar) and "{{" in node.text:
+            text = without_marks(self._render(node.text, parameters))
+            return Scalar(node.path, node.span, text, node.style)
+        return node
+
+    def _render(self, text: str, parameters: Parameters) -> str:
+        self._budget.write(len(text))
+        if self._spec.word("goTemplate") != "true":
+            return _TAG.sub(lambda tag: self._look_up(tag[1].strip(), parameters), text)
+        try:
+            return Evaluator({}, self._budget).render(parse(text), parameters)
+        except (TemplateError, RecursionError):
+            return _TAG.sub(UNRESOLVED, text)
+
+    def _look_up(self, name: str, parameters: Parameters) -> str:
+        value: Any = parameters
+        of_path = _PARAMETER_OF_PATH.fullmatch(name)
+        if of_path and isinstance(parameters.get("path"), dict):
+            name = f"path.segments.{of_path[1]}" if of_path[1] else "path.path"
+        for key in [name] if name in parameters else name.split("."):
+            if isinstance(value, list):
+                value = {str(index): item for index, item in enumerate(value)}
+            value = value.get(key) if isinstance(value, dict) else None
+        text = UNRESOLVED if value is None else text_of(value)
+        self._budget.write(len(text))
+        return text
+
+
+def _with_generator_template(template: Mapping, generator: Node) -> Mapping:
+    """Return the template with the fields that a generator's own template overrides."""
+    for entry in generator if isinstance(generator, Mapping) else ():
+        if own := entry.value.mapping("template"):
+            return merged(template, own)
+    return template
+
+
+def _parameters(node: Node | None) -> Parameters:
+    return dict(from_node(node, Marks())) if isinstance(node, Mapping) else {}

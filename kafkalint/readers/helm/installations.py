@@ -1,0 +1,328 @@
+"""Matching of values files to charts by their releases, scripts and keys."""
+
+from __future__ import annotations
+
+import fnmatch
+import os
+import posixpath
+import re
+from collections.abc import Iterator, Sequence
+from functools import cache, cached_property, lru_cache, reduce
+from itertools import islice, product
+from pathlib import Path
+
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin
+from kafkalint.knowledge import charts, images
+from kafkalint.knowledge.charts import Chart
+from kafkalint.model import Unit
+from kafkalint.model.kubernetes.objects import Field, KubernetesObject
+from kafkalint.readers.helm import (
+    chart_values,
+    deployed_charts,
+    private_charts,
+    releases,
+)
+from kafkalint.readers.helm.chart_values import ChartValues, Command, merged
+from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
+from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.readers.unread_forms import is_broker_chart
+from kafkalint.syntax import yaml
+from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping
+
+_BASE = "values.yaml"
+_IMAGES = ("", "bitnami-kafka")
+"""Image families that bitnami/kafka can run; "" stands for unrecognised copies."""
+# A values file does not identify its chart, but a `helm install` command in these files may.
+_SCRIPTS = (".sh", ".md", "Makefile", ".mk", "Taskfile.yml", "justfile")
+_MAX_SCRIPT_FILES = 20
+MAX_SCRIPTS = 1_000_000
+"""Maximum characters of scripts searched for Helm commands, per directory."""
+_RESOURCE = regex(r"(?m)^apiVersion:.{0,40}(?:argoproj|fluxcd)\.io/")
+_VARIABLE = regex(r"(?<=[-_.])\$(?:\{\w+\}|\(\w+\)|\w+)")
+# Many charts share keys such as `replicaCount`, so Kafka's tools are excluded by name.
+_KAFKA_NAME = regex(r"(?i)kafka(?![a-z]|[-_](?:ui|connect|exporter|rest)\b)")
+_CHART_NAME = regex(r"bitnami(?:charts|legacy)?/kafka(?![\w-])|cp-kafka(?![\w-])")
+_UNNAMED = "nothing names the chart of these values; for Kafka, "
+_PRIVATE = charts.chart(charts.PRIVATE)
+_CP_KAFKA = "cp-kafka"
+_OVERRIDES = "configurationOverrides"
+_CP_BROKER_KEYS = ("enabled", "brokers", _OVERRIDES)
+"""Keys that configure cp-kafka brokers rather than a connection to them."""
+_chart_file = lru_cache(maxsize=32)(yaml.mapping)  # compared with every loose values file
+
+
+def find(
+    files: Sequence[SourceFile], workspace: Workspace, notices: list[Notice]
+) -> Iterator[ChartValues]:
+    """Yield the values of each Kafka chart release, adding notices for unknown charts."""
+    directories: dict[str, list[SourceFile]] = {}
+    built = [file.text for file in files if file.unit is not None]
+    for file in files:
+        local_charts = () if file.unit else workspace.rendered()
+        declared = deployed_charts.read(
+            file.text, workspace, notices, is_kafka, built, local_charts
+        )
+        for release in declared:
+            yield from of_release(release, notices)
+        directory = posixpath.dirname(file.path)
+        is_resource = declared or file.text.built or _RESOURCE.search(file.text.plain)
+        if not is_resource and not releases.is_chart(directory, workspace):
+            directories.setdefault(directory, []).append(file)
+    for directory, together in sorted(directories.items()):
+        installations = _Directory(directory, workspace, notices).installations(together)
+        yield from islice(installations, MAX_RELEASES)
+        if next(installations, None) is not None:
+            message = f"only the first {MAX_RELEASES} installations in this directory are checked"
+            notices.append(Notice("unreadable", together[0].path, 0, message))
+
+
+def is_evaluated_script(path: str, directory: str) -> bool:
+    """Return whether the Helm commands of a file are evaluated for the values in `directory`."""
+    return posixpath.dirname(path) == directory and path.endswith(_SCRIPTS)
+
+
+def values_for(
+    chart: Chart | None, written: Mapping, place: Origin, *beside: str
+) -> Iterator[ChartValues]:
+    """Yield the values bound to `chart` if its version is known or follows from the keys."""
+    if chart is not None and not chart.is_dated:
+        chart = charts.infer_from_keys(written.entries)
+    if chart is None:
+        return
+    files = tuple(dict.fromkeys((place.path, written.path, *beside)))
+    is_private = chart.name == charts.PRIVATE
+    for part in private_charts.brokers(written) if is_private else [written]:
+        owner = KubernetesObject("", "", "kafka", "", {}, {}, part)
+        yield ChartValues(chart, Field(owner, part, part.origin if is_private else place), files)
+
+
+def is_kafka(reference: ChartReference) -> bool:
+    """Return whether a chart of a chart repository installs Kafka."""
+    parts = reference[:3]
+    is_known = reference.name and (
+        chart_values.recognise(*parts) or chart_values.find_bundle(*parts)
+    )
+    return is_broker_chart(reference.name) or bool(is_known)
+
+
+def bind(
+    reference: ChartReference,
+    written: Mapping,
+    place: Origin,
+    notices: list[Notice],
+    advice: Reason,
+    *beside: str,
+) -> list[ChartValues]:
+    """Bind values to the referenced chart, adding a notice for an unknown Kafka chart."""
+    repository, name, version, _ = reference
+    chart = chart_values.recognise(repository, name, version) if name else None
+    if bundle := chart_values.find_bundle(repository, name, version):
+        chart = bundle.chart
+        written, place = bundle.complete(written, place)
+        if written.word("enabled").lower() == "false":
+            return []
+    if chart is None and name == "kafka":
+        chart = _infer_chart(written, version)  # a mirror of the chart
+    bound = list(values_for(chart, written, place, *beside))
+    if is_broker_chart(name) and not bound:
+        notices.append(unknown_chart(place, advice))
+    return bound
+
+
+def of_release(release: Release, notices: list[Notice]) -> Iterator[ChartValues]:
+    """Yield the values of a release of a chart from a chart repository."""
+    for values in bind(release.chart, release.values, release.origin, notices, release.advice()):
+        yield in_release(values, release)
+
+
+def in_release(values: ChartValues, release: Release) -> ChartValues:
+    """Return the values with the release's unit; unset ones are unknown if a layer is missing."""
+    unseen = release.missing and phrase("chart.values-missing", source=release.missing)
+    return values._replace(
+        unseen=as_reason(unseen).with_inputs(release.missing_inputs),
+        unit=release.unit,
+        name=release.name,
+        namespace=release.namespace,
+    )
+
+
+def unknown_chart(place: Origin, advice: Reason) -> Notice:
+    """Return the notice for a Kafka chart whose templates and defaults are unavailable."""
+    message = joined("; ", (phrase("input.remote-chart"), advice))
+    return Notice("unreadable", place.path, place.line, message)
+
+
+def _infer_chart(written: Mapping, version: str = "") -> Chart | None:
+    """Infer the chart from the keys of its values, preferring the newest generation.
+
+    A different image or foreign keys indicate a private chart.
+    """
+    if any(_has(written, f"{_CP_KAFKA}.{key}") for key in _CP_BROKER_KEYS):
+        return charts.chart(charts.CONFLUENT)
+    repository = written.word("image", "repository")
+    family = images.recognise(repository)
+    is_other = family.name not in _IMAGES if family else bool(repository)
+    if is_other or charts.is_foreign(written.entries) or private_charts.nests_settings(written):
+        return _PRIVATE
+    matching = [
+        within
+        for within, marks in charts.generations().values()
+        if any(_has(written, mark) for mark in marks)
+    ]
+    if not matching:
+        return _PRIVATE
+    if version:
+        return charts.chart(charts.BITNAMI, version)
+    oldest = max(first for first, _ in matching)
+    newest = min(last for _, last in matching if last >= oldest)  # ignore leftover older keys
+    return charts.chart(charts.BITNAMI, within=(oldest, newest))
+
+
+@cache
+def _marks() -> re.Pattern[str]:
+    marks = (mark for _, names in charts.generations().values() for mark in names)
+    keys = "|".join(sorted({_CP_KAFKA, _OVERRIDES, *(mark.rpartition(".")[2] for mark in marks)}))
+    return regex(rf"(?m)^\s*+[\"']?(?:{keys})[\"']?:")
+
+
+def _has(written: Mapping, path: str) -> bool:
+    return written.entry(*path.split(".")) is not None
+
+
+class _Directory:
+    """A directory of values files outside any chart."""
+
+    def __init__(self, path: str, workspace: Workspace, notices: list[Notice]) -> None:
+        self._notices = notices
+        self._path = path
+        self._expanded = cache(self._expand)
+        self._workspace = workspace
+
+    def installations(self, files: Sequence[SourceFile]) -> Iterator[ChartValues]:
+        """Yield the releases of the scripts' Helm commands, and of the files that none uses."""
+        pending = {file.path: file.text for file in files}
+        for paths, command in self._commands.items():
+            if any(file.path in paths for file in files):
+                layers = [releases.load_layer(path, self._workspace) for path in paths]
+                yield from _stacked(command.chart, layers, command.values)
+                pending = {path: text for path, text in pending.items() if path not in paths}
+        for text in pending.values():
+            written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
+            if written is not None:
+                yield from self._standalone(text, written)
+
+    def _kustomized_chart(self, values_path: str) -> ChartReference | None:
+        for path in filter(is_kustomization, self._workspace.list(self._path)):
+            root = yaml.mapping(read_or_none(self._workspace, path))
+            for chart in (root.sequence("helmCharts") if root else None) or ():
+                if releases.resolve(self._path, chart.word("valuesFile")) == values_path:
+                    return ChartReference(chart.word("repo"), chart.word("name"))
+        return None
+
+    def _says_kafka(self, text: Text, written: Mapping) -> bool:
+        location = os.path.relpath(text.path, Path(self._workspace.repository(text.path)).parent)
+        names = (location, written.word("image", "repository"))
+        return any(map(_KAFKA_NAME.search, names)) or bool(_CHART_NAME.search(text.plain))
+
+    def _standalone(self, text: Text, written: Mapping) -> list[ChartValues]:
+        path = text.path
+        named = self._kustomized_chart(text.path)
+        if named and not is_kafka(named):
+            return []
+        advice = (named or ChartReference()).advice([path])
+        is_local = self._has_local_chart_for(written)
+        chart = _PRIVATE if is_local else _infer_chart(written)
+        # A public chart is inferred from generic keys, a private one from broker properties.
+        if chart is not _PRIVATE and not named and not self._says_kafka(text, written):
+            self._notices.append(Notice("skipped", path, 0, joined("", (_UNNAMED, advice))))
+            return []
+        bound = list(_stacked(chart, [Layer(path, written)], releases.empty_values(path)))
+        overrides = written.mapping(_OVERRIDES) if not bound and not is_local else None
+        if overrides and any(map(private_charts.is_broker_only, overrides.entries)):
+            self._notices.append(unknown_chart(written.origin, advice))
+        return bound
+
+    def _has_local_chart_for(self, written: Mapping) -> bool:
+        """Return whether a local chart defines all top-level keys of these values."""
+        for directory in self._workspace.rendered():
+            described, base = (
+                _chart_file(self._workspace.read(posixpath.join(directory, name)))
+                for name in ("Chart.yaml", _BASE)
+            )
+            if base and described and written.entries.keys() <= base.entries.keys():
+                return upstream_chart(described) is None
+        return False
+
+    @cached_property
+    def _scripts(self) -> list[str]:
+        paths = [path for path in self._workspace.list(self._path) if path.endswith(_SCRIPTS)]
+        return paths[:_MAX_SCRIPT_FILES]
+
+    @cached_property
+    def _commands(self) -> dict[tuple[str, ...], Command]:
+        """The first Helm command that uses each list of values files."""
+        by_files: dict[tuple[str, ...], Command] = {}
+        room = MAX_SCRIPTS
+        for path in self._scripts:
+            script = self._read(posixpath.basename(path))
+            if script is None:
+                continue
+            room -= len(script.content)
+            if room < 0:
+                message = "the scripts of this directory are too long to search for Helm's commands"
+                self._notices.append(Notice("unreadable", path, 0, message))
+                break
+            for command in chart_values.commands(script):
+                for paths in self._expanded(command.files):
+                    by_files.setdefault(paths, command)
+        return by_files
+
+    def _expand(self, names: tuple[str, ...]) -> list[tuple[str, ...]]:
+        """Return the lists of files that a command can mean: `values-$ENV.yaml` is each match."""
+        listed = self._workspace.list(self._path)
+        choices = []
+        for name in names:
+            path = releases.resolve(self._path, name)
+            pattern = self._join(_VARIABLE.sub("*", posixpath.basename(name)))
+            if releases.exists(path, self._workspace):
+                choices.append([path])
+            elif not pattern.endswith("*") and (matches := fnmatch.filter(listed, pattern)):
+                choices.append(matches)
+        combinations = islice(product(*choices), MAX_RELEASES + 1)
+        return [paths for paths in combinations if len(set(paths)) == len(paths)]
+
+    def _join(self, name: str) -> str:
+        return posixpath.join(self._path, name)
+
+    def _read(self, name: str) -> Text | None:
+        return read_or_none(self._workspace, self._join(name))
+
+
+def _stacked(chart: Chart | None, layers: Sequence[Layer], over: Mapping) -> Iterator[ChartValues]:
+    available = [layer.values for layer in layers if layer.values is not None]
+    unseen = next(
+        (as_reason(f"{name} cannot be parsed") for name, values in layers if values is None),
+        NO_REASON,
+    )
+    if available:
+        paths = tuple(layer.name for layer in layers)
+        written = reduce(merged, available)
+        unit = Unit(" + ".join(paths), paths[-1], paths)
+        both = merged(written, over) if over.path != written.path else written
+        yield from (
+            values._replace(unit=unit, unseen=unseen)
+            for values in values_for(chart, both, written.origin)
+        )
+
+
+def upstream_chart(described: Mapping) -> Chart | None:
+    """Return the public chart that a Chart.yaml was copied from, if any."""
+    sources = described.sequence("sources") or ()
+    pages = [described.word("home"), *(getattr(item, "text", "") for item in sources)]
+    version = described.word("version")
+    return next(filter(None, (chart_values.recognise(page, "", version) for page in pages)), None)

@@ -1,0 +1,222 @@
+"""Scripts, CI jobs and tools that pass values to Helm, and that are not evaluated.
+
+Their text is searched only to see whether it contradicts the values that a convention chose.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Span
+from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.readers.helm import VALUES_FILE_KEYS, releases
+from kafkalint.readers.helm.releases import Layer
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.kubernetes import objects
+from kafkalint.syntax import hcl, yaml
+from kafkalint.syntax.hcl.tree import Body, Call, Expression, List, Literal, Object, Template
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+
+_COMMENT = regex(r"(?m)^[ \t]*#.*")
+_CONTINUATION = regex(r"\\\r?\n|\n(?=[ \t]+(?:--\w|-[fn] ))")
+_VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|\$\w+")
+_COMMAND = regex(r"\bhelm [^\n;&|]{0,200}?\b(?:install|upgrade) ([^\n;&|]*)")
+_FILE_OPTION = regex(r"\s(?:-f|--values)[ =]+(\S+)")
+_SET_OPTION = regex(r"\s--set(?:-\w+)?[ =]+(\S+)")
+_TEMPLATE_LINE = regex(r"\s*\{\{(?!-?\s*end\b)")
+_WORD = regex(r"[\w./*-]+")
+_INLINE_KEYS = ("values", "valuesInline", "valuesObject", "overrides", "release_values")
+_PARAMETER_KEYS = ("setValues", "setValueTemplates", "set")
+_UNPARSED_KEYS = ("fileParameters", "set_values", "valuesFrom")
+_START = Span(1, 1, 1, 1)
+
+
+@dataclass(frozen=True)
+class Installer:
+    """One installation of a chart. In its texts, * stands for a variable.
+
+    Attributes:
+        path: The file that holds it.
+        words: The last components of the names and paths that it mentions.
+        files: Its values files in order, as written.
+        inline: The values that it sets itself.
+    """
+
+    path: str
+    words: frozenset[str]
+    files: tuple[str, ...]
+    inline: tuple[Layer, ...]
+
+    def mentions(self, chart: str) -> bool:
+        """Return whether it names the directory of a chart, or is located in it."""
+        is_inside = self.path.startswith(posixpath.join(chart, ""))
+        return is_inside or posixpath.basename(chart) in self.words
+
+    def passes(self, values_path: str, chart: str) -> bool:
+        """Return whether it may pass a values file to the chart in a directory."""
+        for name in self.files:
+            has_directory = "/" in _suffix(name).replace("*/", "")
+            if _may_be(name, values_path) and (has_directory or self.mentions(chart)):
+                return True
+        return False
+
+    def adds_to(self, paths: Sequence[str]) -> bool:
+        """Return whether it passes other values than those of these files."""
+        others = [name for name in self.files if not any(_may_be(name, path) for path in paths)]
+        return bool(others or self.inline)
+
+    def layers(self, expected: Sequence[Layer], chart: str, workspace: Workspace) -> list[Layer]:
+        """Return its values, in which a name with a variable stands for an `expected` file."""
+        layers = []
+        for name in self.files:
+            matches = [layer for layer in expected if _may_be(name, layer.name)]
+            layers.append(matches[-1] if matches else self._load(name, chart, workspace))
+        return [*layers, *self.inline]
+
+    def _load(self, name: str, chart: str, workspace: Workspace) -> Layer:
+        root = releases.repository_root(self.path, workspace)
+        for directory in (chart, posixpath.dirname(chart), posixpath.dirname(self.path), root):
+            path = releases.resolve(directory, _suffix(name))
+            if ".." not in _suffix(name) and releases.exists(path, workspace):
+                return releases.load_layer(path, workspace)
+        return Layer(name, None)
+
+
+def find(text: Text) -> Iterator[Installer]:
+    """Yield the Helm commands, `helm_release` resources and releases of other tools in a file."""
+    source = _VARIABLE.sub("*", _COMMENT.sub("", text.plain))
+    commands = _COMMAND.findall(_CONTINUATION.sub(" ", source))
+    for arguments in dict.fromkeys(commands):
+        if "--dry-run" not in arguments:
+            yield _of_command(text.path, " " + arguments.replace('"', "").replace("'", ""))
+    if text.path.endswith(".tf"):
+        with suppress(InputError):  # Terraform cannot apply an invalid file.
+            for block in hcl.read(text).of_type("resource"):
+                if block.labels[:1] == ("helm_release",):
+                    yield _of_terraform(text.path, block.body)
+    if any(key in source for key in VALUES_FILE_KEYS):
+        for document in yaml.roots(text):
+            for node in document.all():
+                if isinstance(node, Mapping) and any(key in node for key in VALUES_FILE_KEYS):
+                    yield _of_mapping(node)
+
+
+def of_application_template(text: Text) -> Iterator[Installer]:
+    """Yield the Argo CD Applications of a Helm template that only fills in names and values.
+
+    An Application is left out if template logic may add or remove parts of its source.
+    """
+    lines = text.plain.split("\n")
+    for resource in objects.read(text).objects:
+        source = resource.root.mapping("spec", "source")
+        options = source.mapping("helm") if source else None
+        if resource.kind != "Application" or source is None or options is None:
+            continue
+        if "plugin" in source or any(map(_TEMPLATE_LINE.match, lines[source.span.line :])):
+            continue
+        chart = posixpath.basename(source.word("path").rstrip("/"))
+        yield replace(_of_mapping(options), words=frozenset({chart}))
+
+
+def _of_command(path: str, arguments: str) -> Installer:
+    files = ",".join(_FILE_OPTION.findall(arguments)).split(",")
+    inline: list[Layer] = []
+    for assignment in ",".join(_SET_OPTION.findall(arguments)).split(","):
+        key, _, value = assignment.partition("=")
+        inline += _parameter(path, key, value)
+    return _installer(path, arguments, files, inline)
+
+
+def _of_terraform(path: str, release: Body) -> Installer:
+    files: list[str] = []
+    inline: list[Layer] = []
+    values = release.expression("values")
+    for item in _items(values):
+        if isinstance(item, Call) and item.name in ("file", "templatefile") and item.arguments:
+            files.append(_pattern(item.arguments[0]))
+        else:
+            inline.append(Layer("", None))
+    for block in release.of_type("set"):
+        name = _pattern(block.body.expression("name"))
+        inline += _parameter(path, name, _pattern(block.body.expression("value")))
+    for item in _items(release.expression("set")):  # version 3 of the provider
+        elements = item.elements if isinstance(item, Object) else ()
+        fields = {entry.key.source.strip('"'): _pattern(entry.value) for entry in elements}
+        inline += _parameter(path, fields.get("name", "*"), fields.get("value", "*"))
+    if release.of_type("dynamic"):
+        inline.append(Layer("", None))
+    names = [_pattern(release.expression(key)) for key in ("name", "namespace", "chart")]
+    return _installer(path, " ".join((*names, *files)), files, inline)
+
+
+def _items(expression: Expression | None) -> Sequence[Expression]:
+    """Return the items of a list, or the expression itself if it computes the list."""
+    if expression is None:
+        return ()
+    return expression.items if isinstance(expression, List) else (expression,)
+
+
+def _pattern(expression: Expression | None) -> str:
+    """Return the text of an expression, with * for each computed part."""
+    if isinstance(expression, Literal | Template):
+        return _VARIABLE.sub("*", expression.source).strip('"')
+    return "*"
+
+
+def _of_mapping(release: Mapping) -> Installer:
+    files = [name for key in VALUES_FILE_KEYS for name in _texts(release.get(key))]
+    inline = [Layer("", release.mapping(key)) for key in _INLINE_KEYS if key in release]
+    inline += [Layer("", None) for key in _UNPARSED_KEYS if key in release]
+    for key in _PARAMETER_KEYS:
+        for entry in release.mapping(key) or ():
+            inline += _parameter(release.path, entry.key.text, "".join(_texts(entry.value)))
+    if "parameters" in release and release.sequence("parameters") is None:
+        inline.append(Layer("", None))
+    for item in release.sequence("parameters") or ():
+        name = "".join(_texts(item.get("name"))) or "*"
+        inline += _parameter(release.path, name, "".join(_texts(item.get("value"))) or "*")
+    return _installer(release.path, " ".join(_texts(release)), files, inline)
+
+
+def _texts(node: Node | None) -> list[str]:
+    parts = node.all() if node else ()
+    return [_VARIABLE.sub("*", part.text) for part in parts if isinstance(part, Scalar)]
+
+
+def _parameter(path: str, key: str, value: str) -> list[Layer]:
+    """Return the layer of a parameter, unless it is a credential or the image of a build."""
+    if not key or is_sensitive(key) or "image" in key.lower():
+        return []
+    if "*" in key:
+        return [Layer("", None)]
+    if "[" in key:  # Setting an item replaces the whole list.
+        key = key.partition("[")[0]
+        value = "*"
+    return [releases.parameter(key, Scalar(path, _START, value.replace("*", "${value}")))]
+
+
+def _installer(path: str, source: str, files: Sequence[str], inline: Sequence[Layer]) -> Installer:
+    words = frozenset(posixpath.basename(word.rstrip("/")) for word in _WORD.findall(source))
+    # As in the conventions, a file of secrets is taken to hold only credentials.
+    plain_files = [name for name in files if name and "secret" not in posixpath.basename(name)]
+    return Installer(path, words, tuple(plain_files), tuple(inline))
+
+
+def _suffix(name: str) -> str:
+    """Return a path without the leading parts that depend on the working directory."""
+    *directories, file = name.split("/")
+    while directories and directories[0] in ("", ".", "..", "*"):
+        del directories[0]
+    return "/".join((*directories, file))
+
+
+def _may_be(name: str, path: str) -> bool:
+    suffix = _suffix(name)
+    return suffix != "*" and fnmatchcase(posixpath.abspath(path), f"*/{suffix}")

@@ -1,0 +1,245 @@
+"""Known charts that a local chart depends on or copies, and the values that switch Kafka on."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+
+from kafkalint.core.limits import Budget
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason
+from kafkalint.core.regex import regex
+from kafkalint.knowledge import charts
+from kafkalint.model.kubernetes.objects import Field
+from kafkalint.readers.helm import chart_values, installations, releases
+from kafkalint.readers.helm.chart_values import ChartValues, merged, with_globals
+from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, is_enabled
+from kafkalint.readers.helm.local_charts import RenderedChart
+from kafkalint.readers.helm.prerequisites import prerequisites
+from kafkalint.readers.helm.releases import Release
+from kafkalint.readers.interface import Workspace
+from kafkalint.syntax.go_templates.data import from_node
+from kafkalint.syntax.source_map import Marks
+from kafkalint.syntax.tree_node import Entry, Mapping, Scalar, plain
+
+_REMOTE = ("http", "oci:", "@", "alias:")
+_PRIVATE = charts.chart(charts.PRIVATE)
+_MAX_DEPTH = 8
+
+BROKER = regex(r"(?m)^kind: *[\"']?Kafka\b|(?i:advertised[._]listeners|process[._]roles)")
+"""Evidence of a broker in a template or a manifest."""
+_BROKER_KIND = regex(r"(?m)^kind: *[\"']?(?:StatefulSet|Deployment|Kafka)\b")
+_CONDITION = regex(r"\{\{-? ?if ([^{}]{1,300})")
+_VALUE = regex(r"(?<!not )\.Values\.([\w.]+)")
+
+
+class KnownCharts:
+    """Binds the values of local charts to the known charts that they install."""
+
+    def __init__(self, index: ChartIndex, workspace: Workspace, notices: list[Notice]) -> None:
+        self._index = index
+        self.prerequisites = cache(lambda directory: prerequisites(directory, index))
+        self._workspace = workspace
+        self._notices = notices
+        self.defaults = cache(self._load_defaults)
+        self.may_install = cache(self._may_install)
+        self._source = cache(self._load_source)
+        self.enabled: set[str] = set()  # the local dependencies that some release enables
+        self.switched_off: set[str] = set()  # the charts in which some release disables Kafka
+
+    def installed(
+        self, directory: str, over: Mapping, rendered: RenderedChart, budget: Budget, depth: int = 0
+    ) -> Iterator[ChartValues]:
+        """Yield the known charts that one release installs. Raises BudgetExceeded."""
+        described = self._index.description(directory)
+        if described is None or depth > _MAX_DEPTH or not self.may_install(directory):
+            return
+        values = (
+            merged(self.defaults(directory), over) if over.entries else self.defaults(directory)
+        )
+        files = self.files(directory)
+        budget.spend(sum(1 for _ in values.all()) + len(self._index.dependencies(directory)))
+        data = from_node(values, Marks())
+        enabled = [
+            d for d in self._index.dependencies(directory) if is_enabled(d, data, data.get("tags"))
+        ]
+        if any(map(_is_kafka, self._index.dependencies(directory))) and not any(
+            map(_is_kafka, enabled)
+        ):
+            self.switched_off.add(directory)
+        for dependency in enabled:
+            local = dependency.directory
+            if local is None or (
+                chart_values.recognise(*_reference(dependency)) and not rendered.has(local)
+            ):
+                replaced = frozenset() if local is None else rendered.templates_of(local)
+                for bound in self._dependency(dependency, directory, values, described):
+                    ensemble = _sibling_ensemble(bound, enabled, values)
+                    yield bound._replace(ensemble=ensemble, replaced_templates=replaced)
+            else:
+                self.enabled.add(local)
+                below = values.mapping(dependency.key) or releases.empty_values(values.path)
+                yield from self.installed(
+                    local, with_globals(below, values), rendered, budget, depth + 1
+                )
+        name = described.word("name")
+        if "kafka" in name and not rendered.has(directory):
+            chart = installations.upstream_chart(described) or (
+                _PRIVATE if name == "kafka" else None
+            )
+            if chart is _PRIVATE and _renders_brokers(rendered, directory):
+                return
+            copies = list(installations.values_for(chart, values, values.origin, *files))
+            if chart is _PRIVATE and not copies and not enabled and not rendered.texts:
+                advice = self.advice(directory)
+                self._notices.append(installations.unknown_chart(described.origin, advice))
+            for copy in copies:
+                yield copy._replace(replaced_templates=rendered.templates_of(directory))
+
+    def advice(self, directory: str, values: Sequence[str] = ()) -> Reason:
+        """Return the advice to check the output of Helm for a local chart."""
+        chart = releases.ChartReference(directory=directory)
+        return chart.advice(values, needs=self.prerequisites(directory))
+
+    def files(self, directory: str) -> tuple[str, ...]:
+        """Return the files that hold a chart's defaults and dependencies."""
+        names = ("values.yaml", "Chart.yaml", "requirements.yaml")
+        paths = (posixpath.join(directory, name) for name in names)
+        return tuple(path for path in paths if releases.exists(path, self._workspace))
+
+    def has_alert_templates(self, directory: str) -> bool:
+        """Return whether a chart's templates may render alerting rules."""
+        source = self._source(directory)
+        return "PrometheusRule" in source or "- alert:" in source
+
+    def _dependency(
+        self, dependency: Dependency, directory: str, values: Mapping, described: Mapping
+    ) -> Iterator[ChartValues]:
+        key = dependency.key
+        reference = _reference(dependency)
+        if not reference[0].startswith(_REMOTE) and not chart_values.recognise(*reference):
+            return
+        below = values.mapping(key)
+        origin = values.entries[key].origin if below else described.origin
+        below = with_globals(below or releases.empty_values(origin.path), values)
+        chart = releases.ChartReference(*reference)
+        is_default = origin.path in self.files(directory)
+        advice = self.advice(directory, [] if is_default else [origin.path])
+        for bound in installations.bind(
+            chart, below, origin, self._notices, advice, *self.files(directory)
+        ):
+            is_bundled = chart_values.find_bundle(*reference) is not None
+            marks = (
+                [chart_values.BUNDLE_KEY]
+                if is_bundled
+                else charts.identifying_paths(bound.chart.name)
+            )
+            yield bound._replace(key=key, outside=tuple(self._outside(directory, values, marks)))
+
+    def _outside(self, directory: str, values: Mapping, marks: Collection[str]) -> Iterator[Entry]:
+        """Yield top-level values that belong to a subchart and that the parent never uses."""
+        present = (mark.split(".") for mark in marks if values.entry(*mark.split(".")))
+        for name in sorted({keys[0] for keys in present}):
+            uses = (f"Values.{name}", f'Values "{name}"', f"name: {name}", f"alias: {name}")
+            if not any(use in self._source(directory) for use in uses):
+                yield values.entries[name]
+
+    def _load_source(self, directory: str) -> str:
+        names = ("templates/", "Chart.yaml", "requirements.yaml")
+        starts = tuple(posixpath.join(directory, name) for name in names)
+        paths = (path for path in self._index.below(directory) if path.startswith(starts))
+        return "\n".join(text.content for path in paths if (text := self._index.read(path)))
+
+    def _load_defaults(self, directory: str) -> Mapping:
+        path = posixpath.join(directory, "values.yaml")
+        return releases.load_layer(path, self._workspace).values or releases.empty_values(path)
+
+    def _may_install(self, directory: str) -> bool:
+        for chart in (directory, *self._index.used_by(directory)):
+            is_named = self._index.mentions(chart, "Chart.yaml", "kafka")
+            described = self._index.description(chart) if is_named else None
+            if (described and "kafka" in described.word("name")) or any(
+                map(_is_kafka, self._index.dependencies(chart))
+            ):
+                return True
+        return False
+
+
+def _renders_brokers(rendered: RenderedChart, directory: str) -> bool:
+    paths = rendered.templates_of(directory).intersection(rendered.texts)
+    manifests = (rendered.texts[path].content for path in paths)
+    return any(_BROKER_KIND.search(text) and BROKER.search(text) for text in manifests)
+
+
+def _is_kafka(dependency: Dependency) -> bool:
+    """Return whether a dependency is a chart of Kafka, or one that bundles it."""
+    return installations.is_kafka(releases.ChartReference(*_reference(dependency)))
+
+
+def _reference(dependency: Dependency) -> tuple[str, str, str]:
+    keys = ("repository", "name", "version")
+    repository, name, version = (str(dependency.entry.get(key) or "") for key in keys)
+    return repository, name, version
+
+
+def _sibling_ensemble(
+    kafka: ChartValues, siblings: list[Dependency], values: Mapping
+) -> Field | None:
+    """Return the values of the bitnami/zookeeper dependency whose Service the brokers use."""
+    servers = kafka.field("externalZookeeper.servers")
+    written = plain(servers.node) or []
+    addresses = written.split(",") if isinstance(written, str) else written
+    hosts = [str(address).rpartition("}}")[2].partition(":")[0] for address in addresses]
+    for sibling in siblings if hosts else ():
+        repository, name, _ = _reference(sibling)
+        if name != "zookeeper" or "bitnami" not in repository or sibling.directory is not None:
+            continue
+        entry = values.entry(sibling.key)
+        service = values.word(sibling.key, "fullnameOverride")
+        suffix = f"-{values.word(sibling.key, 'nameOverride') or sibling.key}"
+        # Outside the release's namespace, a Service of the same name is another ensemble.
+        names = [host.removesuffix("-headless") for host in hosts]
+        if all(name == service if service else name.endswith(suffix) for name in names):
+            origin = entry.origin if entry else servers.place
+            return Field(servers.owner, values.mapping(sibling.key), origin)
+    return None
+
+
+def switched_on(release: Release, defaults: Mapping, index: ChartIndex) -> Iterator[Release]:
+    """Yield the release with each condition for Kafka met that only the defaults leave false."""
+    for paths in _conditions(release.chart.directory or "", index):
+        layers = {
+            path: releases.parameter(path, Scalar(node.path, node.span, "true"))
+            for path in paths
+            if isinstance(node := defaults.get(*path.split(".")), Scalar) and node.text == "false"
+            if release.values.get(*path.split(".")) is None
+        }
+        if layers:
+            unit = replace(release.unit, enabled_by=tuple(layers))
+            yield replace(release, layers=(*layers.values(), *release.layers), unit=unit)
+
+
+def broker_sources(directory: str, index: ChartIndex) -> Iterator[str]:
+    """Yield the templates with brokers and the Chart.yaml files that depend on a Kafka chart."""
+    for chart in (directory, *index.used_by(directory)):
+        for path in index.below(chart):
+            is_template = path.startswith(posixpath.join(chart, "templates/"))
+            text = index.read(path) if is_template and path.endswith((".yaml", ".yml")) else None
+            if text and BROKER.search(text.content):
+                yield path
+        if any(map(_is_kafka, index.dependencies(chart))):
+            yield posixpath.join(chart, "Chart.yaml")
+
+
+def _conditions(directory: str, index: ChartIndex) -> Iterator[Sequence[str]]:
+    for dependency in filter(_is_kafka, index.dependencies(directory)):
+        yield str(dependency.entry.get("condition") or "").replace(" ", "").split(",")
+    for path in index.below(directory):
+        text = (
+            index.read(path) if path.startswith(posixpath.join(directory, "templates/")) else None
+        )
+        if text and BROKER.search(text.content):
+            header = text.content.partition("apiVersion")[0]
+            yield _VALUE.findall(" ".join(_CONDITION.findall(header)))

@@ -1,0 +1,597 @@
+"""Rendering of local Helm charts, equivalent to `helm template`."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from fnmatch import fnmatchcase
+from functools import cache, lru_cache, reduce
+from typing import Any, NamedTuple
+
+from kafkalint.core.errors import InputError, LimitExceeded
+from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.regex import regex
+from kafkalint.model.kubernetes.strimzi import CLUSTER_LABEL
+from kafkalint.readers.helm import dependencies
+from kafkalint.readers.helm.capabilities import ApiVersions
+from kafkalint.readers.helm.dependencies import (
+    ChartIndex,
+    Dependency,
+    List,
+    Load,
+    chart_index,
+    table,
+)
+from kafkalint.readers.helm.installations import upstream_chart
+from kafkalint.syntax import yaml
+from kafkalint.syntax.go_templates.data import (
+    UNRESOLVED,
+    DependencyValues,
+    WrittenText,
+    from_node,
+    text_of,
+    to_yaml,
+)
+from kafkalint.syntax.go_templates.evaluation import Evaluator
+from kafkalint.syntax.go_templates.functions import measure
+from kafkalint.syntax.go_templates.map_functions import copied, merged, overlaid
+from kafkalint.syntax.go_templates.syntax import (
+    Mark,
+    RefusedError,
+    Template,
+    TemplateError,
+    parse,
+    with_marks,
+)
+from kafkalint.syntax.placeholders import FROM_RELEASE, MORE_ENTRIES, RELEASE_NAME
+from kafkalint.syntax.source_map import Kind, Marks, without_marks
+from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.tree_node import Mapping
+
+_OTHER_NAME = "qzjxwvk-name"
+_OTHER_NAMESPACE = "kvwxjzq"
+"""Names that occur in no chart. They have the shape of Helm's defaults, as charts cut them."""
+
+_DEFAULT_NAMES = {"qzjxwvk": "release", "QZJXWVK": "RELEASE", _OTHER_NAMESPACE: "default"}
+_NAMESPACE = regex(rf" {{2,4}}namespace: *[\"']?{_OTHER_NAMESPACE}[\"']?\s*")
+_ASSIGNMENT = regex(r" *(?:- +)?(?:[\w./\"'-]+: |(?:export )?[\w.-]+=)")
+_BLOCK = regex(r"( *)\$\{unresolved\.[\w.-]*\}\s*")
+_SEPARATOR = regex(r"(?m)^---")
+_DEPENDS = "its structure depends on the release or on the Kubernetes cluster"
+
+_INSTALL = {
+    "Name": RELEASE_NAME,
+    "Namespace": "default",
+    "Service": "Helm",
+    "Revision": 1,
+    "IsInstall": True,
+    "IsUpgrade": False,
+}
+_UPGRADE = {
+    **{**_INSTALL, "Name": _OTHER_NAME, "Namespace": _OTHER_NAMESPACE},
+    **{"Revision": 2, "IsInstall": False, "IsUpgrade": True},
+}
+"""`.Release` for a second rendering, which reveals the output that depends on the release."""
+_KUBERNETES = "v1.34.0"
+_HELM = "v3.19.0"
+_NOTES = "NOTES.txt"
+_ENDINGS = (".yaml", ".yml", ".tpl")
+_SERVER = regex(
+    r"(?:[iI]mage|[rR]epository)[\"']?[ \t]*:.{0,300}(?:kafka|zookeeper|confluentinc)"
+    r"|(?:strimzi|confluent|banzaicloud)\.io/"
+)
+_SERVER_NAME = regex(r"[nN]ame[\"']?[ \t]*:.{0,300}(?:kafka|zookeeper|confluentinc)")
+_KIND = regex(r"(?m)^kind:(.*)")
+_RELEVANT_KIND = regex(
+    r"Kafka|Set\b|Deployment|Pod|Job|ConfigMap|Service\b|Monitor|Scrape|Rule|Alert|Prometheus"
+    r"|Application|HelmRelease|List|\{\{"
+)
+"""Kinds that can run, configure, expose or monitor a cluster, or that a template computes."""
+_UNIT_TEST = regex(r"(?m)^ ++asserts:")
+_DEPLOYMENT = regex(
+    r"(?m)^kind: *[\"']?Kafka(?:NodePool|Topic|Cluster)?\b|kafka-server-start"
+    r"|(?i:advertised[._]listeners|process[._]roles)"
+)
+_WORKLOAD = regex(r"(?m)^kind: *[\"']?StatefulSet")
+# In a template that fails to render, the image is unknown; the path may still indicate brokers.
+_BROKER_PATH = regex(r"(?:kafka|zookeeper)(?:/templates)?(?:[/_-](?:statefulset|sts))?\.ya?ml\Z")
+_SERVER_IMAGE = regex(r"/(?:cp-)?(?:kafka|zookeeper)\b(?!-)")
+_MAX_DEPTH = 20
+_WORDS = ("kafka", "zookeeper", "confluent")
+_TEMPLATE = regex(r"/templates/(?!\.)")  # Helm ignores hidden files there
+
+CutShort = Callable[[str, str], None]
+"""Receives the path of a chart or template that is not fully rendered, and the reason."""
+
+
+class _Chart(NamedTuple):
+    """A chart and the values that it is rendered with; `inner` are those that it depends on.
+
+    A chart that is not `is_rendered` only provides values and named templates.
+    """
+
+    name: str
+    directory: str
+    description: dict[str, Any]
+    values: dict[str, Any]
+    files: Sequence[str]
+    inner: tuple[_Chart, ...]
+    is_rendered: bool
+
+    def all(self) -> Iterator[_Chart]:
+        """Yield the subcharts depth first, then this chart."""
+        for chart in self.inner:
+            yield from chart.all()
+        yield self
+
+    @property
+    def templates(self) -> list[str]:
+        """The paths of its templates."""
+        start = posixpath.join(self.directory, "templates/")
+        paths = (path for path in self.files if path.startswith(start) and path[len(start)] != ".")
+        return [path for path in paths if self.is_rendered or not _is_manifest(path)]
+
+    def named(self, path: str) -> str:
+        """Return Helm's name for a file of the chart."""
+        return f"{self.name}/{posixpath.relpath(path, self.directory or '.')}"
+
+
+class RenderedChart(NamedTuple):
+    """The rendered templates of a chart and its subcharts, by path.
+
+    `templates` lists all templates and `failed` those that fail or need unknown input.
+    """
+
+    directory: str
+    texts: dict[str, Text]
+    templates: frozenset[str]
+    failed: frozenset[str]
+
+    def covers(self, path: str) -> bool:
+        """Return whether a template, or every template that uses a values.yaml, was rendered."""
+        directory, name = posixpath.split(path)
+        if name == "values.yaml":
+            return self.has(directory)
+        return path in self.templates and path not in self.failed
+
+    def has(self, directory: str) -> bool:
+        """Return whether the chart or subchart in `directory` has templates and all rendered."""
+        paths = self.templates_of(directory)
+        return bool(paths) and self.failed.isdisjoint(paths)
+
+    def templates_of(self, directory: str) -> frozenset[str]:
+        """Return the templates of the manifests of the chart or subchart in `directory`."""
+        start = posixpath.join(directory, "templates/")
+        own = (path for path in self.templates if path.startswith(start))
+        return frozenset(filter(_is_manifest, own))
+
+
+def render(
+    directory: str,
+    load: Load,
+    below: List,
+    cut_short: CutShort,
+    values: Mapping,
+    name: str = "",
+    namespace: str = "",
+) -> RenderedChart:
+    """Render the chart in `directory` with the values of a release.
+
+    Output that is computed from the release's `name` or `namespace` is unknown unless it is given.
+    """
+    index = chart_index(load, below)
+    paths = frozenset(path for path in index.below(directory) if _TEMPLATE.search(f"/{path}"))
+    supplied = {key: value for key, value in (("Name", name), ("Namespace", namespace)) if value}
+    try:
+        sources = _sources(index, directory)
+        apis = ApiVersions()
+        renderer = _Renderer(sources, supplied, apis)
+        texts = renderer.texts(directory, values)
+        if required := apis.required():
+            renderer = _Renderer(sources, supplied, ApiVersions(required))
+            texts = renderer.texts(directory, values)
+    except BudgetExceeded as problem:
+        cut_short(
+            directory, f"this chart {problem}: only the literal parts of its templates are read"
+        )
+        return RenderedChart(directory, {}, paths, paths)
+    for path, reason in renderer.problems:
+        cut_short(path, reason)
+    return RenderedChart(directory, texts, paths | renderer.used, frozenset(renderer.failed))
+
+
+def has_server(directory: str, load: Load, below: List) -> bool:
+    """Return whether a chart or a local dependency has templates for Kafka or ZooKeeper."""
+    index = chart_index(load, below)
+    files = index.below(directory)
+    used = list(index.used_by(directory))
+    if not used and not any(_TEMPLATE.search(f"/{path}") for path in files):
+        return False
+    texts = (index.read(path) for path in files if path.endswith(_ENDINGS))
+    return any(map(_names_server, texts)) or any(map(index.installs_kafka, used))
+
+
+def _is_manifest(path: str) -> bool:
+    return not posixpath.basename(path).startswith("_") and not path.endswith(_NOTES)
+
+
+def _names_server(text: Text | None) -> bool:
+    plain = text.plain if text else ""
+    if not any(word in plain for word in _WORDS):
+        return False
+    if _SERVER.search(plain):
+        return True
+    # Applications also name their credentials, roles and autoscalers after Kafka.
+    kinds = _KIND.findall(plain) if text and _TEMPLATE.search(f"/{text.path}") else []
+    is_relevant = any(map(_RELEVANT_KIND.search, kinds)) if kinds else not _UNIT_TEST.search(plain)
+    return bool(_SERVER_NAME.search(plain) and (is_relevant or _DEPLOYMENT.search(plain)))
+
+
+@lru_cache(maxsize=2)
+def _parsed(texts: tuple[Text, ...]) -> tuple[dict[str, Template], Marks]:
+    """Parse the valid templates. Cached because verifying a fix renders them again."""
+    marks = Marks()
+    templates = {}
+    for text in texts:
+        with suppress(TemplateError):
+            templates[text.path] = parse(text.content, _marker(text, marks))
+    return templates, marks
+
+
+def _marker(text: Text, marks: Marks) -> Mark:
+    lines = Lines(text)
+
+    def mark(kind: Kind, start: int, end: int) -> str:
+        return marks.mark(kind, lines.origin(start, end))
+
+    return mark
+
+
+class _Sources:
+    """The parsed templates and values of a chart and its dependencies, shared by its releases."""
+
+    def __init__(self, index: ChartIndex, directory: str) -> None:
+        self.index = index
+        paths = sorted(path for path in index.files(directory) if _TEMPLATE.search(f"/{path}"))
+        self._own, marks = _parsed(tuple(filter(None, map(index.read, paths))))
+        self.marks = marks.copy()
+        self.template = cache(self._template)
+        self.values = cache(self._values)
+
+    def _template(self, path: str) -> Template | None:
+        if path not in self._own and (text := self.index.read(path)):
+            with suppress(TemplateError):
+                return parse(text.content, _marker(text, self.marks))
+        return self._own.get(path)
+
+    def _values(self, directory: str, name: str = "values.yaml") -> dict[str, Any]:
+        path = posixpath.join(directory, name)
+        text = self.index.read(path) if path in self.index.files(directory) else None
+        try:
+            roots = [document.root for document in yaml.read(text)] if text is not None else []
+        except LimitExceeded as problem:  # Helm has no such limit
+            raise BudgetExceeded(f"takes values from {path} ({problem.message})") from None
+        except InputError:
+            return {}
+        documents = (from_node(root, self.marks) for root in roots if isinstance(root, Mapping))
+        return reduce(overlaid, documents, {})
+
+
+_sources = lru_cache(maxsize=1)(_Sources)
+
+
+class _Renderer:
+    def __init__(self, sources: _Sources, release: dict[str, str], apis: ApiVersions) -> None:
+        self._sources = sources
+        self._index = sources.index
+        self._marks = sources.marks
+        self._supplied = release
+        self._apis = apis
+        self._budget = Budget()
+        self._tags: Any = None
+        self.problems: list[tuple[str, str]] = []
+        self.used: set[str] = set()
+        self.failed: set[str] = set()
+
+    def texts(self, directory: str, values: Mapping) -> dict[str, Text]:
+        """Return the output of each template that renders."""
+        texts = {}
+        for path, marked in self._release(directory, from_node(values, self._marks)).items():
+            if path not in self.failed:
+                content, places = self._marks.read(marked)
+                texts[path] = Text(path, content, places=places)
+        return texts
+
+    def _release(self, directory: str, over: dict[str, Any]) -> dict[str, str]:
+        self._tags = merged(self._sources.values(directory), over).get("tags")
+        name = str(self._sources.values(directory, "Chart.yaml").get("name", ""))
+        charts = list(self._chart((directory,), name, over).all())
+        definitions = self._definitions(charts)
+        first = Evaluator(definitions, self._budget)
+        later = Evaluator(definitions, Budget(), True)
+        outputs: dict[str, list[str]] = {}  # aliases render a template several times
+        for chart in charts:
+            self.used.update(chart.templates)
+            if not chart.is_rendered:
+                continue
+            data = self._data(chart, _INSTALL)
+            next_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
+            for path in filter(_is_manifest, chart.templates):
+                data["Template"] = next_data["Template"] = {
+                    "Name": chart.named(path),
+                    "BasePath": f"{chart.name}/templates",
+                }
+                output, problem = self._output(path, (first, data), (later, next_data))
+                outputs.setdefault(path, []).append(output)
+                if problem:
+                    self._report(chart, path, problem)
+        return {path: "\n---\n".join(parts) for path, parts in outputs.items()}
+
+    def _output(
+        self, path: str, install: tuple[Evaluator, Any], upgrade: tuple[Evaluator, Any]
+    ) -> tuple[str, str]:
+        """Return a template's marked output and the reason why it is incomplete, if it is."""
+        (first, data), (later, next_data) = install, upgrade
+        template = self._sources.template(path)
+        if template is None:
+            self.failed.add(path)
+            return "", "it is not a valid template"
+        try:
+            output = first.render(template, data)
+            missing = next(iter(first.missing), "")
+            with suppress(RefusedError):
+                upgraded = later.render(template, next_data)
+                kept = _rendered_resources(upgraded)
+                if len(kept) < len(_rendered_resources(output)):
+                    # Keep the resources that are created unless `lookup` finds them.
+                    created = first.render(template, next_data)
+                    upgraded = created if kept < _rendered_resources(created) else upgraded
+                self._apis.record(output, upgraded)
+                output = _common_output(output, upgraded)
+            return _with_open_blocks(output), missing
+        except (TemplateError, RecursionError) as problem:
+            if isinstance(problem, RefusedError):  # It may insist on the API of its resources.
+                with suppress(TemplateError, RecursionError):
+                    self._apis.record("", later.render(template, next_data))
+            self.failed.add(path)
+            return "", next(iter(first.missing), str(problem))
+
+    def _report(self, chart: _Chart, path: str, problem: str) -> None:
+        description = self._index.description(chart.directory)
+        if description and "kafka" in description.word("name") and upstream_chart(description):
+            self.failed.add(path)  # a copy of a known chart is audited by its values instead
+            return
+        source = text.plain if (text := self._index.read(path)) else ""
+        if _DEPLOYMENT.search(source) or (_WORKLOAD.search(source) and _BROKER_PATH.search(path)):
+            extent = "not" if path in self.failed else "only partly"
+            self.problems.append((path, f"this template is {extent} rendered: {problem}"))
+
+    def _definitions(self, charts: Sequence[_Chart]) -> dict[str, tuple[Any, ...]]:
+        """Return all named templates. As in Helm, parent charts and earlier files win."""
+        names = {chart.named(path): path for chart in charts for path in chart.templates}
+        definitions: dict[str, tuple[Any, ...]] = {}
+        for name in sorted(names, key=lambda name: (name.count("/"), name), reverse=True):
+            if template := self._sources.template(names[name]):
+                definitions[name] = template.body
+                definitions.update(template.definitions)
+        return definitions
+
+    def _chart(
+        self, directories: tuple[str, ...], name: str, over: dict[str, Any], is_wanted: bool = True
+    ) -> _Chart:
+        """Load the last of a chain of dependent charts, with its enabled subcharts."""
+        directory = directories[-1]
+        if len(directories) > _MAX_DEPTH:
+            raise BudgetExceeded("nests its dependencies too deeply")
+        description = {
+            **self._sources.values(directory, "Chart.yaml"),
+            "name": posixpath.basename(name),
+        }
+        for key in ("version", "appVersion"):  # text, even if written as numbers
+            description[key] = without_marks(text_of(description.get(key)))
+        description["isRoot"] = len(directories) == 1
+        is_library = description.get("type") == "library"
+        written = overlaid(merged({}, self._sources.values(directory)), over)
+        measure(written, self._budget)
+        values = copied(merged({}, written))
+        files = self._index.files(directory)
+        self._budget.spend(len(files))
+        inner = []
+        absent = []
+        imported: dict[str, Any] = {}
+        for dependency in self._index.dependencies(directory) if is_wanted or is_library else ():
+            if chart := self._subchart(dependency, directories, name, written):
+                values[dependency.key] = chart.values
+                inner.append(chart)
+                defaults = merged(
+                    self._sources.values(chart.directory),
+                    table(self._sources.values(directory).get(dependency.key)),
+                )
+                for exported in dependencies.imported_values(dependency, defaults):
+                    measure(exported, self._budget)
+                    imported = merged(copied(exported), imported)
+            elif dependency.directory is None and dependencies.is_enabled(
+                dependency, written, self._tags
+            ):
+                absent.append(dependency.key)
+        values = merged(imported, values) if imported else values
+        for key in absent:
+            with_nulls = overlaid(
+                table(self._sources.values(directory).get(key)), table(over.get(key))
+            )
+            passed = overlaid(with_nulls, {"global": table(written.get("global"))})
+            measure(passed, self._budget)
+            values[key] = dependencies.with_unknown_defaults(copied(passed), key)
+        start = posixpath.join(directory, "charts/")
+        own = [path for path in files if not path.startswith(start)]
+        return _Chart(
+            name, directory, description, values, own, tuple(inner), is_wanted and not is_library
+        )
+
+    def _subchart(
+        self, dependency: Dependency, parents: tuple[str, ...], name: str, values: dict[str, Any]
+    ) -> _Chart | None:
+        key, directory, entry = dependency
+        self._budget.spend()
+        over = table(values.get(key))
+        own = over if directory is None else overlaid(self._sources.values(directory), over)
+        if not dependencies.is_enabled(dependency, {**values, key: own}, self._tags):
+            return None
+        if directory is None:
+            if "kafka" in key and str(entry.get("repository")).startswith("file://"):
+                reason = f"its dependency {key} is missing"
+                self.problems.append((posixpath.join(parents[-1], "Chart.yaml"), reason))
+            return None
+        is_wanted = (
+            (
+                directory.startswith(posixpath.join(parents[-1], "charts/"))
+                and not directory.endswith(".tgz")
+            )
+            or self._index.installs_kafka(directory)
+            or _SERVER_IMAGE.search(str(over)) is not None
+        )
+        over = overlaid(over, {"global": table(values.get("global"))})
+        return self._chart((*parents, directory), f"{name}/charts/{key}", over, is_wanted)
+
+    def _data(self, chart: _Chart, release: dict[str, Any]) -> dict[str, Any]:
+        """Return the template context of a chart for a release."""
+        names = {f"{key[:1].upper()}{key[1:]}": value for key, value in chart.description.items()}
+        version = {
+            "Version": _KUBERNETES,
+            "GitVersion": _KUBERNETES,
+            "Major": "1",
+            "Minor": _KUBERNETES.split(".")[1],
+        }
+        has_api = self._apis.is_certain if release is _INSTALL else self._apis.is_possible
+        subcharts = {inner.description["name"]: self._data(inner, release) for inner in chart.inner}
+        for key, values in chart.values.items():
+            if isinstance(values, DependencyValues):
+                subcharts[key] = DependencyValues({"Values": values}, key, frozenset())
+        return {
+            "Values": chart.values,
+            "Chart": names,
+            "Release": {**release, **self._supplied},
+            "Subcharts": subcharts,
+            "Capabilities": _Capabilities(
+                KubeVersion=version,
+                APIVersions={"Has": has_api},
+                HelmVersion={"Version": _HELM},
+            ),
+            "Files": self._files(chart),
+        }
+
+    def _files(self, chart: _Chart) -> dict[str, Any]:
+        """Return the `.Files` object of a chart."""
+        prefix = f"{chart.directory}/" if chart.directory else ""
+        known = set(chart.files)
+
+        @cache
+        def get(path: str) -> str:
+            text = self._index.read(f"{prefix}{path}") if f"{prefix}{path}" in known else None
+            written = WrittenText(text.content if text else "")
+            written.marked = written
+            if text:
+                mark = _marker(text, self._marks)
+                written.marked = with_marks(text.content, 0, len(written), mark)
+            return written
+
+        @cache
+        def glob(pattern: str) -> dict[str, Any]:
+            names = [path.removeprefix(prefix) for path in chart.files]
+            return _MatchedFiles({name: get(name) for name in names if fnmatchcase(name, pattern)})
+
+        return {"Get": get, "Glob": glob, "Lines": lambda path: get(path).splitlines()}
+
+
+class _Capabilities(dict[str, Any]):
+    """`.Capabilities`; charts look at its end to tell old releases of Helm apart."""
+
+    marked = f"{{{_KUBERNETES} {{{_HELM}}}}}"
+
+
+class _MatchedFiles(dict[str, Any]):
+    """Files by their paths, which can become the data of a ConfigMap."""
+
+    def get(self, key: str, default: Any = None) -> Any:
+        return self._as_config if key in ("AsConfig", "AsSecrets") else super().get(key, default)
+
+    def _as_config(self) -> str:
+        return to_yaml({posixpath.basename(path): text for path, text in self.items()})
+
+
+# Placeholders for the output that the files do not determine.
+
+
+def _rendered_resources(marked: str) -> set[str]:
+    """Return the text of each Kubernetes resource in marked output."""
+    return {text.strip() for text in _SEPARATOR.split(without_marks(marked)) if _KIND.search(text)}
+
+
+def _common_output(installed: str, upgraded: str) -> str:
+    """Return marked output in which the values that differ between two releases are unknown.
+
+    Raises TemplateError if more than values differ.
+    """
+    lines = installed.split("\n")
+    others = without_marks(upgraded).split("\n")
+    if len(lines) != len(others):
+        raise TemplateError(_DEPENDS)
+    return "\n".join(map(_common_line, lines, others))
+
+
+def _common_line(marked: str, other: str) -> str:
+    if _NAMESPACE.fullmatch(other):  # the same as no namespace: the installer chooses it
+        return ""
+    # The label selects a Kafka by name, which may well be that of the namespace.
+    is_reference = CLUSTER_LABEL in other and _OTHER_NAMESPACE in other
+    for invented, default in () if is_reference else _DEFAULT_NAMES.items():
+        other = other.replace(invented, default)
+    line = without_marks(marked)
+    if line == other:
+        return marked
+    key = _ASSIGNMENT.match(line)
+    if key is None or not other.startswith(key[0]):
+        raise TemplateError(_DEPENDS)
+    offsets = [offset for offset, character in enumerate(marked) if without_marks(character)]
+    return f"{marked[: offsets[key.end() - 1] + 1]}{FROM_RELEASE}"
+
+
+def _with_open_blocks(marked: str) -> str:
+    """Turn unresolved lines among the entries of a map or list into MORE_ENTRIES.
+
+    Raises TemplateError if such a line is not indented, since it may then add anything.
+    """
+    if UNRESOLVED not in marked:
+        return marked
+    lines = marked.split("\n")
+    plain = [without_marks(line) for line in lines]
+    blocks = {
+        row: len(located[1])
+        for row, line in enumerate(plain)
+        if (located := _BLOCK.fullmatch(line))
+    }
+    if 0 in blocks.values():
+        raise TemplateError("whole resources are unresolved")
+    rows = [row for row, line in enumerate(plain) if line.strip()[:1] not in ("", "#")]
+    in_list = _beside_items(rows, plain, blocks) | _beside_items(rows[::-1], plain, blocks)
+    for row in blocks:
+        entry = f"- {MORE_ENTRIES}" if row in in_list else f"{MORE_ENTRIES}: {MORE_ENTRIES}"
+        lines[row] = lines[row].partition(UNRESOLVED)[0] + entry
+    return "\n".join(lines)
+
+
+def _beside_items(rows: list[int], lines: list[str], blocks: dict[int, int]) -> set[int]:
+    """Return the unresolved rows whose previous sibling, in the order given, is a list item."""
+    located = set()
+    levels: list[tuple[int, bool]] = []
+    for row in rows:
+        text = lines[row].lstrip(" ")
+        indent = len(lines[row]) - len(text)
+        while levels and levels[-1][0] > indent:
+            levels.pop()
+        if row not in blocks:
+            levels.append((indent, text.startswith("- ")))
+        elif levels[-1:] == [(indent, True)]:
+            located.add(row)
+    return located

@@ -1,0 +1,406 @@
+"""Helm releases, and the values files that belong to a local chart by convention."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from functools import cache, cached_property, reduce
+from pathlib import Path
+from typing import NamedTuple
+
+from kafkalint.core import render_commands
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.missing_inputs import InputKind, MissingInput
+from kafkalint.core.phrases import Reason
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Span
+from kafkalint.model import Unit
+from kafkalint.readers.helm import is_helmfile
+from kafkalint.readers.helm.chart_values import merged
+from kafkalint.readers.interface import Workspace
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
+from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.workspace import Files
+
+MAX_RELEASES = 100
+"""Maximum releases of one chart, and environments of one helmfile."""
+_VALUES_SOURCE = regex(r"\.(?:ya?ml|json)\Z|^(?:ConfigMap|Secret) ")
+_DOT = regex(r"(?<!\\)\.")
+_TYPED = regex(r"(?i)true|false|null|0|[1-9]\d{0,17}")
+"""Values that `helm --set` converts from strings even if they are quoted."""
+
+_TARGETS = frozenset("environments environment envs env clusters stages regions sites".split())
+"""Directories with one entry for each deployment."""
+# Helm takes values files as arguments, which are often not in the repository. These are our lists
+# of conventional names; ci/ holds the inputs of chart-testing, which are not deployed.
+_VALUES = _TARGETS | {"values", "value", "overrides", "override", "profiles", "vars"}
+_SHARED = frozenset({"common", "base", "global", "shared", "default", "defaults"})
+_NOT_VALUES = frozenset("templates charts crds ci tests docs examples snapshots".split())
+_EXAMPLES = frozenset({"example", "sample", "template", "dist"})
+_SEPARATOR = regex(r"[-_./]")
+# Our choice: it reaches a project's root from deploy/charts/kafka/.
+_MAX_LEVELS_UP = 3
+_MAX_FILES = 300
+
+
+class Layer(NamedTuple):
+    """The name of a source of values ("" if inline), and its values (None if unavailable)."""
+
+    name: str
+    values: Mapping | None
+
+    @property
+    def file(self) -> str:
+        """The path to pass to Helm, or "" if the values are not in a file of their own."""
+        if self.values is None:
+            return ""
+        is_file = posixpath.basename(self.values.path) == posixpath.basename(self.name)
+        return self.values.path if is_file else ""
+
+
+class ChartReference(NamedTuple):
+    """A chart in a chart repository, or in the local directory `directory`."""
+
+    repository: str = ""
+    name: str = ""
+    version: str = ""
+    directory: str | None = None
+
+    def advice(
+        self,
+        values: Sequence[str] = (),
+        name: str = "",
+        namespace: str = "",
+        needs: render_commands.HelmPrerequisites | None = None,
+    ) -> Reason:
+        """Return the advice to check the output of Helm for this chart."""
+        chart, url = self._location()
+        version = self.version if self.directory is None else ""
+        command = render_commands.helm_command(
+            chart, values, name, needs, repo=url, version=version, namespace=namespace
+        )
+        return render_commands.run(command)
+
+    def _location(self) -> tuple[str, str]:
+        """Return Helm's argument for the chart, and the value of `--repo` if it needs one."""
+        if self.directory is not None:
+            return self.directory or ".", ""
+        if self.repository.startswith(("http://", "https://")):
+            return self.name, self.repository
+        if "/" in self.name or not self.repository:
+            return self.name, ""
+        if "." in self.repository or "/" in self.repository:  # Argo CD omits the scheme of OCI.
+            registry = self.repository.removeprefix("oci://")
+            return f"oci://{posixpath.join(registry, self.name)}", ""
+        return self.name, "URL"  # Helm does not know the name of a Flux source.
+
+
+@dataclass(frozen=True)
+class Release:
+    """A chart with its layers of values. `name` and `namespace` are empty if unknown."""
+
+    chart: ChartReference
+    origin: Origin
+    layers: tuple[Layer, ...]
+    unit: Unit
+    name: str = ""
+    namespace: str = ""
+
+    @cached_property
+    def values(self) -> Mapping:
+        """The available layers, merged."""
+        available = (layer.values for layer in self.layers if layer.values is not None)
+        return reduce(merged, available, empty_values(self.origin.path))
+
+    @property
+    def missing(self) -> str:
+        """The name of the first unavailable layer, or ""."""
+        return next((layer.name for layer in self.layers if layer.values is None), "")
+
+    @property
+    def missing_inputs(self) -> list[MissingInput]:
+        """The first unavailable layer, unless it is something that no values file replaces."""
+        if not _VALUES_SOURCE.search(self.missing):
+            return []
+        files = [layer.name if layer.values is not None else "" for layer in self.layers]
+        available = (layer for layer in self.layers if layer.values is not None)
+        # A declaration takes a local chart, and would lose inline values.
+        if self.chart.directory is None or not all(
+            x.name.endswith((".yaml", ".yml")) for x in available
+        ):
+            return [MissingInput(InputKind.FILE, self.missing)]
+        return [
+            MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.directory, tuple(files))
+        ]
+
+    def advice(self, needs: render_commands.HelmPrerequisites | None = None) -> Reason:
+        """Return the advice to check the real tool's output for this release."""
+        if is_helmfile(self.unit.entry):
+            return render_commands.helmfile(self.unit.entry, self.unit.environment)
+        files = (
+            layer.file for layer in self.layers if layer.values is None or layer.values.entries
+        )
+        return self.chart.advice([*dict.fromkeys(files)], self.name, self.namespace, needs)
+
+
+def layer_files(layers: Sequence[Layer], *others: str) -> tuple[str, ...]:
+    """Return `others` and the files of the available layers, without duplicates."""
+    paths = (layer.values.path for layer in layers if layer.values is not None)
+    return tuple(dict.fromkeys((*others, *paths)))
+
+
+def with_distinct_paths(releases: Sequence[Release]) -> Iterator[Release]:
+    """Identify each release of one manifest or helmfile by a file that only it uses."""
+    uses = Counter(path for release in releases for path in release.unit.files)
+    for release in releases:
+        unit = release.unit
+        own = (path for path in unit.files if uses[path] == 1)
+        yield replace(release, unit=replace(unit, path=next(own, unit.name), entry=unit.files[0]))
+
+
+def empty_values(path: str) -> Mapping:
+    """Return values without values."""
+    return Mapping(path, Span(1, 1, 1, 1))
+
+
+def parse_values(text: Text) -> Mapping:
+    """Parse a values file and merge its documents. Raises InputError."""
+    roots = (document.root for document in yaml.read(text))
+    documents = [root for root in roots if isinstance(root, Mapping)]
+    return reduce(merged, documents) if documents else empty_values(text.path)
+
+
+def load_layer(path: str, workspace: Workspace) -> Layer:
+    """Load a values file."""
+    try:
+        text = workspace.read(path)
+        return Layer(path, None if text is None else parse_values(text))
+    except InputError as problem:
+        workspace.leave_out(path, problem)
+        return Layer(path, None)
+
+
+def parameter(path: str, value: Node, is_text: bool = False) -> Layer:
+    """Return the values of `--set path=value`, in which a backslash escapes a dot."""
+    if isinstance(value, Scalar) and _TYPED.fullmatch(value.text) and not is_text:
+        value = Scalar(value.path, value.span, value.text.lower())
+    return Layer("", nested([key.replace("\\.", ".") for key in _DOT.split(path)], value))
+
+
+def resolve(directory: str, path: str) -> str:
+    """Return the report path of `path` relative to `directory`; "" is the working directory."""
+    joined = posixpath.normpath(posixpath.join(directory, path))
+    if joined.startswith(".."):
+        joined = os.path.relpath(joined).replace(os.sep, "/")
+    return "" if joined == "." else joined
+
+
+def repository_root(path: str, workspace: Workspace) -> str:
+    """Return the root of a file's repository, relative if `path` is."""
+    root = workspace.repository(path)
+    return resolve(
+        "", (root if Path(path).is_absolute() else os.path.relpath(root)).replace(os.sep, "/")
+    )
+
+
+def exists(path: str, workspace: Workspace) -> bool:
+    """Return whether there is a file at `path`."""
+    return path in workspace.list(posixpath.dirname(path))
+
+
+def is_chart(directory: str, workspace: Workspace) -> bool:
+    """Return whether a directory holds a Helm chart."""
+    return exists(posixpath.join(directory, "Chart.yaml"), workspace)
+
+
+def glob(
+    directory: str, pattern: str, workspace: Workspace, budget: Budget, directories: bool = False
+) -> list[str]:
+    """Return the files or directories that match a pattern with `*` and `**`."""
+    matches: set[str] = set()
+    pending = [(directory, pattern.strip("/").split("/"))]
+    while pending:
+        current, (part, *rest) = pending.pop()
+        if rest and "*" not in part:
+            pending.append((resolve(current, part), rest))
+            continue
+        paths = workspace.directories(current) if rest or directories else workspace.list(current)
+        budget.spend(10 + len(paths))
+        names = ((path, posixpath.basename(path)) for path in paths)
+        paths = [path for path, name in names if name != ".git" and fnmatchcase(name, part)]
+        if not rest:
+            matches.update(paths)
+        elif part == "**":
+            pending += [(current, rest), *((path, [part, *rest]) for path in paths)]
+        else:
+            pending += [(path, rest) for path in paths]
+    return sorted(matches)
+
+
+# Values files that belong to a chart by convention.
+
+
+class ValuesFiles:
+    """The conventional values files in and around the charts of a repository."""
+
+    def __init__(self, files: Files) -> None:
+        self._files = files
+        self._around = cache(self._candidates_in)
+        self._load = cache(lambda path: load_layer(path, files))
+
+    def stacks(self, directory: str, defaults: Mapping, keys: set[str]) -> list[tuple[Layer, ...]]:
+        """Return each values file of a chart, preceded by the files that it extends.
+
+        `keys` are the top-level keys that the chart accepts. Raises BudgetExceeded.
+        """
+        paths = [*self._inside(directory, keys), *self._outside(directory, keys)]
+        paths = [path for path in paths if _share_image(self._load(path).values, defaults)]
+        if len(paths) > _MAX_FILES:
+            raise BudgetExceeded(f"has more than {_MAX_FILES} values files")
+        bases = {
+            path: sorted((base for base in paths if _extends(path, base)), key=_specificity)
+            for path in paths
+        }
+        shared = {base for group in bases.values() for base in group if _is_shared(base)}
+        return [
+            tuple(map(self._load, (*group, path)))
+            for path, group in bases.items()
+            if path not in shared
+        ]
+
+    def _keys(self, path: str) -> Collection[str]:
+        values = self._load(path).values
+        if values is None or "sops" in values or ("kind" in values and "metadata" in values):
+            return ()
+        return values.entries.keys()
+
+    def _inside(self, directory: str, keys: set[str]) -> Iterator[str]:
+        for path in self._files.below(directory):
+            name = path.removeprefix(posixpath.join(directory, ""))
+            if name in ("values.yaml", "Chart.yaml", "requirements.yaml") or not _may_be_values(
+                name
+            ):
+                continue
+            if self._files.enclosing_chart(path) != directory:
+                continue
+            written = self._keys(path) if "/" not in name or _is_conventional(name) else ()
+            is_plainly_values = "values" in _words(name) and "/" not in name
+            if written and (is_plainly_values or not keys.isdisjoint(written)):
+                yield path
+
+    def _outside(self, directory: str, keys: set[str]) -> Iterator[str]:
+        """Yield the files near the chart that are named after it, or after no other component."""
+        chart = _subject(posixpath.basename(directory))
+        siblings = self._files.directories(posixpath.dirname(directory))
+        is_alone = sum(is_chart(path, self._files) for path in siblings) == 1
+        for parent in ancestors(directory, self._files):
+            for path in self._around(parent):
+                parts = posixpath.splitext(path.removeprefix(posixpath.join(parent, "")))[0]
+                subjects = {_subject(part) for part in parts.split("/")} - {()}
+                if chart not in subjects and not is_alone:
+                    continue
+                written = self._keys(path)
+                accepted = keys.intersection(written)
+                is_about_kafka = "kafka" in accepted and len(accepted) == len(written)
+                is_related = chart in subjects or not subjects or is_about_kafka
+                # Charts share keys such as `image`, so we require a majority; stale keys rule out
+                # requiring all.
+                if is_related and 2 * len(accepted) > len(written):
+                    yield path
+
+    def _candidates_in(self, directory: str) -> list[str]:
+        paths = [*self._files.list(directory)]
+        for child in self._files.directories(directory):
+            name = posixpath.basename(child)
+            if _VALUES.intersection(_words(name)) or environment_of(name):
+                paths += self._files.below(child)
+        names = {path: path.removeprefix(posixpath.join(directory, "")) for path in paths}
+        return [
+            path
+            for path, name in names.items()
+            if _may_be_values(name) and _is_conventional(name)
+            if self._files.enclosing_chart(path) is None
+        ]
+
+
+def ancestors(path: str, files: Files) -> Iterator[str]:
+    """Yield the nearest directories above `path` within its repository."""
+    top = posixpath.abspath(repository_root(posixpath.join(path, "Chart.yaml"), files))
+    for _ in range(_MAX_LEVELS_UP):
+        if not posixpath.abspath(path).startswith(f"{top}/"):
+            return
+        yield (path := resolve(path, ".."))
+
+
+def names_deployment(stack: tuple[Layer, ...], directory: str) -> bool:
+    """Return whether the last file is named for a deployment rather than an optional feature."""
+    name = stack[-1].name.removeprefix(posixpath.join(directory, ""))
+    if not all(_is_shared(layer.name) for layer in stack[:-1]):
+        return environment_word(stack[-1].name) != environment_word(stack[-2].name)
+    return bool(environment_word(name) or (_TARGETS | {"values"}).intersection(name.split("/")))
+
+
+def is_example(path: str) -> bool:
+    """Return whether a values file is named as a model for the user's own."""
+    return not _EXAMPLES.isdisjoint(_words(posixpath.basename(path)))
+
+
+def _words(name: str) -> list[str]:
+    return _SEPARATOR.split(name.lower())
+
+
+def _stem(path: str) -> str:
+    return posixpath.splitext(posixpath.basename(path))[0]
+
+
+def _subject(name: str) -> tuple[str, ...]:
+    """Return the words that identify a component: ("kafka",) for "kafka-values-prod"."""
+    generic = _VALUES | _SHARED | {"helm", "chart"}
+    return tuple(word for word in _words(name) if word not in generic and not environment_of(word))
+
+
+def _may_be_values(name: str) -> bool:
+    *directories, file = name.split("/")
+    is_other = not {"secret", "secrets", "schema", "helmfile"}.isdisjoint(_words(file))
+    is_yaml = file.endswith((".yaml", ".yml")) and not name.startswith(".")
+    return is_yaml and not is_other and _NOT_VALUES.isdisjoint(directories)
+
+
+def _is_conventional(name: str) -> bool:
+    stem = _stem(name)
+    is_for_kafka = "kafka" in stem and environment_word(name)
+    return bool(_VALUES.intersection(_words(name)) or environment_word(stem) or is_for_kafka)
+
+
+def _is_shared(path: str) -> bool:
+    return {*_words(_stem(path))} <= _SHARED | {"values"} or _in_shared_directory(path)
+
+
+def _in_shared_directory(path: str) -> bool:
+    return posixpath.basename(posixpath.dirname(path)) in _SHARED
+
+
+def _extends(path: str, base: str) -> bool:
+    """Return whether `base` is a shared file above `path`, or `a.yaml` is that of `a.b.yaml`."""
+    if _specificity(base) >= _specificity(path):
+        return False
+    scope = posixpath.dirname(posixpath.dirname(base) if _in_shared_directory(base) else base)
+    if _is_shared(base) and path.startswith(posixpath.join(scope, "")):
+        return True
+    return path.startswith(f"{posixpath.splitext(base)[0]}.")
+
+
+def _specificity(path: str) -> tuple[int, bool, int]:
+    return path.count("/") - _in_shared_directory(path), not _is_shared(path), len(path)
+
+
+def _share_image(*layers: Mapping | None) -> bool:
+    names = {layer.word("image", "repository").rpartition("/")[2] for layer in layers if layer}
+    return len(names - {""}) < 2

@@ -1,0 +1,697 @@
+"""Discovery and evaluation of the releases of local charts and helmfiles."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from fnmatch import fnmatchcase
+from functools import cache
+from itertools import chain, islice, product
+from typing import Any, NamedTuple
+
+from kafkalint.core import crashes, render_commands
+from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
+from kafkalint.model import Cluster, Unit
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.inputs import UnreadInput
+from kafkalint.readers import helm
+from kafkalint.readers.helm import (
+    chart_values,
+    deployed_charts,
+    installations,
+    installers,
+    known_charts,
+    known_dependencies,
+    local_charts,
+    releases,
+)
+from kafkalint.readers.helm.chart_values import ChartValues
+from kafkalint.readers.helm.dependencies import chart_index
+from kafkalint.readers.helm.deployed_charts import UNRESOLVED
+from kafkalint.readers.helm.helmfiles import Helmfile
+from kafkalint.readers.helm.installers import Installer
+from kafkalint.readers.helm.known_dependencies import KnownCharts
+from kafkalint.readers.helm.local_charts import RenderedChart
+from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
+from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
+from kafkalint.readers.kubernetes import MANIFEST_READERS, workloads
+from kafkalint.readers.unread_forms import is_broker_chart
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import plain
+from kafkalint.workspace.discovery import Claims, Discovery
+from kafkalint.workspace.environment_files import environment_of, environment_word, is_for_ci
+from kafkalint.workspace.exclusion import is_kafka_archive
+from kafkalint.workspace.workspace import Files
+
+_CLUSTER_PART = regex(
+    r"(?m)^kind: *[\"']?Kafka|image:.{0,300}(?:kafka|zookeeper|cp-server)|(?i:listeners)"
+)
+_RESOURCE_READERS = frozenset(MANIFEST_READERS) - {helm.NAME}
+# Our limit on the switches to try, since each costs a rendering of the chart.
+_MAX_SWITCHES = 3
+_MAX_INSTALLERS = 20  # of one release, for the same reason
+_MAX_INSTALLER_CHARACTERS = 2_000_000
+_TOO_LONG = "the scripts are too long to search for Helm's commands; use --values"
+_TOO_MANY = f"only the first {MAX_RELEASES} installations of this chart are checked; use --values"
+
+_SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
+_NO_BROKERS = because(
+    NO_CLUSTER, "the values in these files switch its brokers off; pass others with --values"
+)
+_RENDER = ChartReference().advice([""])
+_PACKED = "no cluster could be read from this archive"
+
+
+class _Result(NamedTuple):
+    release: Release
+    rendered: RenderedChart
+    known: list[ChartValues]
+    problems: list[tuple[str, str]]
+
+    @property
+    def has_brokers(self) -> bool:
+        contents = (text.content for text in self.rendered.texts.values())
+        return bool(self.known) or any(map(known_dependencies.BROKER.search, contents))
+
+    @property
+    def alerting_rules(self) -> list[str]:
+        return [text.content for text in self.rendered.texts.values() if "alert:" in text.content]
+
+    def fingerprint(self) -> list[Any]:
+        """Return what the release installs of Kafka, for comparison; empty if nothing."""
+        contents = (text.content for text in self.rendered.texts.values())
+        fields = (field for values in self.known for field in (values.root, values.ensemble))
+        return [
+            *filter(_CLUSTER_PART.search, contents),
+            *(plain(field.node) for field in fields if field),
+            *(entry.origin for values in self.known for entry in values.outside),
+        ]
+
+
+@dataclass(frozen=True)
+class Output(Rendering):
+    """The result of evaluating Helm releases.
+
+    Attributes:
+        packed: The archives of subcharts.
+        values_files: The files that belong to a release and are not standalone values.
+        unrendered: The templates whose literal parts are read with the rest of their release.
+        defaults: The units of the charts that are rendered with their defaults, by template.
+        switched_off: The directories of the charts whose values disable their Kafka dependency.
+        unread: The unavailable values or incompletely rendered template of a unit.
+        installers: What passes values to Helm without being evaluated.
+        without_brokers: The notice for each chart whose releases all omit its brokers, by the
+            path of its Chart.yaml.
+    """
+
+    charts: list[RenderedChart] = field(default_factory=list)
+    packed: tuple[str, ...] = ()
+    values_files: set[str] = field(default_factory=set)
+    unrendered: set[str] = field(default_factory=set)
+    defaults: dict[str, Unit] = field(default_factory=dict)
+    switched_off: set[str] = field(default_factory=set)
+    unread: dict[Unit, UnreadInput] = field(default_factory=dict)
+    installers: list[Installer] = field(default_factory=list)
+    without_brokers: dict[str, Notice] = field(default_factory=dict)
+
+    def remaining(self, discovered: Discovery) -> Discovery:
+        """Return the discovered files without the claims that the releases replace."""
+        files = []
+        for file in discovered.files:
+            if any(chart.covers(file.path) for chart in self.charts):
+                continue
+            replaced = {helm.NAME} if file.path in self.values_files else set()
+            if file.path in self.unrendered:
+                replaced.update(_RESOURCE_READERS)
+            sources = tuple(name for name in file.sources if name not in replaced)
+            files.append(file._replace(sources=sources))
+        return discovered._replace(files=files)
+
+    def completed(self, cluster: Cluster) -> Cluster:
+        """Return the cluster with its unread input and the unit of a chart's defaults."""
+        paths = (path for path in (cluster.path, *cluster.files[:1]) if path in self.defaults)
+        if cluster.unit is None and (unit := self.defaults.get(next(paths, ""))):
+            cluster = replace(cluster.in_unit(unit), id=cluster.id)
+        if unread := self._unread_input(cluster):
+            return replace(
+                cluster, gaps=replace(cluster.gaps, unread=(*cluster.gaps.unread, unread))
+            )
+        return cluster
+
+    def _unread_input(self, cluster: Cluster) -> UnreadInput | None:
+        if layered := self._layered_values(cluster):
+            return layered
+        return self.unread.get(cluster.unit) if cluster.unit else None
+
+    def _layered_values(self, cluster: Cluster) -> UnreadInput | None:
+        """Return the installer that adds values to the standalone ones of a public chart."""
+        unit = cluster.unit
+        if unit is None or cluster.source.reader != helm.NAME or unit.entry or unit.uses_defaults:
+            return None
+        directory = posixpath.dirname(unit.path)
+        for installer in self.installers:
+            if installations.is_evaluated_script(installer.path, directory):
+                continue
+            is_kafka = any(map(is_broker_chart, installer.words))
+            if (
+                is_kafka
+                and installer.passes(unit.path, directory)
+                and installer.adds_to(unit.files)
+            ):
+                reason = _unevaluated_reason(installer.path)
+                return UnreadInput(reason, _RENDER, default_files=frozenset(cluster.files))
+        return None
+
+    def unchecked(self, audited: Sequence[Cluster]) -> Iterator[Notice]:
+        """Yield notices for layered values, and for charts and archives without a cluster."""
+        for cluster in audited:
+            if layered := self._layered_values(cluster):
+                yield Notice("unreadable", cluster.anchor.path, 0, str(layered))
+        archives = list(filter(is_kafka_archive, self.packed))
+        deployed = {path for cluster in audited if brokers(cluster) for path in cluster.files}
+        for chart, notice in self.without_brokers.items():
+            subcharts = posixpath.join(posixpath.dirname(chart), "charts/")
+            has_archive = any(path.startswith(subcharts) for path in archives)
+            is_reported_below = has_archive and notice.path == chart
+            if deployed.isdisjoint((chart, notice.path)) and not is_reported_below:
+                yield notice
+        audited_files = {path for cluster in audited for path in cluster.files}
+        for path in archives:
+            parent = path.rpartition("charts/")[0]
+            if f"{parent}Chart.yaml" not in audited_files:
+                is_off = parent.rstrip("/") in self.switched_off
+                unread = joined(": ", (_PACKED, render_commands.helm_archive(path)))
+                yield Notice("skipped", path, 0, _SWITCHED_OFF if is_off else unread)
+
+
+class Units:
+    """The Helm units of one audit."""
+
+    def __init__(self, selection: Selection, files: Files, claims: Claims) -> None:
+        self._selection = selection
+        self._files = files
+        self._claims = claims
+        self._output = Output()
+        self._notices = self._output.reading.notices
+        self._report = self._output.reading.cut_short
+        self._index = chart_index(files.read, files.below)
+        self._known = KnownCharts(self._index, files, self._notices)
+        self._values_files = releases.ValuesFiles(files)
+        self._has_server = cache(lambda at: local_charts.has_server(at, files.read, files.below))
+        self._installed: set[str] = set()
+        self._searchable_characters = _MAX_INSTALLER_CHARACTERS
+        self._helmfiles: list[Helmfile] = []
+        self._unevaluated: dict[tuple[ChartReference, str], None] = {}  # with the release's file
+
+    def evaluate(
+        self, discovered: Discovery, directories: set[str], built: Sequence[SourceFile]
+    ) -> Output:
+        """Evaluate the charts in `directories`, their parents, and the declared releases."""
+        declared: dict[str, list[Release]] = {}
+        for release in (*self._declared(discovered, directories), *self._of_overlays(built)):
+            if release.chart.directory is not None:
+                declared.setdefault(release.chart.directory, []).append(release)
+        wanted: dict[str, int] = {}
+        for directory in sorted(
+            {*directories, *declared, *self._parents(directories), *self._nearby(directories)}
+        ):
+            with crashes.contained(self._notices, "reading its dependencies", directory):
+                if self._is_wanted(ChartReference(directory=directory)):
+                    wanted[directory] = len(list(self._index.used_by(directory)))
+        for directory in sorted(wanted, key=lambda chart: -wanted[chart]):  # parents first
+            with crashes.contained(self._notices, "rendering its templates", directory):
+                self._add_chart(directory, declared.get(directory, []))
+        for path in self._selection.values:
+            if path not in self._output.values_files:
+                self._report(
+                    path, "no local Kafka chart takes these values; pass its directory as PATH"
+                )
+        self._output.switched_off.update(self._known.switched_off)
+        return self._output
+
+    def _is_wanted(self, chart: ChartReference) -> bool:
+        if chart.directory is None:
+            return installations.is_kafka(chart)
+        return releases.is_chart(chart.directory, self._files) and (
+            self._has_server(chart.directory) or self._known.may_install(chart.directory)
+        )
+
+    def _parents(self, directories: set[str]) -> Iterator[str]:
+        """Yield the selected charts nearby that depend on these; they need not mention Kafka."""
+        above = {
+            up for directory in directories for up in releases.ancestors(directory, self._files)
+        }
+        for chart in above.union(*map(self._files.directories, above)) - directories:
+            path = posixpath.join(chart, "Chart.yaml")
+            if self._selection.includes(path) and releases.exists(path, self._files):
+                with crashes.contained(self._notices, "reading its dependencies", chart):
+                    if not directories.isdisjoint(self._index.used_by(chart)):
+                        yield chart
+
+    def _above_selection(self) -> list[str]:
+        paths = () if self._selection.is_exact else self._selection.paths
+        return sorted({up for path in paths for up in releases.ancestors(path, self._files)})
+
+    def _nearby(self, directories: set[str]) -> Iterator[str]:
+        """Yield the directories of possible charts for selected values that are outside a chart."""
+        for above in () if directories else self._above_selection():
+            for name in ("", "charts", "helm"):
+                yield from self._files.directories(posixpath.join(above, name))
+
+    def _declared(self, discovered: Discovery, directories: set[str]) -> Iterator[Release]:
+        # Values that are private to a CI job must not reach untrusted templates.
+        claimed = (file.path for file in discovered.files if helm.NAME in file.sources)
+        paths = [path for path in claimed if not self._files.trust_group(path)]
+        above = (
+            path for directory in self._above_selection() for path in self._files.list(directory)
+        )
+        yield from self._of_helmfiles(sorted(filter(helm.is_helmfile, {*paths, *above})))
+        for path in paths:
+            with crashes.contained(self._notices, "reading what it installs", path):
+                text = read_or_none(self._files, path) or Text(path, "")
+                yield from self._of_manifest(text, directories)
+
+    def _of_manifest(self, text: Text, directories: set[str]) -> Iterator[Release]:
+        """Yield the releases of local charts, and record those that cannot be evaluated."""
+
+        def is_wanted(chart: ChartReference) -> bool:
+            is_computed = UNRESOLVED in (chart.directory or chart.name)
+            if is_computed or chart.directory is None:
+                self._unevaluated[chart, text.path] = None
+            return not is_computed and self._is_wanted(chart)
+
+        declared = deployed_charts.read(
+            text, self._files, self._notices, is_wanted, (), directories
+        )
+        if not declared and helm.may_pass_values(text.path, text.plain.encode(errors="replace")):
+            self._add_installers(text)
+        elif declared and "/templates/" in f"/{text.path}":
+            self._output.installers.extend(installers.of_application_template(text))
+        for release in declared:
+            if release.chart.directory is None:
+                if list(installations.of_release(release, [])):
+                    self._output.values_files.update(release.unit.files[1:])
+            elif UNRESOLVED not in dict(release.layers) and "/templates/" not in f"/{text.path}":
+                yield release
+            elif release.layers:
+                self._unevaluated[release.chart, text.path] = None
+
+    def _add_installers(self, text: Text) -> None:
+        if len(text.content) <= self._searchable_characters:
+            self._searchable_characters -= len(text.content)
+            self._output.installers.extend(installers.find(text))
+        elif "kafka" in text.plain:
+            self._notices.append(Notice("skipped", text.path, 0, _TOO_LONG))
+
+    def _of_overlays(self, built: Sequence[SourceFile]) -> Iterator[Release]:
+        for file in built:
+            if (overlay := file.unit) is None:
+                continue
+            texts = [other.text for other in built if other.unit is overlay]
+            with crashes.contained(self._notices, "reading what it installs", file.path):
+                declared = deployed_charts.read(
+                    file.text, self._files, self._notices, self._is_wanted, texts
+                )
+                for release in declared:
+                    if release.chart.directory is None:
+                        self._unevaluated[release.chart, file.path] = None
+                        self._output.values_files.update(release.unit.files[1:])
+                    elif UNRESOLVED in dict(release.layers):
+                        self._unevaluated[release.chart, file.path] = None
+                    else:
+                        files = (*release.unit.files, *overlay.files)
+                        name = f"{overlay.name}:{release.name}"
+                        unit = replace(
+                            release.unit, name=name, path=overlay.path, files=files, entry=""
+                        )
+                        yield replace(release, unit=unit)
+
+    def _of_helmfiles(self, paths: Sequence[str]) -> Iterator[Release]:
+        helmfiles: list[Helmfile] = []
+        for path in paths:
+            with crashes.contained(self._notices, "reading what it installs", path):
+                helmfiles.append(Helmfile(path, self._files, self._is_wanted))
+        included = {path for file in helmfiles if not file.failures for path in file.included}
+        self._output.values_files.update(paths, included)
+        self._helmfiles = [file for file in helmfiles if file.path not in included]
+        for helmfile in self._helmfiles:
+            if (
+                helmfile.failures
+                and helmfile.names_kafka
+                and self._selection.includes(helmfile.path)
+            ):
+                reason = f"its environment '{helmfile.failures[0]}' cannot be rendered"
+                reason += f" without {helmfile.missing}" if helmfile.missing else ""
+                advice = render_commands.helmfile(helmfile.path, helmfile.failures[0])
+                self._report(helmfile.path, joined("; ", (reason, advice)))
+            for release in helmfile.releases:
+                if release.chart.directory is not None:
+                    yield release
+                elif self._is_selected(release):
+                    self._unevaluated[release.chart, helmfile.path] = None
+                    self._output.values_files.update(release.unit.files)
+                    self._add_clusters(release, [*installations.of_release(release, self._notices)])
+
+    def _is_selected(self, release: Release) -> bool:
+        selection = self._selection
+        directory = release.chart.directory
+        if selection.excluded.ignores(release.unit.path):
+            return False
+        if selection.is_exact:
+            own = [path for path in release.unit.files if not selection.excluded.ignores(path)]
+            return all(map(selection.includes, own))
+        paths = [*release.unit.files]
+        if directory is not None:
+            parts = tuple(posixpath.join(directory, part) for part in ("templates/", "charts/"))
+            paths += [path for path in self._index.below(directory) if path.startswith(parts)]
+        return any(map(selection.includes, paths))
+
+    def _release(self, directory: str, stack: Sequence[Layer]) -> Release:
+        chart = directory or posixpath.basename(posixpath.abspath("."))
+        files = releases.layer_files(stack, *self._known.files(directory))
+        unit = Unit(chart, directory or ".", files, uses_defaults=True)
+        if stack:
+            path = stack[-1].name
+            unit = Unit(
+                f"{chart} + {path.removeprefix(posixpath.join(directory, ''))}", path, files
+            )
+            unit = replace(
+                unit, entry=directory or ".", values=tuple(layer.name for layer in stack)
+            )
+        origin = self._known.defaults(directory).origin
+        return Release(ChartReference(directory=directory), origin, tuple(stack), unit)
+
+    def _unread_release(self, result: _Result) -> tuple[str, Reason, Reason] | None:
+        """Return the file, the reason and the hint if the deployed values are not all known."""
+        release = result.release
+        if release.missing:
+            reason = phrase("chart.values-unavailable", source=release.missing)
+            reason = reason.with_inputs(release.missing_inputs)
+            return release.origin.path, reason, phrase("advice.pass-values")
+        directory = release.chart.directory
+        is_conventional = release.unit.uses_defaults or release.unit.values
+        if directory is None or not is_conventional or self._selection.values:
+            return None
+        path = next((file.path for file in self._helmfiles if file.may_release(directory)), "")
+        hint = render_commands.helmfile(path) if path else self._known.advice(directory, [""])
+        path = path or self._unevaluated_release(release, directory)
+        if path and release.unit.uses_defaults:
+            return path, _unevaluated_reason(path), hint
+        path = path or self._differing_installer(result)
+        if not path:
+            return None
+        # A notice on one of the cluster's own files is dropped once the cluster is declared.
+        own = release.unit.path if release.unit.values else posixpath.join(directory, "Chart.yaml")
+        return own, _unevaluated_reason(path), hint
+
+    def _unevaluated_release(self, release: Release, directory: str) -> str:
+        """Return the file of an unevaluated release that may install a local chart, or ""."""
+        description = self._index.description(directory)
+        name = description.word("name") if description else ""
+        comparable = {
+            installer.path
+            for installer in self._output.installers
+            if release.unit.values and _installs(installer, release)
+        }
+        for chart, path in self._unevaluated:
+            if chart.directory == directory and path in comparable:
+                continue  # `_differing_installer` compares its values with those of the release.
+            if chart.directory is not None:
+                pattern = chart.directory
+                actual = directory
+            elif chart.name and not chart_values.recognise(
+                chart.repository, chart.name, chart.version
+            ):
+                pattern, actual = posixpath.basename(chart.name), name  # a published copy
+            else:
+                continue
+            if pattern == UNRESOLVED:
+                text = read_or_none(self._files, path)
+                if text and name and name in text.plain:
+                    return path
+            elif fnmatchcase(actual, pattern.replace(UNRESOLVED, "*")):
+                return path
+        return ""
+
+    def _differing_installer(self, result: _Result) -> str:
+        """Return the file that installs a conventional release with another result, or ""."""
+        release = result.release
+        directory = release.chart.directory or ""
+        switches = release.layers[: len(release.unit.enabled_by)]
+        relevant = (item for item in self._output.installers if _installs(item, release))
+        for number, installer in enumerate(relevant):
+            layers = (*switches, *installer.layers(release.layers, directory, self._files))
+            installed = replace(release, layers=layers)
+            if number == _MAX_INSTALLERS or any(layer.values is None for layer in layers):
+                return installer.path
+            if plain(installed.values) == plain(release.values):
+                continue
+            other = self._evaluate(installed)
+            is_same_cluster = other.fingerprint() == result.fingerprint()
+            if not is_same_cluster or other.alerting_rules != result.alerting_rules:
+                return installer.path
+        return ""
+
+    def _add_chart(self, directory: str, declared: Sequence[Release]) -> None:
+        room = MAX_RELEASES
+        try:
+            for result in self._if_enabled(directory, self._results(directory, declared)):
+                if room:
+                    self._add(result._replace(known=result.known[:room]))
+                room -= len(result.known) or 1
+                if room < 0:
+                    self._report(posixpath.join(directory, "Chart.yaml"), _TOO_MANY)
+                    break
+            if declared:
+                self._report_unevaluated(directory)
+        except BudgetExceeded as problem:
+            self._report(
+                directory, joined("; ", (f"this chart {problem}", self._known.advice(directory)))
+            )
+
+    def _report_unevaluated(self, directory: str) -> None:
+        if not any(known_dependencies.broker_sources(directory, self._index)):
+            return
+        for chart, path in self._unevaluated:
+            if chart.directory == directory and "/templates/" not in f"/{path}":
+                self._report(
+                    path,
+                    joined("; ", (_unevaluated_reason(path), self._known.advice(directory, [""]))),
+                )
+
+    def _if_enabled(self, directory: str, results: Iterator[_Result]) -> Iterator[_Result]:
+        """Yield the results; if none has brokers, with Kafka enabled where only defaults forbid."""
+        without_brokers: list[_Result] = []
+        for result in islice(results, MAX_RELEASES + 1):
+            if result.has_brokers:
+                yield from chain(without_brokers, [result], results)
+                return
+            without_brokers.append(result)
+        defaults = self._known.defaults(directory)
+        final: list[_Result] = []
+        for result in without_brokers:
+            variants = known_dependencies.switched_on(result.release, defaults, self._index)
+            enabled = map(self._evaluate, islice(variants, _MAX_SWITCHES))
+            final.append(next((variant for variant in enabled if variant.has_brokers), result))
+        if final and not any(result.has_brokers or result.problems for result in final):
+            self._record_without_brokers(directory, final)
+        yield from final
+
+    def _record_without_brokers(self, directory: str, results: Sequence[_Result]) -> None:
+        source = next(known_dependencies.broker_sources(directory, self._index), "")
+        chart = posixpath.join(directory, "Chart.yaml")
+        is_unknown_chart = source == chart and directory not in self._known.switched_off
+        if not source or is_unknown_chart or ".tgz/" in source:  # these have their own notices
+            return
+        # Brokers that the values of a deployment switch off are known not to be deployed.
+        uses_defaults = any(result.release.unit.uses_defaults for result in results)
+        is_unknown = uses_defaults or any(map(self._unread_release, results))
+        advice = self._known.advice(directory, [""])
+        message = joined(", or ", (_NO_BROKERS, advice))
+        kind: NoticeKind = "unreadable" if is_unknown else "skipped"
+        self._output.without_brokers[chart] = Notice(kind, source, 0, message)
+
+    def _results(self, directory: str, declared: Sequence[Release]) -> Iterator[_Result]:
+        defaults = self._known.defaults(directory)
+        own = self._known.files(directory)
+        keys = {*defaults.entries, *(item.key for item in self._index.dependencies(directory))}
+        stacks = self._values_files.stacks(directory, defaults, keys)
+        used = {path for release in declared for path in release.unit.files[1:]}
+        self._output.values_files.update(used, *map(releases.layer_files, stacks))
+        is_dependency = directory in self._known.enabled or any(
+            path.startswith(posixpath.join(directory, "templates/")) for path in self._installed
+        )
+        chosen = [
+            replace(release, unit=replace(release.unit, files=(*release.unit.files, *own)))
+            for release in declared
+        ]
+        if self._selection.values or (directory or ".") in self._files.declared.paths:
+            self._output.values_files.update(self._selection.values)
+            if self._files.declared.variables or self._files.declared.var_files:
+                self._report(directory, "a chart takes no variables; declare files in `values`")
+            supplied = [releases.load_layer(path, self._files) for path in self._selection.values]
+            chosen = [] if is_dependency else [self._release(directory, supplied)]
+        elif declared or is_dependency:
+            chosen += [
+                self._release(directory, stack)
+                for stack in stacks
+                if stack[-1].name not in used
+                and _is_undeclared(stack[-1].name, directory, declared)
+            ]
+        else:
+            yield from self._by_convention(directory, stacks)
+        yield from map(self._evaluate, filter(self._is_selected, chosen))
+
+    def _by_convention(self, directory: str, stacks: list[tuple[Layer, ...]]) -> Iterator[_Result]:
+        """Yield a release for each values file, and the defaults if none may be for production.
+
+        The file of an optional feature is a release only if it changes Kafka.
+        """
+        evaluate = cache(lambda stack: self._evaluate(self._release(directory, stack)))
+        needs_defaults = True
+        for stack in stacks:
+            if not self._is_selected(self._release(directory, stack)):
+                continue
+            path = stack[-1].name
+            result = evaluate(stack)
+            is_example = releases.is_example(path) and path not in self._selection.paths
+            if is_example and not result.has_brokers and evaluate(()).has_brokers:
+                continue
+            is_deployment = path in self._selection.paths or releases.names_deployment(
+                stack, directory
+            )
+            if is_deployment or result.fingerprint() != evaluate(stack[:-1]).fingerprint():
+                environment = _environment(path, directory)
+                may_be_production = environment == "production" or (
+                    not environment and result.fingerprint()
+                )
+                if may_be_production and (result.has_brokers or not is_example):
+                    needs_defaults = False
+                yield result
+        if needs_defaults and self._is_selected(self._release(directory, ())):
+            yield evaluate(())
+
+    def _evaluate(self, release: Release) -> _Result:
+        directory = release.chart.directory or ""
+        files = self._files
+        problems: list[tuple[str, str]] = []
+        rendered = RenderedChart(directory, {}, frozenset(), frozenset())
+        if self._has_server(directory) or self._known.has_alert_templates(directory):
+            rendered = local_charts.render(
+                directory,
+                files.read,
+                files.below,
+                lambda path, reason: problems.append((path, reason)),
+                release.values,
+                release.name,
+                release.namespace,
+            )
+        known = self._known.installed(directory, release.values, rendered, Budget())
+        return _Result(release, rendered, list(islice(known, MAX_RELEASES + 1)), problems)
+
+    def _add(self, result: _Result) -> None:
+        release, chart, known, problems = result
+        # Known charts make each value unknown that a missing layer may set.
+        unread = None if known and release.missing else self._unread_release(result)
+        self._add_clusters(release, known, unread[1] if unread and release.layers else NO_REASON)
+        for path, problem in problems:
+            advice = release.advice(self._known.prerequisites(chart.directory))
+            self._report(
+                path, joined(", or ", (f"{problem}; pass its values with --values", advice))
+            )
+            self._output.unread[release.unit] = UnreadInput(
+                phrase("template.partly-rendered", path=path), advice
+            )
+        if unread and result.fingerprint():
+            path, reason, hint = unread
+            defaults = {*self._index.below(chart.directory), *chart.templates}
+            defaults.difference_update(releases.layer_files(release.layers))
+            sources = filter(None, map(self._index.read, chart.texts))
+            defaults.difference_update(text.path for text in sources if "{{" not in text.content)
+            self._output.unread[release.unit] = UnreadInput(
+                reason, hint, default_files=frozenset(defaults)
+            )
+            self._report(path, joined("; ", (reason, hint)))
+        self._files.charts.append(chart)
+        self._output.charts.append(chart)
+        self._installed.update(chart.texts)
+        self._add_manifests(result)
+
+    def _add_manifests(self, result: _Result) -> None:
+        release, chart, known, _ = result
+        # Defaults are read with the loose manifests, which may hold their topics and operator.
+        unit = None if release.unit.uses_defaults else release.unit
+        if unit is None:
+            self._output.defaults.update(dict.fromkeys(chart.texts, release.unit))
+        # The manifests are claimed together, because a Service alone may not mention Kafka.
+        everything = "\n".join(text.content for text in chart.texts.values())
+        readers = self._claims(f"{chart.directory}/templates/all.yaml", everything.encode())
+        claimed = list(product(readers, chart.texts.values()))
+        unrendered = list(self._unrendered_manifests(chart))
+        configures_brokers = any(_configures_brokers(text) for _, text in (*claimed, *unrendered))
+        if known or (chart.texts and configures_brokers):
+            claimed += unrendered
+            self._output.unrendered.update(chart.failed)
+        replaced = {path for values in known for path in values.replaced_templates}
+        for reader, text in claimed:
+            if reader == workloads.NAME and text.path in replaced:
+                continue
+            if not self._selection.excluded.ignores(text.path):
+                file = SourceFile(text.path, text, True, chart.directory, unit, release.unit)
+                self._output.manifests.append((reader, file))
+
+    def _unrendered_manifests(self, chart: RenderedChart) -> Iterator[tuple[str, Text]]:
+        """Yield the source of each template that failed, with each reader that claims it."""
+        for text in filter(None, map(self._index.read, sorted(chart.failed))):
+            for reader in self._claims(text.path, text.content.encode(errors="replace")):
+                if reader in _RESOURCE_READERS:
+                    yield reader, text
+
+    def _add_clusters(
+        self, release: Release, known: Sequence[ChartValues], unseen: Reason = NO_REASON
+    ) -> None:
+        for values in known:
+            bound = installations.in_release(values, release)
+            if cluster := known_charts.cluster(bound._replace(unseen=unseen or bound.unseen)):
+                self._output.reading.clusters.append(cluster)
+
+
+def _configures_brokers(manifest: Text) -> bool:
+    content = manifest.content
+    return workloads.SERVER_FILE in content or bool(known_dependencies.BROKER.search(content))
+
+
+def _unevaluated_reason(path: str) -> Reason:
+    return phrase("chart.releases", path=path)
+
+
+def _installs(installer: Installer, release: Release) -> bool:
+    """Return whether an installer may create the deployment that a conventional release models."""
+    directory = release.chart.directory or ""
+    if release.unit.values:
+        return installer.passes(release.unit.path, directory)
+    # The defaults stand for production, and most commands beside a chart only test it.
+    word = environment_word(
+        " ".join(("", installer.path, *installer.files, *sorted(installer.words)))
+    )
+    return environment_of(word) == "production" and installer.mentions(directory)
+
+
+def _environment(path: str, directory: str) -> str:
+    if word := environment_word(path.removeprefix(posixpath.join(directory, ""))):
+        return environment_of(word)
+    return "development" if is_for_ci(path, directory) else ""
+
+
+def _is_undeclared(path: str, directory: str, declared: Sequence[Release]) -> bool:
+    """Return whether a values file is for a kind of environment that no release deploys."""
+    names = (release.unit.environment or release.unit.path for release in declared)
+    return _environment(path, directory) not in {
+        "",
+        *(_environment(name, directory) for name in names),
+    }

@@ -1,0 +1,56 @@
+"""Building of Kustomize overlays, in which every value keeps its source position."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+
+from kafkalint.core.notices import Notice
+from kafkalint.model import Cluster, platform_of
+from kafkalint.readers.interface import Rendering
+from kafkalint.readers.kustomize.gitops import Applications
+from kafkalint.syntax.escapes import has_keyword
+from kafkalint.syntax.text import Text
+from kafkalint.workspace.discovery import Discovery
+
+PATCH_DEPTH = 3
+"""The directory levels searched for the kustomization of a single file."""
+
+
+@dataclass(frozen=True)
+class Overlays(Rendering):
+    """The result of all builds.
+
+    Attributes:
+        replaced: The (reader name, path) pairs of inputs, which are not read by themselves.
+    """
+
+    replaced: set[tuple[str, str]] = field(default_factory=set)
+    notices: list[Notice] = field(default_factory=list)
+    applications: Applications | None = None
+
+    def completed(self, cluster: Cluster) -> Cluster:
+        """Return a cluster with the evidence that Flux or Argo CD applies it."""
+        if self.applications is None or not platform_of(cluster).runs_on_kubernetes:
+            return cluster
+        source = replace(cluster.source, gitops=self.applications.evidence(cluster))
+        return replace(cluster, source=source)
+
+    def unchecked(self, audited: Sequence[Cluster]) -> list[Notice]:
+        """Return the notices for what the builds left out."""
+        return self.notices
+
+    def remaining(self, discovered: Discovery) -> Discovery:
+        """Return the discovered files without the claims that the builds replace."""
+        files = []
+        for file in discovered.files:
+            sources = (name for name in file.sources if (name, file.path) not in self.replaced)
+            files.append(file._replace(sources=tuple(sources)))
+        return discovered._replace(files=files)
+
+
+@lru_cache(maxsize=1024)
+def mentions_kafka(text: Text) -> bool:
+    """Return whether an input makes an overlay worth building."""
+    return has_keyword(text.plain, ("kafka", "zookeeper", "confluent", "strimzi"))

@@ -1,0 +1,193 @@
+"""Kustomization files and Flux Kustomizations, and the files to which they refer."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cache, cached_property
+from pathlib import PurePosixPath
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Span
+from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.kustomize import transformers
+from kafkalint.readers.kustomize.resources import (
+    Build,
+    items,
+    map_scalars,
+    mapping,
+    sequence,
+    string,
+    text_of,
+    with_field,
+)
+from kafkalint.syntax import yaml
+from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+
+_REMOTE = regex(r"://|^git(?:@|::)|^(?:github\.com|gitlab\.com|bitbucket\.org)[/:]|\?ref=")
+_PARENT_PATH = regex(r"\.\./[\w./-]++")
+_INCLUDES = ("resources", "bases", "components", "transformers", "generators")
+_CHANGES = ("patches", "patchesStrategicMerge", "patchesJson6902", "replacements", "configurations")
+
+_FLUX_CHANGES = (
+    *("patches", "images", "components"),
+    *("namePrefix", "nameSuffix", "targetNamespace", "postBuild"),
+)
+_VARIABLE = regex(r"(?<!\$)\$\{(\w++)(?::?[=-]([^${}]*+))?\}")
+_MAX_DIRECTORIES = 1000
+
+
+def is_remote(name: str) -> bool:
+    """Return whether an item of `resources` is a URL or a Git repository."""
+    return _REMOTE.search(name) is not None
+
+
+@dataclass(frozen=True, eq=False)
+class Kustomization:
+    """A kustomization with paths relative to `directory`; `error` says why it is unreadable."""
+
+    directory: str
+    root: Mapping
+    error: InputError | None = None
+
+    def resolve(self, name: str) -> str:
+        """Return the path of a file or directory that it names."""
+        return posixpath.normpath(posixpath.join(self.directory, name))
+
+    @cached_property
+    def includes(self) -> list[str]:
+        """The local manifests, bases, components and plugin configurations."""
+        return self._local([*map(text_of, items(self.root, *_INCLUDES))])
+
+    @cached_property
+    def files(self) -> list[str]:
+        """Its own file, its patches and the inputs of its generators."""
+        changes = items(self.root, *_CHANGES)
+        names = [text_of(item) or item.word("path") for item in changes]
+        for item in items(self.root, *transformers.GENERATOR_KINDS):
+            names += transformers.generator_inputs(item)
+        return [self.root.path, *self._local(names)]
+
+    def _local(self, names: list[str]) -> list[str]:
+        paths = (name for name in names if name and "\n" not in name and not is_remote(name))
+        return [*dict.fromkeys(map(self.resolve, paths))]
+
+
+class Loader:
+    """Cached access to the kustomizations and manifests of a workspace."""
+
+    def __init__(self, workspace: Workspace) -> None:
+        self.workspace = workspace
+        self.invalid: dict[str, InputError] = {}
+        self.kustomization = cache(self._kustomization)
+        self.documents = cache(self._documents)
+        self.bases = cache(self._bases)
+        self._files = cache(lambda directory: frozenset(workspace.list(directory)))
+
+    def is_file(self, path: str) -> bool:
+        """Return whether a path is a file, without the notice that reading it may cause."""
+        return path in self._files(posixpath.dirname(path))
+
+    def closure(self, top: Kustomization) -> Iterator[Kustomization]:
+        """Yield a kustomization and all that it includes, directly or not."""
+        pending = [top]
+        seen = {top}
+        while pending:
+            current = pending.pop()
+            yield current
+            pending += [base for base in self.bases(current) if base not in seen]
+            seen.update(self.bases(current))
+
+    def _bases(self, kustomization: Kustomization) -> list[Kustomization]:
+        return [*filter(None, map(self.kustomization, kustomization.includes))]
+
+    def _kustomization(self, directory: str) -> Kustomization | None:
+        paths = () if self.is_file(directory) else self.workspace.list(directory)
+        path = next(filter(is_kustomization, paths), None)
+        if path is None:
+            return None
+        empty = Mapping(path, Span(1, 1, 1, 1))
+        try:
+            roots = (root for root in self.documents(path) if isinstance(root, Mapping))
+            return Kustomization(directory, next(roots, empty))
+        except InputError as error:
+            # Its bases still show whether it deploys Kafka.
+            text = read_or_none(self.workspace, path)
+            names = _PARENT_PATH.findall(text.content) if text else []
+            bases = sequence(empty, (string(name, empty) for name in names))
+            return Kustomization(directory, with_field(empty, "resources", bases), error)
+
+    def _documents(self, path: str) -> list[Node]:
+        text = self.workspace.read(path)
+        if text is None:
+            raise InputError(f"{path} does not exist")
+        if path not in self.invalid:
+            try:
+                return [item.root for item in yaml.read(text) if item.root is not None]
+            except InputError as error:
+                self.invalid[path] = error
+        raise self.invalid[path]
+
+
+def read_flux(document: Node, loader: Loader) -> Kustomization | None:
+    """Convert a Flux Kustomization, or return None if its directory is not in these files."""
+    spec = document.mapping("spec")
+    if spec is None or not document.word("apiVersion").startswith(FLUX_API):
+        return None
+    path = spec.word("path").strip("/")
+    workspace = loader.workspace
+    if path in ("", "."):  # usually the root of another repository
+        return None
+    repository = workspace.repository(spec.path)
+    for parent in reversed(PurePosixPath(spec.path).parents):
+        if parent.is_absolute() and not parent.is_relative_to(repository):
+            continue
+        directory = posixpath.normpath(parent / path)
+        if names := [posixpath.relpath(name, directory) for name in _contents(directory, loader)]:
+            root = mapping(spec, filter(None, map(spec.entry, _FLUX_CHANGES)))
+            root = with_field(root, "namespace", spec.get("targetNamespace"))
+            resources = sequence(spec, (string(name, spec) for name in names))
+            return Kustomization(directory, with_field(root, "resources", resources))
+    return None
+
+
+def _contents(top: str, loader: Loader) -> Iterator[str]:
+    """Yield the manifests below a directory, and the directories that have a kustomization."""
+    directories = [top]
+    workspace = loader.workspace
+    for directory in directories:
+        if loader.kustomization(directory):
+            yield directory
+            continue
+        yield from (path for path in workspace.list(directory) if path.endswith((".yaml", ".yml")))
+        if len(directories) < _MAX_DIRECTORIES:
+            directories += workspace.directories(directory)
+
+
+def substitute_variables(build: Build, post_build: Mapping) -> None:
+    """Replace the variables of `postBuild`. Those that `substituteFrom` may set stay unknown."""
+    has_sources = bool(post_build.sequence("substituteFrom"))
+
+    def text(match: re.Match[str]) -> str:
+        default = match[0] if has_sources or match[2] is None else match[2]
+        result = post_build.word("substitute", match[1]) or default
+        build.budget.write(len(result))
+        return result
+
+    def expand(old: Scalar) -> Scalar:
+        build.budget.spend()
+        new = _VARIABLE.sub(text, old.text)
+        whole = _VARIABLE.fullmatch(old.text)
+        at = (post_build.get("substitute", whole[1]) if whole else None) or old
+        return old if new == old.text else Scalar(at.path, at.span, new, old.style)
+
+    for index in build.find(lambda resource: resource.kind != "CustomResourceDefinition"):
+        root = build.resources[index].root
+        keys = ("labels", "annotations")
+        if all(root.word("metadata", key, f"{FLUX_API}substitute") != "disabled" for key in keys):
+            changed = map_scalars(root, expand)
+            build.set(index, changed if isinstance(changed, Mapping) else root)

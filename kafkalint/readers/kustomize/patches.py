@@ -1,0 +1,321 @@
+"""Strategic merge patches, JSON patches (RFC 6902) and replacements."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from kafkalint.core.limits import Budget
+from kafkalint.core.regex import regex
+from kafkalint.readers.kustomize import resources
+from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
+from kafkalint.syntax import scalar
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence, plain
+
+_DIRECTIVE = "$patch"
+_INDEX = regex(r"-?[0-9]{1,9}")
+_MERGE_KEYS = {
+    **dict.fromkeys(
+        ("containers", "initContainers", "env", "volumes", "imagePullSecrets", "webhooks"), "name"
+    ),
+    "volumeMounts": "mountPath",
+    "volumeDevices": "devicePath",
+    "hostAliases": "ip",
+    "topologySpreadConstraints": "topologyKey",
+    "ports": "containerPort",
+}
+"""The field that identifies the items of a list. All other lists are replaced as a whole."""
+_MERGE_KEYS_BY_KIND = {
+    "Service": {"ports": "port"},
+    "ServiceAccount": {"secrets": "name"},
+}
+_GROUPS_WITH_MERGE_KEYS = ("", "apps", "batch", "admissionregistration.k8s.io")
+
+_STEP = regex(r"\[([^\[\]]*+)\]|((?:\\.|[^.\\\[])++)")
+_NAME = "metadata.name"
+
+
+def apply_patch(build: Build, patch: Node, item: Node) -> None:
+    """Apply one document of a patch; `item` holds its `target` and `options`."""
+    target = item.mapping("target")
+    if target is not None:
+        selected = build.find(lambda resource: resource.is_target(target))
+        if not selected and build.unread:
+            build.unmatched.append(target)
+    elif isinstance(patch, Mapping):
+        wanted = Resource(patch)
+        selected = build.find(lambda resource: resource.is_same(wanted))
+        if len(selected) != 1:
+            build.miss(f"the patch matches no single {wanted.kind} {wanted.name}", patch)
+    else:
+        raise BuildError("a JSON patch needs a target", item)
+    for index in reversed(selected):
+        resource = build.resources[index]
+        root: Node | None = resource.root
+        if isinstance(patch, Mapping):
+            root = _merge_resource(resource, patch, item, build.budget)
+        elif isinstance(patch, Sequence):
+            root = _json_patch(resource.root, patch, build.budget)
+        else:
+            raise BuildError("the patch is neither a resource nor a list of operations", patch)
+        if isinstance(root, Mapping):
+            build.set(index, root)
+        else:
+            del build.resources[index]
+
+
+def _merge_resource(resource: Resource, patch: Mapping, item: Node, budget: Budget) -> Node | None:
+    if patch.word(_DIRECTIVE) == "replace":  # Kustomize ignores it for a whole resource
+        return resource.root
+    keys = _MERGE_KEYS if resource.type["group"] in _GROUPS_WITH_MERGE_KEYS else {}
+    keys = keys and _MERGE_KEYS_BY_KIND.get(resource.kind, keys)
+    optional = {"metadata/name": "allowNameChange", "kind": "allowKindChange"}
+    kept = [path for path, option in optional.items() if item.word("options", option) != "true"]
+    for path in ("apiVersion", "metadata/namespace", *kept):
+        patch = resources.put(patch, path, None, create=False)
+    return _merge(resource.root, patch, "", keys, budget)
+
+
+def _merge(
+    base: Node | None, patch: Node, name: str, keys: dict[str, str], budget: Budget
+) -> Node | None:
+    budget.spend()
+    directive = patch.word(_DIRECTIVE)
+    if resources.is_missing(patch) or directive == "delete":
+        return None
+    if isinstance(patch, Sequence) and name in keys:
+        return _merge_list(base, patch, keys[name], keys, budget)
+    if not isinstance(patch, Mapping):
+        return patch
+    if not isinstance(base, Mapping) or directive == "replace":
+        base = resources.mapping(patch)
+    budget.spend(len(base.entries))
+    result = resources.mapping(base, base)
+    for key, change in patch.entries.items():
+        old = base.entries.get(key)
+        value = _merge(base.get(key), change.value, key, keys, budget)
+        if value is None or key == _DIRECTIVE:
+            result.entries.pop(key, None)
+        else:
+            source = old if old and old.value.origin == value.origin else change
+            result.entries[key] = Entry(source.key, value, source.via)
+    return result
+
+
+def _merge_list(
+    base: Node | None, patch: Sequence, key: str, keys: dict[str, str], budget: Budget
+) -> Node | None:
+    directives = {item.word(_DIRECTIVE) for item in patch if not item.word(key)}
+    if "delete" in directives:
+        return None
+    if not isinstance(base, Sequence) or "replace" in directives:
+        base = resources.sequence(patch, ())
+    budget.spend(len(base) + len(patch))
+
+    def identity(item: Node) -> tuple[str, str]:
+        return item.word(key), item.word("protocol") or "TCP"
+
+    old = {identity(item): item for item in base}
+    changes = {identity(item): item for item in patch if item.word(key)}
+    merged = [_merge(old.pop(name, None), new, "", keys, budget) for name, new in changes.items()]
+    return resources.sequence(base, (item for item in (*merged, *old.values()) if item is not None))
+
+
+def _json_patch(root: Node, patch: Sequence, budget: Budget) -> Node:
+    for operation in patch:
+        try:
+            root = _operate(root, operation, budget)
+        except LookupError:
+            message = f"the patch cannot {operation.word('op')} {operation.word('path')}"
+            raise BuildError(message, operation) from None
+    return root
+
+
+def _operate(root: Node, operation: Node, budget: Budget) -> Node:
+    """Apply an operation. Raises LookupError if it does not apply."""
+    action = operation.word("op")
+    value = operation.get("value")
+    path, source = (
+        [key.replace("~1", "/").replace("~0", "~") for key in operation.word(name).split("/")[1:]]
+        for name in ("path", "from")
+    )
+    if action == "test" and plain(_find(root, path, budget)) == plain(value):
+        return root
+    if action in ("copy", "move"):
+        value = _find(root, source, budget)
+        if action == "move":
+            root = _edit(root, source, "remove", None, budget)
+        action = "add"
+    if action not in ("add", "replace", "remove"):
+        raise LookupError(action)
+    return _edit(root, path, action, None if action == "remove" else value, budget)
+
+
+def _child(node: Node, key: str) -> Node:
+    child = node.items[_index(node, key)] if isinstance(node, Sequence) else node.get(key)
+    if child is None:
+        raise LookupError(key)
+    return child
+
+
+def _index(node: Sequence, key: str) -> int:
+    if key != "-" and not (_INDEX.fullmatch(key) and abs(int(key)) <= len(node)):
+        raise LookupError(key)
+    return len(node) if key == "-" else int(key)
+
+
+def _find(node: Node, path: list[str], budget: Budget) -> Node:
+    for key in path:
+        node = _child(node, key)
+    for _ in node.all():  # repeated copies double the size
+        budget.spend()
+    return node
+
+
+def _edit(node: Node, path: list[str], action: str, value: Node | None, budget: Budget) -> Node:
+    key = path[0]
+    if len(path) > 1:
+        action, value = "replace", _edit(_child(node, key), path[1:], action, value, budget)
+    if isinstance(node, Mapping) and (action != "remove" or key in node):
+        budget.spend(len(node.entries))
+        return resources.with_field(node, key, value)
+    if not isinstance(node, Sequence):
+        raise LookupError(key)
+    budget.spend(len(node) + 1)
+    result = resources.sequence(node, node)
+    index = _index(node, key)
+    if action != "add":
+        del result.items[index]
+    if value is not None:
+        result.items.insert(index if index >= 0 else len(result) + index + 1, value)
+    return result
+
+
+# Replacements.
+
+
+def apply_replacement(build: Build, replacement: Node) -> None:
+    """Apply one replacement."""
+    value = replacement.get("sourceValue") or _source(build, replacement)
+    for target in resources.items(replacement, "targets"):
+        change = partial(_new_value, value, target, build.budget)
+        create = target.word("options", "create") == "true"
+        for index in build.find(partial(_is_selected, target)):
+            for path in [*map(resources.text_of, resources.items(target, "fieldPaths"))] or [_NAME]:
+                old = build.resources[index].root
+                new = _write(old, _steps(path), change, create, build.budget)
+                if not isinstance(new, Mapping):
+                    raise BuildError(f"the target of a replacement has no field {path}", target)
+                build.set(index, new)
+
+
+def lookup(root: Node, path: str) -> Node | None:
+    """Return the field at a path such as `spec.ports.[name=tls].port`, by default the name."""
+    node: Node | None = root
+    for step in _steps(path or _NAME):
+        if isinstance(node, Sequence):
+            indexes = _selected_indexes(node, step)
+            node = node.items[indexes[0]] if indexes else None
+        elif node is not None:
+            node = node.get(step)
+    return node
+
+
+def _steps(path: str) -> list[str]:
+    return [inner or key.replace("\\.", ".") for inner, key in _STEP.findall(path)]
+
+
+def _selected_indexes(node: Sequence, step: str) -> list[int]:
+    key, equals, wanted = step.partition("=")
+    return [
+        index
+        for index, item in enumerate(node)
+        if step in ("*", str(index))
+        or (equals and (item.word(key) if key else resources.text_of(item)) == wanted)
+    ]
+
+
+def _source(build: Build, replacement: Node) -> Node:
+    source = replacement.mapping("source")
+    if source is None:
+        raise BuildError("a replacement has no source", replacement)
+    located = build.find(lambda resource: resource.has_id(source))
+    path = source.word("fieldPath")
+    value = lookup(build.resources[located[0]].root, path) if len(located) == 1 else None
+    if value is None:
+        build.miss("the source of a replacement is missing or ambiguous", source)
+        return resources.string("${replacement}", source)
+    if delimiter := source.word("options", "delimiter"):
+        parts = resources.text_of(value).split(delimiter)
+        index = _part_index(source)
+        if not 0 <= index < len(parts):
+            raise BuildError("the index of a replacement is out of range", source)
+        return resources.string(parts[index], value)
+    return value
+
+
+def _part_index(selector: Node) -> int:
+    index = selector.scalar("options", "index")
+    return (scalar.integer(index) if index else None) or 0
+
+
+def _is_selected(target: Node, resource: Resource) -> bool:
+    def matches(selector: Node | None) -> bool:
+        return selector is not None and resource.has_id(selector) and resource.has_labels(selector)
+
+    return matches(target.get("select")) and not any(
+        map(matches, resources.items(target, "reject"))
+    )
+
+
+def _new_value(value: Node, target: Node, budget: Budget, old: Node | None) -> Node:
+    if not isinstance(value, Scalar):
+        for _ in value.all():  # repeated copies double the size
+            budget.spend()
+        return value
+    text = value.text
+    if delimiter := target.word("options", "delimiter"):
+        parts = resources.text_of(old).split(delimiter)
+        index = _part_index(target)
+        parts[max(index, 0) : max(index + 1, 0)] = [text]
+        text = delimiter.join(parts)
+    budget.write(len(text))
+    is_string = isinstance(old, Scalar) and scalar.is_text(old)  # the field keeps its type
+    return Scalar(value.path, value.span, text, '"' if is_string else "")
+
+
+def _write(
+    node: Node | None,
+    steps: list[str],
+    change: Callable[[Node | None], Node],
+    create: bool,
+    budget: Budget,
+) -> Node | None:
+    """Return the node with the fields at `steps` changed, or None if there are none."""
+    if node is None and not create:
+        return None
+    if not steps:
+        return change(node)
+    step = steps[0]
+    rest = steps[1:]
+    key, equals, wanted = step.partition("=")
+    if node is None or resources.is_missing(node):
+        at = change(None)
+        node = resources.sequence(at, ()) if equals or step.isdigit() else resources.mapping(at)
+    if isinstance(node, Mapping):
+        budget.spend(len(node.entries))
+        child = _write(node.get(step), rest, change, create, budget)
+        return None if child is None else resources.with_field(node, step, child)
+    if not isinstance(node, Sequence):
+        return None
+    budget.spend(len(node))
+    selected: dict[int, Node | None] = {at: node.items[at] for at in _selected_indexes(node, step)}
+    if create and not selected and (equals or step == str(len(node))):
+        named = resources.mapping(node, [resources.entry(key, resources.string(wanted, node))])
+        selected[len(node)] = named if equals else None
+    written = {
+        index: new
+        for index, item in selected.items()
+        if (new := _write(item, rest, change, create, budget)) is not None
+    }
+    return resources.sequence(node, (dict(enumerate(node)) | written).values()) if written else None

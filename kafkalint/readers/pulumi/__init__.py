@@ -1,0 +1,32 @@
+"""Pulumi: programs in YAML, previews, and exported stacks."""
+
+from __future__ import annotations
+
+from kafkalint.core.regex import regex
+from kafkalint.readers.interface import reader
+from kafkalint.readers.terraform import mentions_kafka
+
+NAME = "pulumi"
+_PROJECT = regex(r"(?:^|/)Pulumi(?:\.[\w-]+)?\.ya?ml$")
+_STATE_MARKS = (b'"urn:pulumi:', b'"pulumi:pulumi:Stack"')
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Return whether a file is a Pulumi project, stack configuration or Kafka-related export.
+
+    The first two match by name alone, since only the adjacent program may mention Kafka.
+    """
+    if "Pulumi" in path and _PROJECT.search(path):
+        return True
+    head = content[:64].lstrip(b"\xef\xbb\xbf \t\r\n")
+    if head[:1] != b"{" or not any(mark in content for mark in _STATE_MARKS):
+        return False
+    return mentions_kafka(content)
+
+
+def is_project(path: str) -> bool:
+    """Return whether the path is a Pulumi project file rather than a stack configuration."""
+    return path.rpartition("/")[2] in ("Pulumi.yaml", "Pulumi.yml")
+
+
+read = reader("kafkalint.readers.pulumi.stacks")

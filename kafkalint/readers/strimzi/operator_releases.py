@@ -1,0 +1,215 @@
+"""The releases of the Strimzi operator that the files allow."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Span
+from kafkalint.knowledge.strimzi_operator import Operator, matching_releases
+from kafkalint.model import Unit
+from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
+from kafkalint.model.kubernetes.strimzi import (
+    GROUP,
+    StrimziIndex,
+    distance,
+    not_ready_condition,
+    share_environment,
+    shared_depth,
+)
+from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.syntax import tree_node, yaml
+from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
+
+KINDS = (
+    *("Application", "ApplicationSet", "Deployment", "HelmChart", "HelmRelease"),
+    *("Component", "Kustomization", "OCIRepository", "Subscription"),
+)
+"""The resource kinds that can install the operator, or that a Flux `chartRef` refers to."""
+_NO_KIND = ""
+_CHART = "strimzi-kafka-operator"
+_VERSION_KEYS = {
+    "chart": ("version", "targetRevision"),  # Flux, Fleet, helmfile and Pulumi; Argo CD
+    "chart_ref": ("chart_version",),  # Ansible
+    "repoURL": ("targetRevision",),  # Argo CD, from an OCI registry or Strimzi's repository
+}
+"""The keys that can name a chart, and the keys beside them that hold its version."""
+_IMAGE = regex(r"strimzi/operator:([\w.]+)")
+_DOWNLOAD = regex(r"strimzi-kafka-operator/(?:releases/download/|\S*[?&]ref=)([\w.]+)")
+
+
+@dataclass(frozen=True)
+class _Pin:
+    origin: Origin
+    constraint: str
+    follows_latest: bool = False
+
+
+def operator_of(
+    resource: KubernetesObject, index: StrimziIndex, kafka: KubernetesObject | None = None
+) -> Operator:
+    """Return the releases that the nearest pins, the API version and the Kafka version allow.
+
+    The operator of the resource's cluster `kafka` also serves the resource, wherever its file is.
+    """
+    served = (resource, kafka) if kafka else (resource,)
+    candidates = [
+        (distance(installer, resource), pin)
+        for installer in index.installers
+        if not all(_is_of_other_installation(installer, item, index) for item in served)
+        for pin in _pins(installer)
+    ]
+    nearest = min((apart for apart, _ in candidates), default=0)
+    pins = [pin for apart, pin in candidates if apart == nearest] or _reported(resource)
+    operator = Operator(
+        matching_releases([pin.constraint for pin in pins]),
+        tuple(pin.origin for pin in pins),
+        constraints=frozenset(pin.constraint for pin in pins),
+        follows_latest=bool(pins) and all(pin.follows_latest for pin in pins),
+    )
+    spec = root(resource).get("spec")
+    version = (spec.get("kafka") if resource.kind == "Kafka" else spec).get("version")
+    return operator.running(resource.kind, resource.version, version.word)
+
+
+def _reported(resource: KubernetesObject) -> list[_Pin]:
+    version = root(resource).get("status", "operatorLastSuccessfulVersion")
+    # A resource may be failing because the operator was upgraded since its last success.
+    bound = ">=" if not_ready_condition(resource) else ""
+    return [_Pin(version.place, bound + version.word)] if version.is_known else []
+
+
+def find_installers(
+    objects: Sequence[KubernetesObject], files: Sequence[SourceFile], workspace: Workspace
+) -> list[KubernetesObject]:
+    """Return the resources that install the operator, and such documents without a kind."""
+    resources = [item for item in objects if item.kind in KINDS]
+    sources = [file for file in files if file.unit is None or is_kustomization(file.path)]
+    for chart in sorted({file.chart for file in files if file.chart is not None}):
+        text = read_or_none(workspace, posixpath.join(chart, "Chart.yaml"))
+        if text and all(file.path != text.path for file in sources):
+            sources.append(SourceFile(text.path, text))
+    for file in sources:
+        if _CHART not in file.text.plain:
+            continue
+        with suppress(InputError):  # The file's own reader reports it.
+            for document in _documents(file, workspace):
+                resources.append(
+                    KubernetesObject("", _NO_KIND, "", "", {}, {}, document, unit=file.unit)
+                )
+    return [resource for resource in resources if any(_pins(resource))]
+
+
+def shared_installers(
+    resources: Sequence[KubernetesObject], release: Unit | None, whole: StrimziIndex
+) -> list[KubernetesObject]:
+    """Return the installers of other scopes that serve resources which have none of their own.
+
+    `whole` has the `Kafka` resources and the installers of all scopes.
+    """
+    served = [item._replace(unit=release or item.unit) for item in resources if item.group == GROUP]
+    return [
+        installer
+        for installer in whole.installers
+        if any(
+            share_environment(installer, item)
+            and not _is_of_other_installation(installer, item, whole)
+            for item in served
+        )
+    ]
+
+
+def _documents(file: SourceFile, workspace: Workspace) -> Iterator[Mapping]:
+    if file.path.endswith(".tf"):
+        yield from _terraform_releases(file, workspace)
+        return
+    for document in yaml.read(file.text):
+        nodes = document.root if isinstance(document.root, tree_node.Sequence) else [document.root]
+        for node in nodes:
+            if isinstance(node, Mapping) and not ("kind" in node and "apiVersion" in node):
+                yield node
+
+
+def _terraform_releases(file: SourceFile, workspace: Workspace) -> Iterator[Mapping]:
+    # Most runs need no Terraform evaluator, which is slow to import.
+    from kafkalint.readers.terraform.chart_versions import chart_versions
+
+    for version in chart_versions(_CHART, file, workspace):
+        origin = version.origins[0]
+        span = origin.span or Span(1, 1, 1, 1)
+        release = Mapping(file.path, span)
+        for key, text in (("chart", _CHART), ("version", version.or_else(""))):
+            value = Scalar(origin.path, span, text)
+            release.entries[key] = Entry(Scalar(origin.path, span, key), value)
+        yield release
+
+
+def _is_of_other_installation(
+    installer: KubernetesObject, resource: KubernetesObject, index: StrimziIndex
+) -> bool:
+    """Return whether a directory holds the installer and a `Kafka`, but not `resource`."""
+    depth = shared_depth(installer, resource)
+    return any(shared_depth(installer, kafka) > depth for kafka in index.clusters)
+
+
+def _subscription(spec: Field) -> _Pin:
+    channel, start, approval = map(spec.get, ("channel", "startingCSV", "installPlanApproval"))
+    if not channel.is_absent and channel.word != "stable":
+        return _Pin(channel.place, channel.word.removeprefix("strimzi-"))
+    # OLM upgrades from startingCSV, whether automatically or after an approval.
+    floor = start.word.removeprefix("strimzi-cluster-operator.")
+    is_automatic = approval.word != "Manual" and not approval.reason
+    return _Pin((start if floor else channel).place, floor and f">={floor}", is_automatic)
+
+
+def _pins(installer: KubernetesObject) -> Iterator[_Pin]:
+    top = root(installer)
+    spec = top.get("spec")
+    if installer.kind == "Subscription" and spec.get("name").word == _CHART:
+        yield _subscription(spec)
+    for path, pattern in (
+        ("spec.template.spec.containers[].image", _IMAGE),
+        ("resources[]", _DOWNLOAD),
+    ):
+        for field in top.find(path):
+            if match := pattern.search(field.word):
+                yield _Pin(field.place, match[1])
+    if installer.kind == "Deployment":  # Its label `chart` is no reference to a chart.
+        return
+    for chart, version in _charts(top):
+        if posixpath.basename(chart.word).removesuffix(".git") == _CHART:
+            yield _Pin(version.place, version.word)
+
+
+def _charts(top: Field) -> Iterator[tuple[Field, Field]]:
+    """Yield the name and the version of each Helm chart that a document may refer to."""
+    spec = top.get("spec")
+    for chart in (*top.get("dependencies").items(), *top.get("helmCharts").items()):
+        yield chart.get("name"), chart.get("version")
+    for release in _mappings(top):
+        for chart_key, version_keys in _VERSION_KEYS.items():
+            versions = [release.get(key) for key in version_keys]
+            written = (version for version in versions if not version.is_absent)
+            yield release.get(chart_key), next(written, versions[0])
+    semver = spec.get("ref", "semver")
+    yield spec.get("url"), spec.get("ref", "tag") if semver.is_absent else semver
+
+
+def _mappings(top: Field) -> Iterator[Field]:
+    """Yield every mapping of a document once, even if aliases repeat it."""
+    pending = [top]
+    seen: set[int] = set()
+    while pending:
+        field = pending.pop()
+        if id(field.node) in seen:
+            continue
+        seen.add(id(field.node))
+        if isinstance(field.node, Mapping):
+            yield field
+        pending += field.items()
+        pending += (child for _, child in field.entries())

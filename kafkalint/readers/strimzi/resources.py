@@ -1,0 +1,350 @@
+"""Clusters built from `Kafka` resources with their node pools, topics and users."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+
+from kafkalint.core.phrases import NO_REASON, phrase
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.sentences import ALL_BROKERS
+from kafkalint.core.values import Value, known
+from kafkalint.model import Acl, Cluster, DeclaredResource, Gaps, RelatedService, Topic, Unit
+from kafkalint.model.cluster import TOPIC_ATTRIBUTES, Surroundings
+from kafkalint.model.kubernetes import objects as fields
+from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
+from kafkalint.model.kubernetes.strimzi import (
+    CLUSTER_LABEL,
+    GROUP,
+    NEARBY_DISTANCE,
+    DescribedKafka,
+    KafkaSuperUsers,
+    NotReadyStatus,
+    OperatedResource,
+    Pool,
+    StrimziClient,
+    StrimziConnector,
+    StrimziIndex,
+    StrimziKafka,
+    StrimziResource,
+    UnownedResource,
+    distance,
+    not_ready_condition,
+)
+from kafkalint.readers.containers.deployments import client_only_cluster
+from kafkalint.readers.containers.related_services import is_auditable_alone
+from kafkalint.readers.helm import helmfile_environment
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.kubernetes.objects import read_operator_resources
+from kafkalint.readers.strimzi import clients as strimzi_clients
+from kafkalint.readers.strimzi import operator_releases
+from kafkalint.readers.strimzi.clients import (
+    WORKLOAD_KINDS,
+    KafkaClient,
+    misconfigured_clients,
+)
+from kafkalint.readers.strimzi.node_pools import (
+    describe_kafka,
+    kafka_nodes,
+    read_pool,
+    zookeeper_node,
+)
+from kafkalint.syntax.placeholders import placeholder
+
+_MORE_ACLS = phrase("operator.more-acls")
+
+_CAPITAL = regex(r"(?<=[a-z])(?=[A-Z])")
+_PATTERNS = {"prefix": "prefixed"}
+_BY_CERTIFICATE = ("tls", "tls-external")
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """Build the Strimzi clusters in these files, with notices for invalid documents."""
+    reading = Reading()
+    kinds = ("ConfigMap", *WORKLOAD_KINDS, *operator_releases.KINDS)
+    objects: dict[Hashable, list[KubernetesObject]] = {}
+    installers: dict[Hashable, list[KubernetesObject]] = {}
+    for scope, group in _by_scope(files).items():
+        manifests = [file for file in group if not file.path.endswith(".tf")]
+        by_directory = read_operator_resources(manifests, reading, GROUP, kinds)
+        objects[scope] = [resource for directory in by_directory.values() for resource in directory]
+        installers[scope] = operator_releases.find_installers(objects[scope], group, workspace)
+    everything = [resource for resources in objects.values() for resource in resources]
+    all_installers = [installer for own in installers.values() for installer in own]
+    whole = StrimziIndex([item for item in everything if item.kind == "Kafka"], all_installers)
+    for scope, resources in objects.items():
+        release = scope if isinstance(scope, Unit) else None
+        serving = installers[scope] or operator_releases.shared_installers(
+            resources, release, whole
+        )
+        for cluster, resource in _clusters(StrimziIndex(resources, serving)):
+            if statuses := tuple(_not_ready(cluster)):
+                cluster = replace(cluster, resources=(*cluster.resources, *statuses))
+            unit = release or resource.unit
+            reading.clusters.append(cluster.in_unit(unit) if unit else cluster)
+    return reading
+
+
+def _by_scope(files: Sequence[SourceFile]) -> dict[Hashable, list[SourceFile]]:
+    """Group the files whose resources can refer to each other: a Helm release is by itself."""
+    groups: dict[Hashable, list[SourceFile]] = {}
+    for file in files:
+        scope = None if file.text.built else helmfile_environment(file) or file.unit
+        groups.setdefault(scope, []).append(file)
+    return groups
+
+
+def _clusters(index: StrimziIndex) -> Iterator[tuple[Cluster, KubernetesObject]]:
+    """Yield each cluster with its main resource."""
+    for kafka in index.clusters:
+        yield _cluster(kafka, index), kafka
+    for client in strimzi_clients.clients(None, index):
+        service = strimzi_clients.related_service(client)
+        declared, *connectors = _client_resources(client, None, index)
+        depends_on_release = client.resource.has("version") or declared.operator.pins
+        if is_auditable_alone(service) or connectors or depends_on_release:
+            cluster = client_only_cluster([service], "strimzi", (service.anchor.path,))
+            yield replace(cluster, resources=(declared, *connectors)), client.resource
+    for members in index.external_cluster_members():
+        yield _external_cluster(members[0].labels[CLUSTER_LABEL], members, index), members[0]
+
+
+def _not_ready(cluster: Cluster) -> Iterator[NotReadyStatus]:
+    for resource in cluster.resources:
+        if isinstance(resource, OperatedResource) and (
+            condition := not_ready_condition(resource.manifest)
+        ):
+            yield NotReadyStatus(resource.name, condition.place, condition)
+
+
+def _client_resources(
+    client: KafkaClient, kafka: DescribedKafka | None, index: StrimziIndex
+) -> Iterator[OperatedResource]:
+    manifest = client.resource
+    operator = operator_releases.operator_of(manifest, index, kafka.resource if kafka else None)
+    yield StrimziClient.of(
+        manifest, kafka=kafka, index=index, operator=operator, target=client.target
+    )
+    if manifest.kind == "KafkaConnect":
+        for connector in index.of_kind("KafkaConnector"):
+            if distance(connector, manifest) <= 1:
+                yield StrimziConnector.of(
+                    connector, worker=manifest, index=index, operator=operator
+                )
+
+
+def _cluster_resources(
+    kafka: DescribedKafka,
+    members: Sequence[KubernetesObject],
+    clients: Sequence[KafkaClient],
+    index: StrimziIndex,
+) -> Iterator[DeclaredResource]:
+    manifest = kafka.resource
+    operator = kafka.operator
+    resource = StrimziKafka.of(manifest, kafka=kafka, index=index, operator=operator)
+    yield resource
+    if (authorization := kafka.kafka.get("authorization")).is_known:
+        users = authorization.get("superUsers")
+        yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
+    for member in members:
+        yield StrimziResource.of(member, kafka=kafka, index=index, operator=operator)
+    for client in clients:
+        yield from _client_resources(client, kafka, index)
+    for other in index.unowned():
+        if other.unit is manifest.unit and distance(other, manifest) <= NEARBY_DISTANCE:
+            yield UnownedResource.of(other, cluster_name=manifest.name, kafka=manifest, index=index)
+
+
+def _member_resources(
+    name: str, members: Sequence[KubernetesObject], index: StrimziIndex
+) -> Iterator[DeclaredResource]:
+    files = {member.root.path for member in members}
+    for member in members:
+        operator = operator_releases.operator_of(member, index)
+        yield StrimziResource.of(member, kafka=None, index=index, operator=operator)
+    for other in index.of_kind("KafkaTopic", "KafkaUser"):
+        if (
+            other.unit is members[0].unit
+            and other.root.path in files
+            and not other.labels.get(CLUSTER_LABEL)
+        ):
+            yield UnownedResource.of(other, cluster_name=name, kafka=None, index=index)
+
+
+def _external_cluster(
+    name: str, members: Sequence[KubernetesObject], resources: StrimziIndex
+) -> Cluster:
+    """Build a cluster from topics and users whose `Kafka` is not in these files."""
+    place = fields.root(members[0]).place
+    users = [member for member in members if member.kind == "KafkaUser"]
+    return Cluster(
+        name=name,
+        anchor=place,
+        id=f"{place.path}#{name}",
+        platform="strimzi",
+        declared_topics=tuple(
+            _declared_topic(member, "strimzi-elsewhere")
+            for member in members
+            if _is_managed(member)
+        ),
+        gaps=Gaps(
+            unknown_nodes_reason=phrase("operator.kafka-missing", name=name),
+            unknown_acls_reason=_MORE_ACLS,
+        ),
+        files=_files(members),
+        acls=tuple(_user_acls(users)),
+        quotas=dict(_user_quotas(users)),
+        resources=tuple(_member_resources(name, members, resources)),
+    )
+
+
+def _files(members: Sequence[KubernetesObject]) -> tuple[str, ...]:
+    units = dict.fromkeys(member.unit for member in members if member.unit)
+    inputs = (path for unit in units for path in unit.files)
+    return tuple(dict.fromkeys((*(member.root.path for member in members), *inputs)))
+
+
+def _is_managed(resource: KubernetesObject) -> bool:
+    return (
+        resource.kind == "KafkaTopic" and resource.annotations.get("strimzi.io/managed") != "false"
+    )
+
+
+def _topic_manager(kafka: DescribedKafka) -> str:
+    if kafka.spec.get("entityOperator", "topicOperator").node is None:
+        return ""
+    return "strimzi" if kafka.spec.get("cruiseControl").node is None else "strimzi-cruise-control"
+
+
+def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
+    members = resources.members(resource, "KafkaNodePool")
+    pools = tuple(map(read_pool, members))
+    described = describe_kafka(resource, pools, operator_releases.operator_of(resource, resources))
+    kafka = described.kafka
+    exporter = described.spec.get("kafkaExporter")
+    all_topics = resources.members(resource, "KafkaTopic")
+    topics = list(filter(_is_managed, all_topics))
+    users = resources.members(resource, "KafkaUser")
+    clients = strimzi_clients.clients(resource, resources)
+    together = (resource, *members, *topics, *users, *(client.resource for client in clients))
+    namespace = fields.root(resource).get("metadata", "namespace").text()
+    inline_pools = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
+    programs = [*strimzi_clients.related_services(clients)]
+    programs += misconfigured_clients(resource, resources, described.listeners)
+    if exporter.is_known:
+        programs.insert(0, RelatedService("Kafka Exporter", exporter.place, role="exporter"))
+    return Cluster(
+        name=resource.name,
+        anchor=kafka.place,
+        id=f"{resource.root.path}#{resource.name}",
+        platform="strimzi",
+        nodes=(
+            *kafka_nodes(described, pools or inline_pools),
+            *(() if described.is_kraft else (zookeeper_node(described),)),
+        ),
+        declared_topics=tuple(
+            _declared_topic(member, _topic_manager(described)) for member in topics
+        ),
+        unmanaged_topics=tuple(
+            _declared_topic(item).name for item in all_topics if not _is_managed(item)
+        ),
+        related_services=tuple(programs),
+        surroundings=Surroundings(lambda: strimzi_clients.referrers(resource, resources)),
+        gaps=Gaps(
+            unknown_nodes_reason=NO_REASON
+            if pools or described.has_inline_brokers
+            else phrase("operator.pools-missing"),
+            unknown_acls_reason=_MORE_ACLS,
+        ),
+        files=_files(together),
+        acls=tuple(_user_acls(users)),
+        quotas=dict(_user_quotas(users)),
+        metadata={} if namespace.is_absent else {"namespace": namespace},
+        resources=tuple(
+            _cluster_resources(described, (*members, *topics, *users), clients, resources)
+        ),
+    )
+
+
+def _declared_topic(resource: KubernetesObject, manager: str = "") -> Topic:
+    """Build the topic that a `KafkaTopic` declares."""
+    field = root(resource)
+    spec = field.get("spec")
+    named = spec.get("topicName").text()
+    name = named.or_else("") or resource.name
+    hole = placeholder(name)
+    config = spec.get("config")
+    is_paused = resource.annotations.get("strimzi.io/pause-reconciliation") == "true"
+    return Topic(
+        name,
+        field.place,
+        unnamed=named.reason or (phrase("unknown.no-value", name=hole) if hole else NO_REASON),
+        partitions=spec.get("partitions").integer(),
+        replicas=spec.get("replicas").integer(),
+        settings=config.texts(),
+        partial=phrase("template.adds-settings") if config.is_open else NO_REASON,
+        manager=manager,
+        declared_as=f"KafkaTopic {resource.name}",
+        unapplied=TOPIC_ATTRIBUTES if is_paused else (),
+        is_retained=known(resource.is_kept, field.place),
+    )
+
+
+def _user_acls(users: Iterable[KubernetesObject]) -> Iterator[Acl]:
+    """Yield one ACL for each operation that a `KafkaUser` is allowed or denied."""
+    for user in users:
+        spec = root(user).get("spec")
+        kind = spec.get("authentication", "type").word
+        name = f"User:{'CN=' if kind in _BY_CERTIFICATE else ''}{user.name}"
+        for rule in spec.get("authorization", "acls").items():
+            for operation in _operations(rule):
+                yield _acl(known(name, root(user).place), rule, operation)
+
+
+def _user_quotas(users: Iterable[KubernetesObject]) -> Iterator[tuple[str, Value[float]]]:
+    """Yield the producer and consumer quotas of each `KafkaUser` in bytes per second."""
+    for user in users:
+        for key in ("producerByteRate", "consumerByteRate"):
+            limit = root(user).get("spec", "quotas", key).integer()
+            if not limit.is_absent:
+                yield f"{key} of user {user.name}", limit.map(float)
+
+
+def _operations(rule: Field) -> list[Value[str]]:
+    """Return an ACL rule's `operations` or v1beta2 `operation`, by default All."""
+    several = rule.get("operations")
+    if several.items():
+        return [item.text() for item in several.items()]
+    single = rule.get("operation").text()
+    return [known("All", rule.place) if single.is_absent else single]
+
+
+def _acl(principal: Value[str], rule: Field, operation: Value[str]) -> Acl:
+    resource = rule.get("resource")
+    kind = resource.get("type").text().map(_snake_case)
+    name = resource.get("name").text()
+    if kind.or_else("") == "cluster":
+        name = known("kafka-cluster", resource.place)
+    permission = _or_default(rule.get("type"), "allow").map(str.lower)
+    pattern = _or_default(resource.get("patternType"), "literal")
+    action = f"{operation.map(_snake_case).or_else('?')} {kind.or_else('?')} {name.or_else('?')}"
+    return Acl(
+        f"{permission.or_else('?')} {principal.data} {action}",
+        rule.place,
+        principal=principal,
+        permission=permission,
+        operation=operation.map(_snake_case),
+        resource_type=kind,
+        resource_name=name,
+        pattern=pattern.map(lambda text: _PATTERNS.get(text, text)),
+        host=_or_default(rule.get("host"), "*"),
+    )
+
+
+def _or_default(field: Field, default: str) -> Value[str]:
+    value = field.text()
+    return known(default, field.place) if value.is_absent else value
+
+
+def _snake_case(text: str) -> str:
+    return _CAPITAL.sub("_", text).lower()

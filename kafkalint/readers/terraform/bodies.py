@@ -1,0 +1,166 @@
+"""Evaluation of bodies: attributes, nested and `dynamic` blocks, `count` and `for_each`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from kafkalint.core.values import Value, absent
+from kafkalint.readers.cloud.resource import used_at
+from kafkalint.readers.terraform.evaluation import values as tf
+from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown, loop
+from kafkalint.readers.terraform.evaluation.scope import Scope
+from kafkalint.syntax.hcl import tree
+from kafkalint.syntax.hcl.tree import Block, Body
+
+META = frozenset(
+    """
+    count for_each provider providers depends_on lifecycle provisioner connection timeouts
+    """.split()
+)
+"""Meta-arguments, which Terraform itself handles."""
+
+_MAX_INSTANCES = 1_000
+
+
+def arguments(body: Body, scope: Scope) -> dict[str, Value[Any]]:
+    """Evaluate all arguments of a block except the meta-arguments."""
+    return {name: argument(name, body, scope) for name in argument_names(body) if name not in META}
+
+
+def argument_names(body: Body) -> dict[str, None]:
+    """Return the names of all arguments, blocks and dynamic blocks among them, in order."""
+    return dict.fromkeys([*body.attributes, *map(_name, body.blocks)])
+
+
+def _name(block: Block) -> str:
+    return block.labels[0] if block.type == "dynamic" and block.labels else block.type
+
+
+def argument(name: str, body: Body, scope: Scope) -> Value[Any]:
+    """Evaluate the attribute or all blocks with a given name. Raises BudgetExceeded."""
+    attribute = body.attributes.get(name)
+    if attribute is not None:
+        value = _spliced(attribute.value, evaluate_or_unknown(attribute.value, scope))
+        return used_at(value, attribute.origin)
+    declared = [block for block in body.blocks if _name(block) == name]
+    blocks: list[Value[Any]] = []
+    undecided: list[Value[Any]] = []
+    for block in declared:
+        try:
+            blocks += (
+                _expand_dynamic(block, scope) if block.type != name else [_block(block, scope)]
+            )
+        except tf.NotKnown as stopped:
+            undecided.append(used_at(stopped.value, block.origin))
+        except tf.EvaluationError as failure:
+            undecided.append(tf.unknown_from(str(failure)).at((block.origin,)))
+    if not blocks:
+        return undecided[0] if undecided else absent(*(block.origin for block in declared))
+    return tf.known_from((*blocks, *undecided), *blocks, *undecided)
+
+
+def _spliced(expression: tree.Expression, value: Value[Any]) -> Value[Any]:
+    """Flatten `["${aws_subnet.all.*.id}"]`, the list syntax before Terraform 0.12."""
+    if not isinstance(expression, tree.List) or not isinstance(value.data, tuple):
+        return value
+    items: list[Value[Any]] = []
+    for item, held in zip(expression.items, value.data, strict=True):
+        is_list = isinstance(held.data, tuple) and isinstance(item, tree.Template)
+        items += held.data if is_list else [held]
+    return value.with_data(tuple(items))
+
+
+def _block(block: Block, scope: Scope) -> Value[Any]:
+    body = block.body
+    return Value(
+        {name: argument(name, body, scope) for name in argument_names(body)}, (block.origin,)
+    )
+
+
+def _expand_dynamic(block: Block, scope: Scope) -> Iterator[Value[Any]]:
+    """Yield the blocks that a `dynamic` block generates. Raises NotKnown and EvaluationError."""
+    contents = block.body.of_type("content")
+    for_each = block.body.expression("for_each")
+    if for_each is None or not contents:
+        raise tf.EvaluationError("a dynamic block without for_each or content")
+    collection = evaluate_or_unknown(for_each, scope)
+    tf.require_known(collection)
+    iterator = block.body.expression("iterator")
+    name = iterator.name if isinstance(iterator, tree.Name) else block.labels[0]
+    head = tree.Loop(block.lines, block.start, block.end, "*key", "*item", for_each)
+    for inner in loop(head, collection, scope) if collection.data is not None else ():
+        key = inner.names["*key"]
+        item = inner.names["*item"]
+        here = scope.with_(**{name: tf.known_from({"key": key, "value": item})})
+        yield used_at(_block(contents[0], here).at(item.origins), block.origin)
+
+
+class Instance(NamedTuple):
+    """A block instance: its address suffix, key, and `count` or `each` binding."""
+
+    suffix: str  # "", "[0]", '["a"]', "[*]"
+    key: str | int | None
+    names: dict[str, Value[Any]]
+
+
+class Expansion(NamedTuple):
+    """The instances of a block.
+
+    If they are unknown, `uncertain` holds the reason and one instance represents them all.
+    """
+
+    kind: str  # "", "count", "for_each"
+    instances: tuple[Instance, ...]
+    uncertain: Value[Any] | None = None
+
+
+def expand(body: Body, scope: Scope) -> Expansion:
+    """Return the instances of a block with this body. Raises BudgetExceeded."""
+    kind = next((name for name in ("count", "for_each") if name in body.attributes), "")
+    if not kind:
+        return Expansion("", (Instance("", None, {}),))
+    attribute = body.attributes[kind]
+    value = used_at(evaluate_or_unknown(attribute.value, scope), attribute.origin)
+    try:
+        tf.require_known(value)
+        instances = _counted(value) if kind == "count" else _keyed(value)
+        return Expansion(kind, instances)
+    except tf.NotKnown as stopped:
+        why = stopped.value
+    except tf.EvaluationError as failure:
+        why = tf.unknown_from(str(failure), value)
+    names = {"index": why} if kind == "count" else {"key": why, "value": why}
+    root = "count" if kind == "count" else "each"
+    any_of_them = Instance(tf.ANY_INSTANCE, None, {root: tf.known_from(names)})
+    return Expansion(kind, (any_of_them,), why)
+
+
+def _counted(value: Value[Any]) -> tuple[Instance, ...]:
+    number = tf.to_integer(value.data)
+    _limit(number)
+    return tuple(
+        Instance(f"[{index}]", index, {"count": tf.known_from({"index": Value(index)}, value)})
+        for index in range(number)
+    )
+
+
+def _keyed(value: Value[Any]) -> tuple[Instance, ...]:
+    data = value.data
+    if isinstance(data, dict):
+        pairs = [(tf.known_from(key, held), held) for key, held in sorted(data.items())]
+    elif isinstance(data, tf.Set) or data == ():
+        tf.require_known(*data)
+        pairs = [(item.map(tf.to_text), item) for item in data]
+    else:
+        raise tf.EvaluationError("for_each is not a map or set")
+    _limit(len(pairs))
+    return tuple(
+        Instance(f'["{key.data}"]', key.data, {"each": tf.known_from({"key": key, "value": held})})
+        for key, held in pairs
+    )
+
+
+def _limit(count: int) -> None:
+    if count > _MAX_INSTANCES:
+        raise tf.EvaluationError(f"more than {_MAX_INSTANCES:,} instances")

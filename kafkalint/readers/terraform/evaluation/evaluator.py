@@ -1,0 +1,509 @@
+"""Evaluation of Terraform expressions.
+
+Expressions that Terraform rejects raise EvaluationError; unknown inputs give unknown
+values.
+"""
+
+from __future__ import annotations
+
+import math
+import operator
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.phrases import phrase
+from kafkalint.core.values import Value
+from kafkalint.readers.cloud.resource import (
+    Reference,
+    merge_alternatives,
+    plain,
+    used_at,
+    walk_values,
+    wrap,
+)
+from kafkalint.readers.terraform.evaluation import functions
+from kafkalint.readers.terraform.evaluation import values as tf
+from kafkalint.readers.terraform.evaluation.functions import (
+    LIBRARY,
+    TextPart,
+    read_file,
+    text_part,
+)
+from kafkalint.readers.terraform.evaluation.scope import Scope
+from kafkalint.readers.terraform.evaluation.values import (
+    ANYTHING,
+    BOOL,
+    NUMBER,
+    STRING,
+    Field,
+    Type,
+)
+from kafkalint.syntax import hcl
+from kafkalint.syntax.hcl import tree
+from kafkalint.syntax.text import Text
+
+MAX_DEPTH = 1_000
+
+_NONSENSITIVE = frozenset({"nonsensitive", "length"})
+_SERIALIZERS = frozenset({"jsonencode", "yamlencode", "join", "format", "templatefile"})
+"""Functions that serialize nested arguments into one string."""
+_DEFEATS_REDACTION = frozenset(
+    {
+        *("basename", "dirname", "format", "jsondecode", "lower", "regex", "regexall"),
+        *("replace", "split", "startswith", "trimspace", "upper", "yamldecode"),
+        *("jsonencode", "yamlencode"),  # where they escape a character
+    }
+)
+"""Functions that transform a secret so that it can no longer be redacted."""
+_SIMPLE_TYPES = {"string": STRING, "number": NUMBER, "bool": BOOL}
+_COLLECTION_KINDS = frozenset({"list", "set", "map"})
+
+
+def evaluate(expression: tree.Expression, scope: Scope) -> Value[Any]:
+    """Evaluate an expression.
+
+    Raises EvaluationError if it is invalid and BudgetExceeded if it is too expensive.
+    """
+    budget = scope.world.budget
+    budget.spend()
+    budget.depth += 1
+    if budget.depth > MAX_DEPTH:
+        budget.depth = 0
+        raise BudgetExceeded("is nested too deeply")
+    try:
+        value = _BY_TYPE[type(expression)](expression, scope)
+        if type(expression) in _COLLECTION_BUILDERS:
+            budget.spend(budget.weigh(value) // 16)
+        return value
+    except tf.NotKnown as stopped:
+        return stopped.value
+    finally:
+        budget.depth -= 1
+
+
+def evaluate_or_unknown(expression: tree.Expression, scope: Scope) -> Value[Any]:
+    """Evaluate an expression, returning unknown if it is invalid. Raises BudgetExceeded."""
+    try:
+        return evaluate(expression, scope)
+    except tf.EvaluationError as failure:
+        return tf.unknown_from(str(failure)).at((expression.origin,))
+
+
+def _literal(expression: tree.Literal, scope: Scope) -> Value[Any]:
+    return Value(expression.value)
+
+
+def _name(expression: tree.Name, scope: Scope) -> Value[Any]:
+    if expression.name in scope.names:
+        return scope.names[expression.name]
+    raise tf.EvaluationError(f"{expression.name} is not defined")
+
+
+def _item(expression: tree.Item, scope: Scope) -> Value[Any]:
+    return scope.names["*"]
+
+
+# Members.
+
+
+def _get_attribute(expression: tree.GetAttribute, scope: Scope) -> Value[Any]:
+    of = expression.of
+    name = expression.name
+    if isinstance(of, tree.Name) and of.name not in scope.names:
+        return scope.world.name(of.name, name)
+    root = of.of if isinstance(of, tree.GetAttribute) else None
+    if isinstance(of, tree.GetAttribute) and isinstance(root, tree.Name) and root.name == "data":
+        return scope.world.data(of.name, name)
+    return _member(evaluate(of, scope), name, scope)
+
+
+def _member(value: Value[Any], name: str, scope: Scope) -> Value[Any]:
+    data = value.data
+    if value.is_unknown:
+        return value
+    if isinstance(data, Reference):
+        if not data.attribute:
+            return scope.world.attribute(data, name)
+        return tf.unknown_from(tf.deferred_reason(Reference(f"{data}", name)), value)
+    if not isinstance(data, dict):
+        raise tf.EvaluationError(f"a {tf.kind(data)} has no {name}")
+    if name not in data:
+        raise tf.EvaluationError(f"it has no {name}")
+    member: Value[Any] = data[name]
+    return member
+
+
+def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
+    value = evaluate(expression.of, scope)
+    key = evaluate(expression.key, scope)
+    data = value.data
+    if value.is_unknown:
+        return value
+    if isinstance(data, Reference):
+        if tf.is_any_instance(data):
+            return value
+        if isinstance(key.data, str) and key.is_known and not data.attribute:
+            return scope.world.attribute(data, key.data)
+        if isinstance(key.data, int) and key.is_known and tf.are_zones(data):
+            return tf.zone(value, key.data)
+        return tf.unknown_from(tf.deferred_reason(data), value)
+    undecided = tf.find_unknown(key)
+    if undecided is not None:  # it does not matter which item where all are the same
+        items: list[Value[Any]] = [*(data.values() if isinstance(data, dict) else tf.to_list(data))]
+        if items and all(tf.equal(items[0], other) for other in items):
+            return items[0]
+        return tf.unknown_from(undecided.reason, undecided)
+    if not isinstance(data, tuple):
+        return _member(value, tf.to_text(key.data), scope)
+    number = tf.to_integer(key.data)
+    if isinstance(data, tf.Set) or not 0 <= number < len(data):
+        raise tf.EvaluationError(f"a list has no item {number}")
+    item: Value[Any] = data[number]
+    return item
+
+
+def _splat(expression: tree.Splat, scope: Scope) -> Value[Any]:
+    of = evaluate(expression.of, scope)
+    if of.is_unknown:
+        return of
+    if isinstance(of.data, Reference) and tf.is_any_instance(of.data):
+        return tf.unknown_from(phrase("terraform.instances", name=str(of.data)), of)
+    items = of.data if isinstance(of.data, tuple) else (of,) if of.data is not None else ()
+    scope.world.budget.spend(len(items))
+    return tf.known_from(
+        tuple(evaluate(expression.each, scope.with_(**{"*": item})) for item in items), of
+    )
+
+
+# Lists and objects.
+
+
+def _list(expression: tree.List, scope: Scope) -> Value[Any]:
+    return Value(tuple(used_at(evaluate(e, scope), e.origin) for e in expression.items))
+
+
+def _object(expression: tree.Object, scope: Scope) -> Value[Any]:
+    entries: dict[str, Value[Any]] = {}
+    for element in expression.elements:
+        key = evaluate(element.key, scope)
+        tf.require_known(key)
+        entries[tf.to_text(key.data)] = used_at(evaluate(element.value, scope), element.origin)
+    return Value(entries)
+
+
+def _for(expression: tree.For, scope: Scope) -> Value[Any]:
+    collection = evaluate(expression.loop.collection, scope)
+    tf.require_known(collection)
+    items: list[Value[Any]] = []
+    entries: dict[str, list[Value[Any]]] = {}
+    for names in loop(expression.loop, collection, scope):
+        if expression.condition is not None:
+            condition = evaluate(expression.condition, names)
+            tf.require_known(condition)
+            if not tf.to_bool(condition.data):
+                continue
+        if expression.key is not None:
+            key = evaluate(expression.key, names)
+            tf.require_known(key)
+            items = entries.setdefault(tf.to_text(key.data), [])
+        items.append(evaluate(expression.value, names))
+    if expression.key is None:
+        return tf.known_from(tuple(items), collection)
+    if expression.groups:
+        grouped = {key: tf.known_from(tuple(values), *values) for key, values in entries.items()}
+        return tf.known_from(grouped, collection)
+    if any(len(values) > 1 for values in entries.values()):
+        raise tf.EvaluationError("two items of it have the same key")
+    return tf.known_from({key: values[0] for key, values in sorted(entries.items())}, collection)
+
+
+def loop(head: tree.Loop, collection: Value[Any], scope: Scope) -> list[Scope]:
+    """Return a scope per item of a known collection. Raises EvaluationError for other types."""
+    data = collection.data
+    if isinstance(data, dict):
+        pairs = [(tf.known_from(key, data[key]), data[key]) for key in sorted(data)]
+    elif isinstance(data, tf.Set):
+        pairs = [(item, item) for item in data]
+    else:
+        pairs = [(Value(number), item) for number, item in enumerate(tf.to_list(data))]
+    scope.world.budget.spend(len(pairs))
+    if head.key:
+        return [scope.with_(**{head.key: key, head.item: item}) for key, item in pairs]
+    return [scope.with_(**{head.item: item}) for _, item in pairs]
+
+
+# Operators.
+
+
+def _unary(expression: tree.Unary, scope: Scope) -> Value[Any]:
+    operand = evaluate(expression.operand, scope)
+    tf.require_known(operand)
+    if expression.operator == "!":
+        return tf.known_from(not tf.to_bool(operand.data), operand)
+    return tf.known_from(-tf.to_number(operand.data), operand)
+
+
+def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
+    sign = expression.operator
+    if sign in ("&&", "||"):
+        return _logical(expression, scope, decisive=sign == "||")
+    left = evaluate(expression.left, scope)
+    right = evaluate(expression.right, scope)
+    budget = scope.world.budget
+    budget.spend((budget.weigh(left) + budget.weigh(right)) // 4)
+    if sign in ("==", "!="):
+        same = tf.equal(left, right)
+        if same is None:
+            undecided = tf.find_unknown(left, right)
+            reason = undecided.reason if undecided else phrase("terraform.comparison")
+            return tf.unknown_from(reason, left, right)
+        return tf.known_from(same is (sign == "=="), left, right)
+    tf.require_known(left, right)
+    one = tf.to_number(left.data)
+    other = tf.to_number(right.data)
+    is_exact = isinstance(one, int) and isinstance(other, int) and sign not in ("/", "%")
+    if max(abs(one), abs(other)) > (1e100 if is_exact else 2**53):  # float precision
+        raise tf.EvaluationError("a number that is too large")
+    if sign in ("/", "%") and not other:
+        raise tf.EvaluationError("a division by zero")
+    result = _COMPUTE[sign](one, other)
+    return tf.known_from(
+        tf.normalize_number(result) if isinstance(result, float) else result, left, right
+    )
+
+
+def _logical(expression: tree.Binary, scope: Scope, decisive: bool) -> Value[Any]:
+    """Evaluate logical AND or OR; an operand equal to `decisive` settles the result."""
+    sides = []
+    for side in (expression.left, expression.right):
+        value = evaluate(side, scope)
+        if tf.find_unknown(value) is None and tf.to_bool(value.data) is decisive:
+            return tf.known_from(decisive, value)
+        sides.append(value)
+    tf.require_known(*sides)
+    return tf.known_from(not decisive, *sides)
+
+
+def _conditional(expression: tree.Conditional, scope: Scope) -> Value[Any]:
+    condition = evaluate(expression.condition, scope)
+    undecided = tf.find_unknown(condition)
+    if undecided is None:
+        chosen = expression.yes if tf.to_bool(condition.data) else expression.no
+        value = evaluate(chosen, scope)
+        value = value.at(tf.places((value, condition)))
+        return value.as_secret() if condition.sensitive else value
+    try:
+        return merge_alternatives(
+            evaluate(expression.yes, scope), evaluate(expression.no, scope), undecided
+        )
+    except tf.EvaluationError:
+        return tf.unknown_from(undecided.reason, undecided)
+
+
+def _divide(one: float, other: float) -> float:
+    are_whole = isinstance(one, int) and isinstance(other, int)
+    return one // other if are_whole and one % other == 0 else one / other
+
+
+# String templates.
+
+
+def _template(expression: tree.Template, scope: Scope) -> Value[Any]:
+    wrapped = expression.wraps
+    if wrapped:
+        return evaluate(wrapped, scope)
+    return functions.join_parts(_template_parts(expression.parts, scope), scope, expression.origin)
+
+
+def _template_parts(parts: list[tree.Part], scope: Scope) -> Iterator[TextPart]:
+    for piece in parts:
+        scope.world.budget.spend()
+        if isinstance(piece, tree.Chunk):
+            yield Value(piece.text, (piece.line_origin,)), ""
+            continue
+        if isinstance(piece, tree.Interpolation):
+            expression = piece.expression
+        elif isinstance(piece, tree.IfDirective):
+            expression = piece.condition
+        else:
+            expression = piece.loop.collection
+        value = evaluate(expression, scope)
+        undecided = tf.find_unknown(value)
+        if undecided is not None or isinstance(piece, tree.Interpolation):
+            source = " ".join(expression.source.split()).replace("}", ")").replace("{", "(")
+            filled, placeholder = text_part(undecided or value, f"${{{source}}}")
+            yield used_at(filled, piece.origin), placeholder
+        elif isinstance(piece, tree.IfDirective):
+            yield from _template_parts(piece.yes if tf.to_bool(value.data) else piece.no, scope)
+        else:
+            for inner in loop(piece.loop, value, scope):
+                yield from _template_parts(piece.parts, inner)
+
+
+# Function calls.
+
+
+def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
+    """Evaluate a function call. Raises EvaluationError for invalid arguments."""
+    name = expression.name.removeprefix("core::")
+    if name in ("try", "can"):
+        return _attempt(expression, scope, only_test=name == "can")
+    arguments = [evaluate(argument, scope) for argument in expression.arguments]
+    if expression.expands:
+        last = arguments.pop()
+        tf.require_known(last)
+        arguments += tf.to_list(last.data)
+    budget = scope.world.budget
+    budget.spend(1 + sum(budget.weigh(argument) for argument in arguments) // 4)
+    if name not in FUNCTIONS:
+        custom = scope.world.function(name, arguments)
+        return custom or tf.unknown_from(phrase("terraform.function", name=name), *arguments)
+    try:
+        result = _apply(*FUNCTIONS[name], arguments, scope)
+    except tf.NotKnown as stopped:
+        result = stopped.value
+    except (LookupError, TypeError, ValueError, OverflowError):
+        raise tf.EvaluationError(f"{name}() has invalid arguments") from None
+    is_sensitive = any(argument.sensitive for argument in arguments)
+    value = wrap(
+        result, *tf.places(arguments), sensitive=is_sensitive and name not in _NONSENSITIVE
+    )
+    if name in _DEFEATS_REDACTION or name == "base64encode":
+        secrets = scope.world.secrets_in(_texts(arguments))
+        if any(secret not in text for secret in secrets for text in _texts([value]) or [""]):
+            if name in _DEFEATS_REDACTION:
+                return tf.unknown_from(phrase("terraform.secret"), *arguments)
+            scope.world.conceal(value)
+    budget.spend(budget.weigh(value) // 4)
+    budget.write(len(value.data) if isinstance(value.data, str) else 0)
+    if name in _SERIALIZERS:
+        is_sensitive = is_sensitive or any(
+            held.sensitive for argument in arguments for held in walk_values(argument)
+        )
+    return value.as_secret() if is_sensitive and name not in _NONSENSITIVE else value
+
+
+def _texts(values: Iterable[Value[Any]]) -> list[str]:
+    return [
+        held.data for value in values for held in walk_values(value) if isinstance(held.data, str)
+    ]
+
+
+def _apply(kind: str, implementation: Any, arguments: list[Value[Any]], scope: Scope) -> Any:
+    if kind == "any":
+        return implementation(scope, *arguments)
+    if kind == "data":
+        for argument in arguments:
+            undecided = tf.unknown_inside(argument)
+            if undecided is not None:
+                raise tf.NotKnown(tf.unknown_from(undecided.reason, undecided))
+        return implementation(*map(plain, arguments))
+    tf.require_known(*arguments)
+    return implementation(
+        *([tf.to_text(value.data) for value in arguments] if kind == "texts" else arguments)
+    )
+
+
+def _attempt(expression: tree.Call, scope: Scope, only_test: bool) -> Value[Any]:
+    """Evaluate `try`, or `can` if `only_test` is set."""
+    last = "try() has no arguments"
+    for argument in expression.arguments:
+        try:
+            value = evaluate(argument, scope)
+        except tf.EvaluationError as failure:
+            last = str(failure)
+            continue
+        return value if value.is_unknown or not only_test else tf.known_from(True, value)
+    if only_test:
+        return tf.known_from(False)
+    raise tf.EvaluationError(last)
+
+
+def _templatefile(scope: Scope, path: Value[Any], variables: Value[Any]) -> Value[Any]:
+    text = read_file(path, scope)
+    tf.require_known(variables)
+    try:
+        template = hcl.read_template(text)
+    except InputError as problem:
+        raise tf.EvaluationError(f"{problem.path}:{problem.line}: {problem.message}") from None
+    return evaluate(template, Scope(scope.world, tf.to_map(variables.data)))
+
+
+# Type constraints.
+
+
+def type_constraint(expression: tree.Expression | None) -> Type:
+    """Parse a type constraint, falling back to `any` if it is invalid."""
+    if isinstance(expression, tree.Literal) and isinstance(expression.value, str):
+        try:  # legacy syntax: `type = "map"`
+            expression = hcl.read_expression(Text("", expression.value))
+        except InputError:
+            return ANYTHING
+    if isinstance(expression, tree.Name):
+        is_bare = expression.name in _COLLECTION_KINDS
+        return (
+            Type(expression.name, ANYTHING)
+            if is_bare
+            else _SIMPLE_TYPES.get(expression.name, ANYTHING)
+        )
+    if not isinstance(expression, tree.Call) or not expression.arguments:
+        return ANYTHING
+    argument = expression.arguments[0]
+    if expression.name in _COLLECTION_KINDS:
+        return Type(expression.name, type_constraint(argument))
+    if expression.name == "object" and isinstance(argument, tree.Object):
+        return Type("object", fields=_type_fields(argument))
+    if expression.name == "tuple" and isinstance(argument, tree.List):
+        return Type("tuple", items=tuple(type_constraint(item) for item in argument.items))
+    return ANYTHING
+
+
+def _type_fields(declaration: tree.Object) -> dict[str, Field]:
+    return {
+        str(element.key.value): _type_field(element.value)
+        for element in declaration.elements
+        if isinstance(element.key, tree.Literal)
+    }
+
+
+def _type_field(expression: tree.Expression) -> Field:
+    if isinstance(expression, tree.Call) and expression.name == "optional" and expression.arguments:
+        inner, *rest = expression.arguments
+        default = (lambda: evaluate(rest[0], Scope())) if rest else None
+        return Field(type_constraint(inner), True, default)
+    return Field(type_constraint(expression))
+
+
+FUNCTIONS = {**LIBRARY, "templatefile": ("any", _templatefile)}
+
+
+_COMPUTE: dict[str, Callable[[Any, Any], Any]] = {
+    "<": operator.lt,
+    "<=": operator.le,
+    ">": operator.gt,
+    ">=": operator.ge,
+    "+": operator.add,
+    "-": operator.sub,
+    "*": operator.mul,
+    "/": _divide,
+    "%": math.fmod,
+}
+_COLLECTION_BUILDERS = frozenset({tree.List, tree.Object, tree.For, tree.Splat, tree.Conditional})
+_BY_TYPE: dict[type, Callable[[Any, Scope], Value[Any]]] = {
+    tree.Literal: _literal,
+    tree.Name: _name,
+    tree.Item: _item,
+    tree.GetAttribute: _get_attribute,
+    tree.Index: _index,
+    tree.Splat: _splat,
+    tree.List: _list,
+    tree.Object: _object,
+    tree.Unary: _unary,
+    tree.Binary: _binary,
+    tree.Conditional: _conditional,
+    tree.For: _for,
+    tree.Call: _call,
+    tree.Template: _template,
+}

@@ -1,0 +1,492 @@
+"""The Terraform functions that Kafka configurations use.
+
+Other functions return unknown rather than raise an error, which `try` would swallow.
+
+In strings, unknown values become placeholders, so that the surrounding lines stay known.
+Multi-line results keep the origins of their lines where possible.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import math
+import posixpath
+import re
+from collections.abc import Iterable, Iterator
+from fnmatch import fnmatchcase
+from ipaddress import ip_network
+from typing import Any
+
+from kafkalint.core.bounded_patterns import PatternError, compile_bounded
+from kafkalint.core.errors import InputError
+from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value
+from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText, concatenate
+from kafkalint.readers.cloud.resource import (
+    Reference,
+    map_values,
+    plain,
+    referenced_name,
+)
+from kafkalint.readers.cloud.typed_arguments import document
+from kafkalint.readers.terraform.evaluation import values as tf
+from kafkalint.readers.terraform.evaluation.scope import Scope
+from kafkalint.readers.terraform.evaluation.values import (
+    ANYTHING,
+    BOOL,
+    NUMBER,
+    STRING,
+    Type,
+    convert,
+)
+from kafkalint.syntax import json as json_nodes
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Lines, Text
+
+_MAX_RANGE_ITEMS = 1024
+"""The maximum length of a `range` result."""
+_MIN_ZONES_PER_REGION = 3
+"""The minimum number of zones assumed for a region that hosts brokers."""
+
+TextPart = tuple[Value[Any], str]
+"""A value and the placeholder to use if it is unknown; "" for literal text."""
+
+_UNAVAILABLE = "does not exist or is outside the checked directory"
+_GROUP = regex(r"\$(?:(\w+)|\{(\w+)\}|(\$))")
+_LINE = regex(r"^[^\r\n]*", re.MULTILINE)
+_VERB = regex(r"%(?:%|([-+# 0]*)(?:\[(\d{1,3})\])?(\d{0,4})((?:\.\d{0,4})?)([a-zA-Z]))")
+_ODD_NUMBER = regex(r"(?:^|[\s\[{,])[-+]?(?:0\d+|\d+_[\d_]*)(?=[\s,}\]]|\Z)")
+
+
+# Numbers, collections and conversions.
+
+
+def _range(*limits: Any) -> list[int | float]:
+    numbers = [tf.to_number(limit) for limit in limits]
+    start, end, *steps = numbers if len(numbers) > 1 else (0, *numbers)
+    step = steps[0] if steps else 1 if end >= start else -1
+    count = math.ceil((end - start) / step) if step else -1
+    if not 0 <= count <= _MAX_RANGE_ITEMS:
+        raise tf.EvaluationError(
+            f"range has no result, or one of more than {_MAX_RANGE_ITEMS} items"
+        )
+    return [tf.normalize_number(start + number * step) for number in range(count)]
+
+
+def _subnet(prefix: Any, new_bits: Any, number: Any) -> str:
+    network = ip_network(tf.to_text(prefix), strict=False)
+    new_bits = tf.to_integer(new_bits)
+    number = tf.to_integer(number)
+    length = network.prefixlen + new_bits
+    if not network.prefixlen <= length <= network.max_prefixlen or not 0 <= number < 1 << new_bits:
+        raise tf.EvaluationError("the range has no such subnet")
+    size = 1 << (network.max_prefixlen - length)
+    return f"{network.network_address + number * size}/{length}"
+
+
+def _length(of: Value[Any]) -> int:
+    if isinstance(of.data, str) and not of.data.isascii():
+        raise tf.EvaluationError("Terraform may count several characters as one")
+    if isinstance(of.data, (tuple, dict, str)):
+        return len(of.data)
+    raise tf.EvaluationError(f"a {tf.kind(of.data)} has no length")
+
+
+def _merge(*maps: Value[Any]) -> dict[str, Value[Any]]:
+    merged: dict[str, Value[Any]] = {}
+    for mapping in maps:
+        merged |= tf.to_map(mapping.data) if mapping.data is not None else {}
+    return dict(sorted(merged.items()))
+
+
+def _flatten(of: Value[Any]) -> list[Value[Any]]:
+    flat: list[Value[Any]] = []
+    stack = list(reversed(tf.to_list(of.data)))
+    while stack:
+        item = stack.pop()
+        if item.is_unknown:
+            raise tf.NotKnown(item)
+        if isinstance(item.data, tuple):
+            stack += reversed(item.data)
+        else:
+            flat.append(item)
+    return flat
+
+
+def _compact(of: Value[Any]) -> list[Value[Any]]:
+    items = tf.to_list(of.data)
+    for item in items:
+        if item.is_unknown:
+            raise tf.NotKnown(item)
+    return [convert(item, STRING) for item in items if item.data not in (None, "")]
+
+
+def _sort(of: Value[Any]) -> list[Value[Any]]:
+    tf.require_known(*tf.to_list(of.data))
+    return sorted((convert(item, STRING) for item in of.data), key=lambda item: str(item.data))
+
+
+def _one(of: Value[Any]) -> Value[Any] | None:
+    items = tf.to_list(of.data)
+    if len(items) > 1:
+        raise tf.EvaluationError("one() got more than one item")
+    return items[0] if items else None
+
+
+def _element(scope: Scope, of: Value[Any], index: Value[Any]) -> Value[Any]:
+    tf.require_known(index)
+    number = tf.to_integer(index.data)
+    if tf.are_zones(of.data) and 0 <= number < _MIN_ZONES_PER_REGION:
+        return tf.zone(of, number)
+    tf.require_known(of)
+    items = tf.to_list(of.data)
+    if not items:
+        raise tf.EvaluationError("an empty list has no elements")
+    return items[number % len(items)]
+
+
+def _slice(scope: Scope, of: Value[Any], start: Value[Any], end: Value[Any]) -> Any:
+    tf.require_known(start, end)
+    first = tf.to_integer(start.data)
+    last = tf.to_integer(end.data)
+    if tf.are_zones(of.data) and 0 <= first <= last <= 26:
+        return [tf.zone(of, number) for number in range(first, last)]
+    tf.require_known(of)
+    items = tf.to_list(of.data)
+    if not 0 <= first <= last <= len(items):
+        raise tf.EvaluationError("the slice reaches beyond the list")
+    return list(items[first:last])
+
+
+def _lookup(scope: Scope, of: Value[Any], key: Value[Any], *default: Value[Any]) -> Value[Any]:
+    tf.require_known(of, key)
+    element = tf.to_map(of.data).get(tf.to_text(key.data), *default)
+    if element is None:
+        raise tf.EvaluationError("lookup finds no such key")
+    return element
+
+
+def _contains(scope: Scope, of: Value[Any], wanted: Value[Any]) -> Any:
+    tf.require_known(of)
+    answers = [tf.equal(item, wanted) for item in tf.to_list(of.data)]
+    if None in answers and True not in answers:
+        return tf.unknown_from(phrase("terraform.list"), of, wanted)
+    return True in answers
+
+
+def _coalesce(scope: Scope, *values: Value[Any]) -> Value[Any]:
+    """Return the first value that is neither null nor empty, whether text or a list."""
+    references = [value.data for value in values if isinstance(value.data, Reference)]
+    addresses = {reference.address for reference in references}
+    if len(references) == len(values) and len(addresses) == 1:
+        # The resource is known, but not which of its attributes are empty.
+        alternatives = "|".join(reference.attribute for reference in references)
+        return values[0].with_data(Reference(references[0].address, alternatives))
+    for value in values:
+        if value.is_unknown or value.data not in (None, "", ()):
+            return value
+    raise tf.EvaluationError("coalesce got nothing but null and empty values")
+
+
+def _converted(to: Type) -> Any:
+    return lambda scope, value: convert(value, to)
+
+
+def _nonsensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
+    return Value(value.data, value.origins, value.provenance, value.reason)
+
+
+def _sensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
+    scope.world.conceal(value)
+    return map_values(value, Value.as_secret)
+
+
+# Strings.
+
+
+def join_parts(parts: Iterable[TextPart], scope: Scope, *around: Origin) -> Value[Any]:
+    """Concatenate parts, keeping only their origins that lie outside `around`."""
+    text = concatenate(parts, around, *(around or (Origin(""),)))
+    scope.world.budget.write(len(text.data or ""))
+    return text.at(text.origins[len(around) :][: tf.MAX_ORIGINS])
+
+
+def text_part(value: Value[Any], placeholder: str = "") -> TextPart:
+    """Prepare a value for interpolation. Raises EvaluationError unless it is a scalar."""
+    undecided = tf.unknown_inside(value)
+    if undecided is None:
+        return value.with_data(tf.to_text(value.data)), placeholder or "?"
+    return undecided, placeholder or _placeholder_of(undecided)
+
+
+def _placeholder_of(value: Value[Any]) -> str:
+    """Return a `${...}` placeholder with the name of what is unknown."""
+    # Without a name, the first word of the reason is a label for messages.
+    name = referenced_name(value) or str(value.reason)
+    words = "".join(c if c.isalnum() or c in "._-" else " " for c in name).split()
+    return "${" + (words[0] if words else "unknown") + "}"
+
+
+def _join(scope: Scope, separator: Value[Any], *lists: Value[Any]) -> Value[Any]:
+    tf.require_known(separator, *lists)
+    between = Value(tf.to_text(separator.data)), ""
+    parts: list[TextPart] = []
+    for item in (item for sequence in lists for item in tf.to_list(sequence.data)):
+        parts += [between, text_part(item)] if parts else [text_part(item)]
+    return join_parts(parts, scope)
+
+
+def _format(scope: Scope, template: Value[Any], *values: Value[Any]) -> Value[Any]:
+    """Evaluate `format`, mapping Go's fmt verbs to Python's."""
+    tf.require_known(template)
+    text = tf.to_text(template.data)
+
+    def parts() -> Iterator[TextPart]:
+        begin = used = 0
+        for match in _VERB.finditer(text):
+            yield Value(text[begin : match.start()]), ""
+            begin = match.end()
+            if match[0] == "%%":
+                yield Value("%"), ""
+                continue
+            flags, number, width, precision, verb = match.groups()
+            used = int(number) if number else used + 1
+            value = values[used - 1]
+            if tf.unknown_inside(value) is None:
+                value = value.with_data(_format_verb(f"%{flags}{width}{precision}", verb, value))
+            yield text_part(value)
+        if used < len(values) and "[" not in text:
+            raise tf.EvaluationError("format has more values than verbs")
+        yield Value(text[begin:]), ""
+
+    return join_parts(parts(), scope)
+
+
+def _format_verb(how: str, verb: str, value: Value[Any]) -> str:
+    if verb in "dxXofeE":
+        number = tf.to_number(value.data)
+        return f"{how}{verb}" % (number if verb in "feE" else int(number))
+    if verb == "v" and (value.data is None or isinstance(value.data, (tuple, dict))):
+        return json.dumps(plain(value), separators=(",", ":"), ensure_ascii=False, sort_keys=True)
+    text = f"{int(tf.to_number(value.data)):b}" if verb == "b" else tf.to_text(value.data)
+    return f"{how}s" % (json.dumps(text, ensure_ascii=False) if verb == "q" else text)
+
+
+def _trimspace(scope: Scope, text: Value[Any]) -> Value[Any]:
+    if not isinstance(text.data, str):
+        tf.require_known(text)
+    before = tf.to_text(text.data)
+    if not isinstance(before, LocatedText):
+        return text.with_data(before.strip())
+    blank = before[: len(before) - len(before.lstrip())]
+    return text.with_data(LocatedText(before.strip(), before.lines[blank.count("\n") :]))
+
+
+# Regular expressions: Go's, as far as Python's mean the same.
+
+
+def _compiled(pattern: str, text: str) -> re.Pattern[str]:
+    """Compile a pattern; raise NotKnown if it may be slow or behave differently from Go."""
+    try:
+        admitted = compile_bounded(pattern)
+    except PatternError:
+        admitted = None
+    if admitted is None or len(text) > admitted.longest:
+        raise tf.NotKnown(tf.unknown_from("an unsupported regular expression"))
+    return admitted.regex
+
+
+def _matched(match: re.Match[str]) -> Any:
+    """Return the named groups of a match, or else its groups, or else its text."""
+    return match.groupdict() or [*match.groups()] or match[0]
+
+
+def _regex(pattern: str, text: str) -> Any:
+    match = _compiled(pattern, text).search(text)
+    if match is None:
+        raise tf.EvaluationError("the pattern is not found in the text")
+    return _matched(match)
+
+
+def _single_letter(changed: str, letter: str) -> str:
+    """Return the case-mapped letter unless it became several, which Terraform never does."""
+    return changed if len(changed) == 1 else letter
+
+
+def _regexall(pattern: str, text: str) -> list[Any]:
+    matches = [*_compiled(pattern, text).finditer(text)]
+    if any(match.start() == match.end() for match in matches):
+        raise tf.EvaluationError("Terraform counts empty matches otherwise")
+    return [*map(_matched, matches)]
+
+
+def _replace(scope: Scope, text: Value[Any], wanted: Value[Any], other: Value[Any]) -> Value[Any]:
+    tf.require_known(text, wanted, other)
+    before, old, new = (tf.to_text(value.data) for value in (text, wanted, other))
+    if len(old) > 2 and old[0] == old[-1] == "/":
+        groups = _GROUP.sub(
+            lambda match: "$" if match[3] else rf"\g<{match[1] or match[2]}>",
+            new.replace("\\", "\\\\"),
+        )
+        pattern = _compiled(old[1:-1], before)
+        matches = sum(1 for _ in pattern.finditer(before))
+        scope.world.budget.write(len(before) * (1 + new.count("$")) + matches * len(new))
+        after = pattern.sub(groups, before)
+    else:
+        scope.world.budget.write(len(before) + before.count(old) * len(new))
+        after = before.replace(old, new)
+    if isinstance(before, LocatedText) and after.count("\n") == before.count("\n"):
+        after = LocatedText(after, before.lines)
+    return tf.known_from(after, text, wanted, other)
+
+
+# Documents in texts.
+
+
+def _jsonencode(scope: Scope, value: Value[Any]) -> Value[Any]:
+    """Serialize a value as JSON (also valid YAML), with placeholders for unknown parts."""
+    undecided = tf.unknown_inside(value)
+    if undecided is value:
+        raise tf.NotKnown(value)
+    text = json.dumps(_encodable(value), separators=(",", ":"), ensure_ascii=False)
+    for character in "<>&\u2028\u2029":
+        text = text.replace(character, f"\\u{ord(character):04x}")
+    encoded = Encoded(text, value=value)
+    if undecided is None:
+        return tf.known_from(encoded, value)
+    hides = value.sensitive or undecided.sensitive
+    return tf.unknown_from(undecided.reason, undecided, value, data=None if hides else encoded)
+
+
+def _encodable(value: Value[Any]) -> Any:
+    if isinstance(value.data, Reference):
+        return f"${{{value.data}}}"
+    if not value.is_known:
+        return value.data if isinstance(value.data, str) else _placeholder_of(value)
+    if isinstance(value.data, dict):
+        return {key: _encodable(value.data[key]) for key in sorted(value.data)}
+    if isinstance(value.data, tuple):
+        return [_encodable(item) for item in value.data]
+    return value.data
+
+
+def _jsondecode(text: Value[Any]) -> Value[Any]:
+    try:
+        return document(json_nodes.read(Text("", tf.to_text(text.data))), text)
+    except InputError:
+        raise tf.EvaluationError("the text is not valid JSON") from None
+
+
+def _yamldecode(text: Value[Any]) -> Value[Any]:
+    if _ODD_NUMBER.search(tf.to_text(text.data)):
+        raise tf.EvaluationError("the text has a number that Terraform may read otherwise")
+    try:
+        documents = yaml.read(Text("", tf.to_text(text.data)))
+    except InputError:
+        raise tf.EvaluationError("the text is not valid YAML") from None
+    return document(documents[0].root if documents else None, text)
+
+
+# Filesystem functions.
+
+
+def read_file(path: Value[Any], scope: Scope) -> Text:
+    """Return a file's text; raise NotKnown if it is missing or outside the workspace."""
+    tf.require_known(path)
+    text = scope.world.file(tf.to_text(path.data))
+    if text is None:
+        raise tf.NotKnown(tf.unknown_from(f"{path.data} {_UNAVAILABLE}", path))
+    return text
+
+
+def _file(scope: Scope, path: Value[Any]) -> Value[Any]:
+    text = read_file(path, scope)
+    lines = Lines(text)
+    places = (lines.origin(*line.span()) for line in _LINE.finditer(text.content))
+    return Value(LocatedText(text.content, tuple(places)), (Origin(text.path),))
+
+
+def _fileset(scope: Scope, directory: Value[Any], pattern: Value[Any]) -> Value[Any]:
+    tf.require_known(directory, pattern)
+    wanted = tf.to_text(pattern.data).removeprefix("**/")  # of files directly in the directory
+    files = scope.world.files(tf.to_text(directory.data))
+    if files is None or "{" in wanted:
+        return tf.unknown_from(f"{directory.data} {_UNAVAILABLE}", directory, pattern)
+    matching = sorted(name for name in files if fnmatchcase(name, wanted))
+    return tf.known_from(
+        tf.Set(tf.known_from(name, directory) for name in matching), directory, pattern
+    )
+
+
+_DATA = {
+    "ceil": lambda number: math.ceil(tf.to_number(number)),
+    "cidrsubnet": _subnet,
+    "floor": lambda number: math.floor(tf.to_number(number)),
+    "max": lambda *numbers: max(map(tf.to_number, numbers)),
+    "min": lambda *numbers: min(map(tf.to_number, numbers)),
+    "range": _range,
+}
+_KNOWN = {
+    "compact": _compact,
+    "concat": lambda *lists: [item for sequence in lists for item in tf.to_list(sequence.data)],
+    "distinct": lambda of: tf.distinct(tf.to_list(of.data)),
+    "flatten": _flatten,
+    "keys": lambda of: sorted(tf.to_map(of.data)),
+    "length": _length,
+    "merge": _merge,
+    "one": _one,
+    "sort": _sort,
+    "values": lambda of: [item for _, item in sorted(tf.to_map(of.data).items())],
+    "jsondecode": _jsondecode,
+    "yamldecode": _yamldecode,
+}
+_ANY = {
+    "coalesce": _coalesce,
+    "coalescelist": _coalesce,
+    "contains": _contains,
+    "element": _element,
+    "list": lambda scope, *items: [*items],  # as lists and maps were written before 0.12
+    "lookup": _lookup,
+    "map": lambda scope, *pairs: {
+        tf.to_text(key.data): value for key, value in zip(pairs[::2], pairs[1::2], strict=True)
+    },
+    "nonsensitive": _nonsensitive,
+    "sensitive": _sensitive,
+    "slice": _slice,
+    "tobool": _converted(BOOL),
+    "tolist": _converted(Type("list", ANYTHING)),
+    "tomap": _converted(Type("map", ANYTHING)),
+    "tonumber": _converted(NUMBER),
+    "toset": _converted(Type("set", ANYTHING)),
+    "tostring": _converted(STRING),
+    "file": _file,
+    "fileset": _fileset,
+    "format": _format,
+    "join": _join,
+    "jsonencode": _jsonencode,
+    "replace": _replace,
+    "trimspace": _trimspace,
+    "yamlencode": _jsonencode,
+}
+_TEXTS = {
+    "base64encode": lambda text: base64.b64encode(text.encode()).decode(),
+    "basename": lambda path: posixpath.basename(path.rstrip("/")) or ("/" if path else "."),
+    "dirname": lambda path: posixpath.normpath(posixpath.dirname(path) or "."),
+    "lower": lambda text: "".join(_single_letter(letter.lower(), letter) for letter in text),
+    "regex": _regex,
+    "regexall": _regexall,
+    "split": lambda separator, text: text.split(separator) if separator else [*text],
+    "startswith": str.startswith,
+    "upper": lambda text: "".join(_single_letter(letter.upper(), letter) for letter in text),
+}
+_BY_KIND: dict[str, dict[str, Any]] = {"texts": _TEXTS, "data": _DATA, "known": _KNOWN, "any": _ANY}
+LIBRARY = {
+    name: (kind, function) for kind, table in _BY_KIND.items() for name, function in table.items()
+}
+"""The argument kind and implementation of each function, by name.
+
+"texts" and "data" take fully known plain data. "known" takes known Values that may contain
+unknown ones. "any" takes the scope and unchecked Values.
+"""

@@ -1,0 +1,612 @@
+"""Evaluation of a root module and the modules that it calls."""
+
+from __future__ import annotations
+
+import json
+import posixpath
+from collections.abc import Callable, Iterable, Mapping
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from kafkalint.core import render_commands
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.missing_inputs import InputKind
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
+from kafkalint.core.unknown_reasons import lacking
+from kafkalint.core.values import Origin, Provenance, Value
+from kafkalint.knowledge.secrets.detection import is_distinct
+from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.model.cluster import ModuleRelease
+from kafkalint.readers.cloud.resource import Reference, Resource, map_values, used_at, walk_values
+from kafkalint.readers.cloud.supplied_values import declared_environment, opposite
+from kafkalint.readers.terraform import bodies, mentions_kafka, module_files, remote_modules
+from kafkalint.readers.terraform.bodies import Expansion, expand
+from kafkalint.readers.terraform.evaluation import evaluator, values
+from kafkalint.readers.terraform.evaluation import values as tf
+from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.terraform.evaluation.scope import EvaluationContext, Scope
+from kafkalint.readers.terraform.module_files import (
+    Configuration,
+    ModuleLoader,
+    call_source,
+    declares_secret,
+    has_flag,
+    is_local_source,
+    resolve_directory,
+)
+from kafkalint.readers.terraform.remote_modules import FETCHED
+from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, as_uncommitted
+from kafkalint.readers.terraform.terragrunt import Unit
+from kafkalint.readers.unread_forms import installs_broker_chart
+from kafkalint.syntax.hcl.tree import Attribute, Block, Literal
+from kafkalint.syntax.text import Text
+
+_MAX_MODULES = 500
+_CHOSEN_WORKSPACE = ".terraform/environment"
+
+_REFERRED_TO = {
+    "aws_availability_zones": ("names", "zone_ids"),
+    "aws_iam_policy_document": ("json",),
+}
+"""Data source attributes that evaluate to references instead of unknown values."""
+
+_MAX_CALL_DEPTH = 25
+_MSK_NAMESPACE = "AWS/Kafka"
+_CALL_META = frozenset({"source", "version", "providers", "count", "for_each", "depends_on"})
+
+
+class DeclaredBlock(NamedTuple):
+    """A resource or data source block with the scope of its arguments."""
+
+    block: Block
+    scope: Scope
+
+
+class UnreadableModule(NamedTuple):
+    """A module whose source is unavailable, with the reason."""
+
+    why: Reason | str
+
+
+class RootModule:
+    """The state shared by all modules under one root.
+
+    `supplied` holds the user's variable values. If `in_units` is set, Terragrunt may supply
+    more values and other units may define related resources. `unit` is the deploying unit.
+    """
+
+    def __init__(
+        self,
+        directory: str,
+        loader: ModuleLoader,
+        variables: SuppliedVariables,
+        in_units: bool = False,
+        unit: Unit | None = None,
+    ) -> None:
+        self.directory = directory
+        self.loader = loader
+        self.supplied = variables
+        self.in_units = in_units
+        self.unit = unit
+        self.takes_defaults = unit.is_whole if unit else not in_units
+        self.budget = Budget()
+        self.registry: dict[str, DeclaredBlock | Module | UnreadableModule] = {}
+        self.files: dict[str, None] = {}
+        self.directories: set[str] = set()
+        self.is_broken = False  # a file of some module could not be read
+        self.read: dict[str, None] = {}
+        self.notices: dict[Notice, None] = {}
+        self.left_out: dict[Notice, None] = {}  # clusters disabled by the current values
+        self.switches: dict[Origin, str] = {}  # the defaults in use that mean on or off, with names
+        self.deciding_switches: dict[Origin, None] = {}  # those on which `left_out` depends
+        self.inverted: set[Origin] = set()  # the switches to evaluate with the opposite value
+        self.always_on: set[str] = set()  # the addresses of clusters that need no inverted switch
+        self.partial = phrase("terraform.other-units") if in_units else NO_REASON
+        self.modules = 0
+        self.remote_calls: list[Resource] = []  # of Kafka modules whose source is unavailable
+        self.environments: dict[str, str] = {}  # by the address prefix of a module, outermost first
+
+    @cached_property
+    def configuration(self) -> Configuration:
+        """The declarations of the root module."""
+        workspace = self.loader.workspace
+        if self.unit is None:
+            return self.loader.load(self.directory)
+        if self.unit.published:
+            return self.unit.published[0]
+        return module_files.load(self.directory, self.unit.working_files(workspace), workspace)
+
+    def supplied_value(self, name: str) -> Value[Any] | None:
+        """Return a variable's externally supplied value."""
+        return self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
+
+    def fetched(self, key: str) -> Configuration | None:
+        """Return a module that `terraform init` has fetched; None where it has not been run."""
+        directory = self._fetched.get(key)
+        configuration = self.loader.load(directory) if directory else None
+        return configuration if configuration is not None and configuration.files else None
+
+    @cached_property
+    def workspace(self) -> Value[Any] | None:
+        """The workspace that `terraform workspace select` has chosen; None where it has not."""
+        try:
+            text = self.loader.workspace.read(posixpath.join(self.directory, _CHOSEN_WORKSPACE))
+        except InputError:
+            return None
+        name = text.content.strip() if text is not None else ""
+        return Value(name, provenance=Provenance.SUPPLIED) if name else None
+
+    @cached_property
+    def _fetched(self) -> dict[str, str]:
+        """The directories of downloaded modules, by module key."""
+        home = posixpath.join(self.directory, FETCHED)
+        try:
+            text = self.loader.workspace.read(posixpath.join(home, "modules.json"))
+            listed = json.loads(text.content)["Modules"] if text else []
+            named = [(str(module["Key"]), str(module["Dir"])) for module in listed]
+        except (InputError, ValueError, RecursionError, TypeError, KeyError):
+            return {}
+        directories = {
+            key: posixpath.normpath(posixpath.join(self.directory, to)) for key, to in named
+        }
+        return {key: at for key, at in directories.items() if at.startswith(f"{home}/")}
+
+    def path_from_here(self, directory: str) -> str:
+        """Return `path.module`: a module's directory relative to the root module."""
+        return posixpath.relpath(directory or ".", self.directory or ".")
+
+    def resolve(self, path: str) -> str | None:
+        """Resolve a path against the root module; return None for `~` or an invalid path."""
+        if path.startswith("~") or "\0" in path:
+            return None
+        return posixpath.normpath(posixpath.join(self.directory or ".", path))
+
+    def file(self, path: str) -> Text | None:
+        """Return a file's text and record it as an input, or None if it is unreadable."""
+        resolved = self.resolve(path)
+        try:
+            text = self.loader.workspace.read(resolved) if resolved is not None else None
+        except InputError:
+            return None
+        if text is not None:
+            self.read[text.path] = None
+        return text
+
+    def files_in(self, directory: str) -> list[str] | None:
+        """Return the names of the files in `directory`, None where it may not be read."""
+        resolved = self.resolve(directory)
+        if resolved is None or self.loader.workspace.refusal(resolved):
+            return None
+        files = self.loader.workspace.list(resolved)
+        return [posixpath.basename(x) for x in files if not self.loader.workspace.is_hidden(x)]
+
+
+class Argument(NamedTuple):
+    """An argument of a module call, with the caller's scope."""
+
+    attribute: Attribute
+    scope: Scope
+
+
+class Module(EvaluationContext):
+    """A module instance.
+
+    `related` holds the origins of the calls that lead here, innermost first. The source of a
+    `published` module is never shown; its values are reported at the call.
+    """
+
+    def __init__(
+        self,
+        root: RootModule,
+        configuration: Configuration,
+        address: str = "",
+        call_arguments: Mapping[str, Argument] | None = None,
+        related: tuple[Origin, ...] = (),
+        ancestors: tuple[str, ...] = (),
+        by: str = "",
+        uncertain: Value[Any] | None = None,
+        key: str = "",
+        release: ModuleRelease | None = None,
+    ) -> None:
+        super().__init__(root.budget)
+        self.root = root
+        self.configuration = configuration
+        self.prefix = f"{address}." if address else ""
+        self.call_arguments = call_arguments
+        self.related = related
+        self.ancestors = (*ancestors, configuration.directory)
+        self.published = by
+        self.release = release
+        self.uncertain = uncertain
+        self.key = key  # its name and those of the modules around it: "kafka.label"
+        self.scope = Scope(self)
+        self._values: dict[tuple[str, str], Value[Any]] = {}
+        self._expansions: dict[Block, Expansion | None] = {}
+        root.modules += 1
+        root.directories.add(configuration.directory)
+        root.is_broken = root.is_broken or bool(configuration.partial)
+        if not by:
+            root.files.update(dict.fromkeys(configuration.files))
+            root.notices.update(dict.fromkeys(configuration.notices))
+        root.partial = root.partial or configuration.partial
+
+    # Name resolution for expressions.
+
+    def name(self, root: str, name: str) -> Value[Any]:
+        """Resolve `root.name`, where `root` is not bound by the expression itself."""
+        if root in ("var", "local"):
+            return self.variable(name) if root == "var" else self.local(name)
+        if root == "module":
+            block = self.configuration.calls.get(name)
+            return self._instances(f"module.{name}", block, call_instances)
+        if root == "path":
+            return self._path(name)
+        if root in ("terraform", "tofu"):
+            chosen = self.root.workspace if name == "workspace" else None
+            return chosen or tf.unknown_from(phrase("terraform.reference", root=root, name=name))
+        if root in ("count", "each", "self"):
+            return super().name(root, name)
+        block = self.configuration.resources.get((root, name))
+        return self._instances(f"{root}.{name}", block, Module.declared)
+
+    def data(self, type_: str, name: str) -> Value[Any]:
+        """Resolve the data source `data.<type_>.<name>`."""
+        block = self.configuration.data.get((type_, name))
+        return self._instances(f"data.{type_}.{name}", block, Module.declared)
+
+    def attribute(self, reference: Reference, name: str) -> Value[Any]:
+        """Return an attribute of the referenced resource, data source or module."""
+        target = self.root.registry.get(reference.address)
+        wanted = Reference(reference.address, name)
+        if isinstance(target, Module):
+            value = target.output(name)
+            if target.uncertain is not None and value.is_known:
+                return tf.unknown_from(target.uncertain.reason, target.uncertain)
+            return value
+        if isinstance(target, UnreadableModule) or target is None:
+            why = target.why if target else phrase("terraform.not-in-files")
+            return tf.unknown_from(phrase("terraform.unknown", name=str(wanted), reason=why))
+        kind = target.block.type
+        type_ = target.block.labels[0]
+        if name not in bodies.META and name in bodies.argument_names(target.block.body):
+            owner = target.scope.world
+            assert isinstance(owner, Module)
+            body = target.block.body
+            scope = target.scope
+            value = owner._cached(
+                reference.address, name, lambda: bodies.argument(name, body, scope)
+            )
+            if value.is_absent:
+                return Value((), value.origins)
+            if not (value.is_known and value.data is None):
+                return value
+        if kind == "resource" or name in _REFERRED_TO.get(type_, ()):
+            return Value(wanted)
+        return tf.unknown_from(tf.deferred_reason(wanted))
+
+    def file(self, path: str) -> Text | None:
+        """Return the text of a file relative to the root module, or None."""
+        return self.root.file(path)
+
+    def files(self, directory: str) -> list[str] | None:
+        """Return the file names in a directory relative to the root module, or None."""
+        return self.root.files_in(directory)
+
+    def conceal(self, value: Value[Any]) -> None:
+        """Register the strings and map keys in `value` for redaction."""
+        for held in walk_values(value):
+            if isinstance(held.data, (str, dict)):
+                names = held.data if isinstance(held.data, dict) else (held.data,)
+                self.root.loader.workspace.concealed.update(names)
+
+    def secrets_in(self, texts: Iterable[str]) -> list[str]:
+        """Return the registered secrets that occur in `texts`."""
+        secrets = self.root.loader.workspace.concealed
+        joined = "\n".join(texts) if secrets else ""
+        return [secret for secret in secrets if is_distinct(secret) and secret in joined]
+
+    # Variables, locals and outputs.
+
+    def variable(self, name: str) -> Value[Any]:
+        """Return the value of an input variable."""
+        return self._cached("var", name, lambda: self._variable(name))
+
+    def local(self, name: str) -> Value[Any]:
+        """Return the value of a local."""
+        return self._cached("local", name, lambda: self._local(name))
+
+    def output(self, name: str) -> Value[Any]:
+        """Return the value of a module output."""
+        return self._cached("output", name, lambda: self._output(name))
+
+    def environment(self) -> str:
+        """Return the environment that the call passes, or that a root module declares, or ""."""
+        if self.call_arguments is not None:
+            return declared_environment(self.call_arguments, self.variable)
+        by_variable = declared_environment(self.configuration.variables, self.variable)
+        return by_variable or declared_environment(self.configuration.locals, self.local)
+
+    def _cached(self, of: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
+        key = (of, name)
+        if key not in self._values:
+            self._values[key] = tf.unknown_from(f"{of}.{name} refers to itself")
+            value = self._values[key] = work()
+            if value.sensitive or (of in ("var", "local", "output") and is_sensitive(name)):
+                self.conceal(value)
+        return self._values[key]
+
+    def _missing(self, what: str) -> Value[Any]:
+        reason = phrase("terraform.undeclared", name=what)
+        if self.configuration.partial:
+            reason = joined(": ", (reason, self.configuration.partial))
+        return tf.unknown_from(reason)
+
+    def _variable(self, name: str) -> Value[Any]:
+        block = self.configuration.variables.get(name)
+        if block is None:
+            return self._missing(f"var.{name}")
+        value = self._passed(name)
+        if value is not None and value.is_known and value.data is None:
+            value = None if has_flag(block.body, "nullable", False) else value
+        default = block.body.attributes.get("default")
+        may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
+        if value is None and default is not None and not may_be_set_by_unit:
+            value = self._default(name, default)
+        if value is None:
+            why = (
+                phrase("terraform.module-changes", module=self.published)
+                if self.published
+                else NO_REASON
+            )
+            reason = why or phrase("terraform.variable", name=name)
+            if self.call_arguments is None:
+                reason = lacking(reason, InputKind.PARAMETER, name)
+            return tf.unknown_from(reason).at(self._place(block))
+        try:
+            value = values.convert(value, evaluator.type_constraint(block.body.expression("type")))
+        except tf.NotKnown as stopped:
+            value = stopped.value
+        except tf.EvaluationError as failure:
+            value = tf.unknown_from(f"var.{name}: {failure}", value)
+        return _mark_sensitive(value, block)
+
+    def _default(self, name: str, default: Attribute) -> Value[Any]:
+        value = evaluate_or_unknown(default.value, self.scope)
+        if not self.published:
+            if (other := opposite(value.data)) is not None:
+                self.root.switches[default.origin] = f"var.{name}"
+                value = Value(other) if default.origin in self.root.inverted else value
+            return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
+        reason = phrase("default.of-image", image=self.published, setting=name)
+        at = self.shown_at
+        return map_values(
+            value,
+            lambda held: (
+                Value(held.data, at, Provenance.PLATFORM, reason) if held.is_known else held.at(at)
+            ),
+        )
+
+    def _passed(self, name: str) -> Value[Any] | None:
+        """Return the value from the module call, or for a root from the user or variable files."""
+        if self.call_arguments is not None:
+            argument = self.call_arguments.get(name)
+            if argument is None:
+                return None
+            value = evaluate_or_unknown(argument.attribute.value, argument.scope)
+            return used_at(value, argument.attribute.origin)
+        attribute = self.configuration.variable_values.get(name)
+        if attribute is None or name in self.root.supplied.overriding:
+            return self.root.supplied_value(name)
+        value = evaluate_or_unknown(attribute.value, self.scope).at((attribute.origin,))
+        return as_uncommitted(value) if name in self.configuration.private else value
+
+    def _local(self, name: str) -> Value[Any]:
+        attribute = self.configuration.locals.get(name)
+        if attribute is None:
+            return self._missing(f"local.{name}")
+        value = evaluate_or_unknown(attribute.value, self.scope)
+        return value.at((*value.origins, *self._place(attribute)))
+
+    def _output(self, name: str) -> Value[Any]:
+        block = self.configuration.outputs.get(name)
+        expression = block.body.expression("value") if block else None
+        if block is None or expression is None:
+            return self._missing(f"output {name} of {self.prefix.rstrip('.')}")
+        value = evaluate_or_unknown(expression, self.scope)
+        if self.published:
+            return remote_modules.relocate_to_call(value, self.published, self.shown_at)
+        return _mark_sensitive(value, block)
+
+    @property
+    def shown_at(self) -> tuple[Origin, ...]:
+        """The origin of the innermost module call in the user's own files."""
+        return tuple(filter(remote_modules.is_user_source, self.related))[:1]
+
+    def _place(self, piece: Block | Attribute) -> tuple[Origin, ...]:
+        return self.shown_at if self.published else (piece.origin,)
+
+    def _path(self, name: str) -> Value[Any]:
+        known = {"module": self.root.path_from_here(self.configuration.directory), "root": "."}
+        if name == "cwd" and self.root.directory:
+            known["cwd"] = self.root.directory
+        if name in known:
+            return Value(known[name])
+        return tf.unknown_from(f"path.{name} depends on where Terraform runs")
+
+    # Resources, data sources and modules.
+
+    def expansion(self, block: Block) -> Expansion | None:
+        """Return the instances of a block, or None during a circular evaluation."""
+        if block not in self._expansions:
+            self._expansions[block] = None
+            self._expansions[block] = expand(block.body, self.scope)
+        return self._expansions[block]
+
+    def address(self, block: Block) -> str:
+        """Return the full address of a block, without an instance key."""
+        head = "" if block.type == "resource" else f"{block.type}."
+        return f"{self.prefix}{head}{'.'.join(block.labels)}"
+
+    def declared(self, block: Block) -> dict[str, DeclaredBlock]:
+        """Register and return the instances of a resource or data source, by address."""
+        expansion = self.expansion(block)
+        instances: dict[str, DeclaredBlock] = {}
+        for instance in expansion.instances if expansion else ():
+            address = f"{self.address(block)}{instance.suffix}"
+            scope = self.scope.with_(**instance.names) if instance.names else self.scope
+            declared = self.root.registry.setdefault(address, DeclaredBlock(block, scope))
+            assert isinstance(declared, DeclaredBlock)
+            instances[address] = declared
+        return instances
+
+    def _instances(
+        self, shown: str, block: Block | None, register: Callable[[Module, Block], object]
+    ) -> Value[Any]:
+        """Return a reference to a resource or module, or a list or map of its instances."""
+        if block is None:
+            return self._missing(shown)
+        expansion = self.expansion(block)
+        if expansion is None:
+            return tf.unknown_from(f"{shown} refers to itself")
+        register(self, block)
+        address = self.address(block)
+        held = [Value(Reference(address + instance.suffix)) for instance in expansion.instances]
+        if expansion.uncertain is not None or not expansion.kind:
+            return held[0]
+        if expansion.kind == "count":
+            return Value(tuple(held))
+        keys = (str(instance.key) for instance in expansion.instances)
+        return Value(dict(zip(keys, held, strict=True)))
+
+
+def _mark_sensitive(value: Value[Any], block: Block) -> Value[Any]:
+    """Mark the value as secret if its block is `sensitive` or `ephemeral`."""
+    if declares_secret(block):
+        return map_values(value, Value.as_secret)
+    return value
+
+
+# Module calls.
+
+
+def call_instances(module: Module, block: Block) -> list[Module]:
+    """Register and return the module instances of a call.
+
+    Unreadable modules are omitted. Raises BudgetExceeded if there are too many modules.
+    """
+    registry = module.root.registry
+    expansion = module.expansion(block)
+    modules: list[Module] = []
+    for instance in expansion.instances if expansion else ():
+        here = module.address(block) + instance.suffix
+        if here not in registry:
+            scope = module.scope.with_(**instance.names)
+            origin = _load_source(module, block)
+            if isinstance(origin, UnreadableModule):
+                registry[here] = origin
+                if _deploys_kafka(module, block):
+                    inputs = bodies.arguments(block.body, scope)
+                    call = Resource("module", here, block.origin, inputs, related=module.related)
+                    module.root.remote_calls.append(call)
+                continue
+            if module.root.modules >= _MAX_MODULES:
+                raise BudgetExceeded(f"calls more than {_MAX_MODULES} modules")
+            arguments = {
+                attribute.name: Argument(attribute, scope)
+                for attribute in block.body.attributes.values()
+                if attribute.name not in _CALL_META
+            }
+            configuration, by = origin
+            registry[here] = Module(
+                module.root,
+                configuration,
+                here,
+                arguments,
+                (block.origin, *module.related),
+                module.ancestors,
+                by,
+                (expansion and expansion.uncertain) or module.uncertain,
+                _manifest_key(module, block),
+                module.release or (_release(block) if by else None),
+            )
+        held = registry[here]
+        if isinstance(held, Module):
+            modules.append(held)
+    return modules
+
+
+def _release(block: Block) -> ModuleRelease:
+    version = block.body.attributes.get("version")
+    if version and isinstance(version.value, Literal):
+        return remote_modules.module_release(
+            call_source(block), version.origin, str(version.value.value)
+        )
+    return remote_modules.module_release(call_source(block), block.origin)
+
+
+def _manifest_key(module: Module, block: Block) -> str:
+    """Return the module's key in the manifest that `terraform init` writes."""
+    return f"{module.key}.{block.labels[0]}" if module.key else block.labels[0]
+
+
+def called_resource_types(module: Module, block: Block) -> frozenset[str]:
+    """Return the resource types that a called local or bundled module declares."""
+    named = call_source(block)
+    if is_local_source(named):
+        configuration = module.root.loader.load(
+            resolve_directory(module.configuration.directory, named)
+        )
+    else:
+        known = remote_modules.find_published(_release(block))
+        if known is None:
+            return frozenset()
+        configuration = known[0]
+    return frozenset(type_ for type_, _ in configuration.resources)
+
+
+def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | UnreadableModule:
+    """Load a called module from a local directory, the download cache or a bundled model."""
+    named = call_source(block)
+    if is_local_source(named):
+        where = resolve_directory(module.configuration.directory, named)
+        if where in module.ancestors or len(module.ancestors) > _MAX_CALL_DEPTH:
+            return UnreadableModule("the module calls itself")
+        configuration = module.root.loader.load(where)
+        if configuration.files:
+            return configuration, module.published
+        refusal = module.root.loader.workspace.refusal(where)
+        missing = phrase("terraform.module-path", path=where or ".")
+        return _unreadable(module, block, f"{where} is {refusal}" if refusal else missing)
+    fetched = module.root.fetched(_manifest_key(module, block))
+    if fetched is not None:
+        return fetched, remote_modules.registry_address(named)
+    why = phrase("terraform.module-not-installed", source=named or "its source")
+    return remote_modules.find_published(_release(block)) or _unreadable(module, block, why)
+
+
+def _unreadable(module: Module, block: Block, why: Reason | str) -> UnreadableModule:
+    """Return an unreadable module, adding a notice if it may define a cluster."""
+    words = " ".join([call_source(block), *block.body.attributes])
+    may_be_cluster = "broker" in words or mentions_kafka(words.encode("utf-8", "replace"))
+    inputs = " ".join(attribute.source for attribute in block.body.attributes.values())
+    if not module.published and (may_be_cluster or _MSK_NAMESPACE in inputs):  # may define an alarm
+        module.root.partial = module.root.partial or as_reason(why)
+    if _deploys_kafka(module, block):
+        message = as_reason(f"module {block.labels[0]} is not evaluated: {why}")
+        if not is_local_source(call_source(block)):
+            message = joined(", or ", (message, render_commands.plan(module.root.directory)))
+        module.root.notices[Notice("unreadable", block.origin.path, block.span.line, message)] = (
+            None
+        )
+    return UnreadableModule(why)
+
+
+def _deploys_kafka(module: Module, block: Block) -> bool:
+    attributes = block.body.attributes
+    arguments = (f"{name} = {attribute.source}" for name, attribute in attributes.items())
+    return not module.published and (
+        remote_modules.deploys_kafka(call_source(block), attributes)
+        or any(map(installs_broker_chart, arguments))
+    )

@@ -1,0 +1,244 @@
+"""The resources that a root module creates, including clusters that a variable switches on."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
+from contextlib import suppress
+from itertools import islice
+
+from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.phrases import NO_REASON, joined
+from kafkalint.core.unknown_reasons import because
+from kafkalint.core.values import Origin, Span, Value
+from kafkalint.knowledge.platforms import all_platforms, cluster_types
+from kafkalint.model.cluster import StackState, without_keys
+from kafkalint.model.kinds import Guard
+from kafkalint.readers.cloud.platforms import OTHER_SERVICES
+from kafkalint.readers.cloud.resource import Resource, Stack, identities
+from kafkalint.readers.terraform import bodies, remote_modules
+from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.terraform.evaluation.scope import Scope
+from kafkalint.readers.terraform.evaluation.values import unknown_from
+from kafkalint.readers.terraform.module import (
+    Module,
+    RootModule,
+    call_instances,
+    called_resource_types,
+)
+from kafkalint.syntax.hcl.tree import Block, List
+
+CLUSTERS = cluster_types().union(OTHER_SERVICES)
+"""The resource types that create a Kafka cluster."""
+_PROVIDERS = {platform.terraform_provider for platform in all_platforms()} - {""}
+_POLICY = "aws_iam_policy_document"
+
+Deployment = tuple[RootModule, Stack | None]
+
+# Our limit: the combinations grow exponentially, and each costs an evaluation of the module.
+_MAX_ATTEMPTS = 8
+
+
+def build_stack(root: RootModule) -> Stack:
+    """Evaluate a root module and its child modules into a stack. Raises BudgetExceeded."""
+    configuration = root.configuration
+    if root.unit and root.unit.published:
+        release = remote_modules.module_release(root.unit.remote, root.unit.anchor)
+        top = Module(
+            root, configuration, related=(root.unit.anchor,), by=release.address, release=release
+        )
+    else:
+        top = Module(root, configuration)
+    modules = [top]
+    resources = tuple(_resources(modules))
+    outputs = tuple(
+        Resource("output", f"output.{name}", block.origin, bodies.arguments(block.body, top.scope))
+        for name, block in configuration.outputs.items()
+        if not top.published
+    )
+    files = tuple(sorted({*root.files, *root.read}))
+    named = {posixpath.basename(path): path for path in reversed(configuration.files)}
+    main = named.get("main.tf") or next(iter(configuration.files), "")
+    name = (root.unit.directory if root.unit else root.directory) or "."
+    anchor = Origin(main, Span(1, 1, 1, 1))
+    var_file = root.supplied.files[-1] if root.supplied.files else ""
+    state = _state(name, var_file, modules)
+    return Stack(name, anchor, resources, files, root.partial, outputs, state=state)
+
+
+def _state(path: str, var_file: str, modules: Iterable[Module]) -> StackState:
+    """Collect the `moved`, `removed` and `import` blocks of all module instances."""
+    moves = []
+    released = []
+    imported = []
+    for module in modules:
+        for block in module.configuration.refactorings:
+            source, target = (module.prefix + _source(block, key) for key in ("from", "to"))
+            if block.type == "moved":
+                moves.append((source, target))
+            elif block.type == "import":
+                imported.append(without_keys(target))
+            elif any(_source(inner, "destroy") == "false" for inner in block.body.blocks):
+                released.append(source)
+    return StackState(
+        "terraform", path, tuple(moves), tuple(released), tuple(imported), var_file=var_file
+    )
+
+
+def _source(block: Block, name: str) -> str:
+    expression = block.body.expression(name)
+    return expression.source if expression else ""
+
+
+def _resources(modules: list[Module]) -> Iterator[Resource]:
+    """Yield the resources of modules and their descendants, which are appended to the list."""
+    for module in modules:
+        if environment := module.environment():
+            module.root.environments[module.prefix] = environment
+        policies = [b for (type_, _), b in module.configuration.data.items() if type_ == _POLICY]
+        for block in _in_order([*module.configuration.resources.values(), *policies]):
+            for address, held in module.declared(block).items():
+                yield _resource(module, block, address, held.scope)
+            if block.labels[0] in CLUSTERS:
+                _report_disabled_cluster(module, block)
+        yield from _providers(module)
+        for _, block in sorted(module.configuration.calls.items()):
+            modules.extend(call_instances(module, block))
+            if called_resource_types(module, block) & CLUSTERS:
+                _report_disabled_cluster(module, block)
+
+
+def _report_disabled_cluster(module: Module, block: Block) -> None:
+    """Report a cluster that would exist with other values, except a published module's own."""
+    expansion = module.expansion(block)
+    if module.published or expansion is None or expansion.instances:
+        return
+    kind = expansion.kind
+    directory = module.root.directory
+    place = block.origin
+    decided = {*evaluate_or_unknown(block.body.attributes[kind].value, module.scope).origins}
+    switches = (origin for origin in module.root.switches if origin in decided)
+    module.root.deciding_switches.update(dict.fromkeys(switches))
+    causes = " and ".join(
+        f"var.{name}"
+        for name in module.configuration.variables
+        if not decided.isdisjoint(module.variable(name).origins)
+    )
+    name = module.address(block).removeprefix(module.prefix)
+    where = f" for {directory}" if posixpath.dirname(place.path) != directory else ""
+    if module.root.supplied.files:
+        where = f" for {module.root.supplied.files[-1]}"
+    cause = (
+        f"its {kind} evaluates to none"
+        f"{' with the value of ' if causes else ''}{causes}; pass other values with --var-file"
+    )
+    outcome = joined("", (f"{name} ", NO_CLUSTER, where))
+    message = because(outcome, cause)
+    module.root.left_out[Notice("skipped", place.path, place.line, message)] = None
+
+
+def _providers(module: Module) -> Iterator[Resource]:
+    """Yield the configurations of Kafka-related providers as resources."""
+    for number, block in enumerate(module.configuration.providers):
+        type_ = f"provider.{block.labels[0]}"
+        if block.labels[0] in _PROVIDERS:
+            arguments = bodies.arguments(block.body, module.scope)
+            address = f"{module.prefix}{type_}[{number}]"
+            yield Resource(type_, address, block.origin, arguments, related=module.related)
+
+
+def _in_order(blocks: Iterable[Block]) -> list[Block]:
+    return sorted(blocks, key=lambda block: (block.lines.text.path, block.start, block.labels))
+
+
+def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resource:
+    expansion = module.expansion(block)
+    uncertain = (expansion.uncertain if expansion else None) or module.uncertain
+    arguments = bodies.arguments(block.body, scope)
+    anchor = block.origin
+    related = module.related
+    if module.published:
+        arguments = {
+            name: remote_modules.relocate_to_call(value, module.published, module.shown_at)
+            for name, value in arguments.items()
+        }
+        anchor = module.shown_at[0]
+        related = tuple(
+            o for o in module.related if remote_modules.is_user_source(o) and o != anchor
+        )
+    return Resource(
+        type=block.labels[0],
+        address=address,
+        anchor=anchor,
+        arguments=arguments,
+        related=related,
+        identities=identities(arguments),
+        guards=_guards(module, block, scope),
+        module=module.release,
+        ignored_changes=_ignored_changes(block),
+        uncertain=uncertain.reason if uncertain is not None else NO_REASON,
+    )
+
+
+def _ignored_changes(block: Block) -> str:
+    bodies = [inner.body for inner in block.body.of_type("lifecycle")]
+    ignored = [body.expression("ignore_changes") for body in bodies]
+    lists = (entry.items if isinstance(entry, List) else [entry] for entry in ignored if entry)
+    return " ".join(path.source for paths in lists for path in paths)
+
+
+def _guards(module: Module, block: Block, scope: Scope) -> dict[Guard, Value[bool]]:
+    """Return `prevent_destroy` from the lifecycle block; unknown if Terragrunt may set it."""
+    for inner in block.body.of_type("lifecycle"):
+        attribute = inner.body.attributes.get("prevent_destroy")
+        if attribute is not None:
+            value = evaluate_or_unknown(attribute.value, scope).at((attribute.origin,))
+            return {"prevent_destroy": value}
+    return {"prevent_destroy": unknown_from(module.root.partial)} if module.root.in_units else {}
+
+
+def resolve_optional(deployments: Sequence[Deployment]) -> Iterator[Deployment]:
+    """Yield the deployments to audit.
+
+    A cluster that only defaults disable, and that no deployment enables, is enabled. A variable
+    file that leaves open whether it has the cluster that its siblings define gets a notice.
+    """
+    created = [(root, item) for root, stack in deployments for item in _clusters(stack)]
+    enabled = {item.anchor[:2] for _, item in created}
+    decided = {(root.directory, item.anchor[:2]) for root, item in created if not item.uncertain}
+    for root, stack in deployments:
+        own = _clusters(stack)
+        if stack and (variant := _switched_on(root, {item.address for item in own}, enabled)):
+            yield variant
+        elif (
+            own
+            and root.supplied.files
+            and all(item.uncertain and (root.directory, item.anchor[:2]) in decided for item in own)
+        ):
+            message = f"may create a cluster, but {own[0].uncertain}; set it in this file"
+            root.notices[Notice("unreadable", root.supplied.files[-1], 0, message)] = None
+            yield root, None
+        else:
+            yield root, stack
+
+
+def _clusters(stack: Stack | None) -> list[Resource]:
+    return [*stack.of_type(*CLUSTERS)] if stack else []
+
+
+def _switched_on(root: RootModule, existing: set[str], enabled: Set[Hashable]) -> Deployment | None:
+    """Return the deployment with the fewest inverted defaults that adds an unused cluster."""
+    attempts: list[set[Origin]] = [{switch} for switch in root.deciding_switches]
+    for inverted in islice(attempts, _MAX_ATTEMPTS):  # grows while it runs
+        variant = RootModule(root.directory, root.loader, root.supplied, root.in_units, root.unit)
+        variant.inverted, variant.always_on = inverted, existing
+        with suppress(BudgetExceeded):
+            stack = build_stack(variant)
+            created = {x.address: x.anchor[:2] for x in _clusters(stack)}
+            if existing < created.keys():
+                is_unused = enabled.isdisjoint(created[key] for key in created.keys() - existing)
+                return (variant, stack) if is_unused else None
+        larger = (inverted | {switch} for switch in variant.deciding_switches)
+        attempts += [switches for switches in larger if switches not in attempts]
+    return None

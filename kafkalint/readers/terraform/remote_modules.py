@@ -1,0 +1,186 @@
+"""Remote Terraform modules: bundled models of published ones, and the inputs of others.
+
+The source of a published module is never shown. Values from it are module defaults, reported
+at the module call.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator
+from functools import cache
+from typing import Any
+
+from kafkalint.core.package_data import read_data
+from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Provenance, Value, all_origins, unknown
+from kafkalint.knowledge.definitions.settings import exists_in_any_version
+from kafkalint.knowledge.version_boundaries import VersionRange
+from kafkalint.model import Cluster, Gaps, Node
+from kafkalint.model.cluster import ModuleRelease
+from kafkalint.readers.cloud.assembled_text import LocatedText
+from kafkalint.readers.cloud.resource import Resource
+from kafkalint.readers.cloud.typed_arguments import read_settings
+from kafkalint.readers.terraform.module_files import Configuration
+from kafkalint.syntax import hcl
+from kafkalint.syntax.text import Text
+
+_BUNDLED_DIRECTORY = "modules"
+FETCHED = ".terraform/modules"
+"""Where `terraform init` puts the modules that it fetches, below the root's directory."""
+
+_BUNDLED_PREFIX = "<"
+_REPOSITORY = regex(
+    r"(?:git::)?(?:https://|ssh://git@|git@)?github\.com[/:]([\w.-]+)/terraform-([a-z]+)-([\w.-]+?)"
+    r"(?:\.git)?(//[\w./-]+)?(?:\?.*)?"
+)
+_VERSION = regex(r"[?&](?:ref|version)=(?:tags/)?v?(\d+\.[\w.-]+)")
+_REGISTRY = regex(
+    r"(?:tfr:///|(?:tfr://)?registry\.(?:terraform\.io|opentofu\.org)/)?([\w./-]+?)(?:\?.*)?"
+)
+
+_WORD = regex(r"[a-z]+")
+_KAFKA = frozenset({"kafka", "msk", "confluent"})
+_CLIENTS = frozenset(
+    "connect connector connectors ui exporter lambda client consumer producer proxy registry "
+    "schema schemas flink ksql ksqldb replicator alarm alarms alerts monitor monitors monitoring "
+    "dashboard iam role policy secret secrets security sg network privatelink account key".split()
+)
+"""Words in the names of modules that only use or support a cluster."""
+_CLUSTER_INPUTS = frozenset({"kafka_version", "number_of_broker_nodes", "broker_per_zone"})
+_OTHER_SCOPES = ("topic", "producer", "consumer")
+_UNAVAILABLE = phrase("terraform.module-missing")
+
+
+@cache
+def _bundled_index() -> dict[str, str]:
+    index: dict[str, str] = json.loads(
+        read_data("schemas", "data", _BUNDLED_DIRECTORY, "index.json")
+    )
+    return index
+
+
+@cache
+def _bundled_overrides() -> dict[str, dict[str, str]]:
+    """Return the override files of each model, by the constraint on the module's version."""
+    content = read_data("schemas", "data", _BUNDLED_DIRECTORY, "overrides.json")
+    overrides: dict[str, dict[str, str]] = json.loads(content)
+    return overrides
+
+
+@cache
+def _load_bundled(name: str, overrides: tuple[str, ...]) -> Configuration:
+    configuration = Configuration(f"{_BUNDLED_PREFIX}{name}>")
+    for file in (name, *overrides):
+        content = read_data("schemas", "data", _BUNDLED_DIRECTORY, file).decode()
+        body = hcl.read(Text(f"{_BUNDLED_PREFIX}{file}>", content))
+        configuration.declare(body, is_override=file in overrides)
+    return configuration
+
+
+def registry_address(source: str) -> str:
+    """Return the registry's address of a module, however its source is written."""
+    repository = _REPOSITORY.fullmatch(source)
+    if repository is not None:
+        owner, provider, name, below = repository.groups()
+        return f"{owner}/{name}/{provider}{below or ''}"
+    registry = _REGISTRY.fullmatch(source)
+    return registry[1] if registry else source
+
+
+def module_release(source: str, origin: Origin, version: str = "") -> ModuleRelease:
+    """Return a module with its version, which a Git or Terragrunt source has in its query."""
+    match = _VERSION.search(source)
+    text = match[1] if match else version
+    return ModuleRelease(registry_address(source).partition("?")[0], Value(text, (origin,)))
+
+
+def find_published(release: ModuleRelease) -> tuple[Configuration, str] | None:
+    """Return the bundled model and the registry address of a module, or None."""
+    model = _bundled_index().get(release.address)
+    if model is None:
+        return None
+    allowed = VersionRange.parse(release.version.or_else(""))
+    candidates = _bundled_overrides().get(model, {})
+    overrides = tuple(file for versions, file in candidates.items() if allowed.meets(versions))
+    return _load_bundled(model, overrides), release.address
+
+
+def relocate_to_call(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
+    """Drop origins inside a published module; values without others become defaults at `at`."""
+    origins = tuple(origin for origin in value.origins if is_user_source(origin))
+    data = value.data
+    if isinstance(data, dict):
+        data = {key: relocate_to_call(item, name, origins or at) for key, item in data.items()}
+    elif isinstance(data, LocatedText):
+        here = (origins or at)[:1]
+        lines = (line if is_user_source(line) or not here else here[0] for line in data.lines)
+        data = LocatedText(str(data), tuple(lines))
+    elif isinstance(data, tuple):
+        data = type(data)(relocate_to_call(item, name, origins or at) for item in data)
+    provenance = value.provenance
+    reason = value.reason
+    is_plain = not isinstance(data, (dict, tuple)) and data is not None
+    if not origins and provenance is Provenance.EXPLICIT and is_plain:
+        provenance = Provenance.PLATFORM
+        reason = phrase("platform.set-by", name=name)
+    return Value(data, origins or at, provenance, reason, value.sensitive)
+
+
+def is_user_source(origin: Origin) -> bool:
+    """Return whether an origin is in the user's files, not in a bundled or downloaded module."""
+    return not origin.path.startswith(_BUNDLED_PREFIX) and f"/{FETCHED}/" not in f"/{origin.path}"
+
+
+def deploys_kafka(source: str, inputs: Iterable[str]) -> bool:
+    """Return whether a module's source or input names indicate a cluster or its topics.
+
+    Remote modules are not fetched, so these names are the only evidence.
+    """
+    address = source.partition("?")[0].lower().rpartition("//")[2]
+    words = set(_WORD.findall(" ".join(address.split("/")[-2:])))
+    is_kafka = bool(words & _KAFKA) or not _CLUSTER_INPUTS.isdisjoint(inputs)
+    return is_kafka and words.isdisjoint(_CLIENTS)
+
+
+def clusters(stack: str, calls: Iterable[Resource]) -> Iterator[Cluster]:
+    """Yield a cluster for each call that passes broker settings; all else about it is unknown."""
+    for call in calls:
+        settings = dict(_broker_settings(call))
+        if not settings:
+            continue
+        origins = (*call.places, *all_origins(settings.values()))
+        files = tuple(dict.fromkeys(origin.path for origin in origins))
+        node = Node(
+            name="the brokers",
+            anchor=call.anchor,
+            settings=settings,
+            partial=_UNAVAILABLE,
+            version=unknown(_UNAVAILABLE, call.anchor),
+            replicas=unknown(_UNAVAILABLE, call.anchor),
+            explicit_directories=(),
+            files=files,
+        )
+        yield Cluster(
+            name=call.address,
+            anchor=call.anchor,
+            id=f"{stack}#{call.address}",
+            platform="kafka",
+            nodes=(node,),
+            gaps=Gaps(unknown_nodes_reason=_UNAVAILABLE),
+            files=files,
+        )
+
+
+def _broker_settings(call: Resource) -> Iterator[tuple[str, Value[str]]]:
+    """Yield the settings of each map or properties text that can only be meant for brokers."""
+    for name, value in call.arguments.items():
+        written = read_settings(value, name).settings
+        keys = [key for key in written if "." in key and exists_in_any_version(key)]
+        if name.endswith("server_properties") or any(map(_is_only_for_brokers, keys)):
+            yield from ((key, written[key]) for key in keys)
+
+
+def _is_only_for_brokers(key: str) -> bool:
+    return not any(exists_in_any_version(key, scope) for scope in _OTHER_SCOPES)

@@ -1,0 +1,278 @@
+"""The variable values and the sets of variable files with which a root module is applied."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.phrases import NO_REASON, phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value
+from kafkalint.knowledge.secrets.detection import (
+    describes_deployment,
+    is_secret,
+    placeholder_for,
+    without_secret,
+)
+from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.readers.cloud import supplied_values
+from kafkalint.readers.cloud.supplied_values import Values
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.terraform import is_variables
+from kafkalint.readers.terraform.evaluation import values as tf
+from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.terraform.evaluation.scope import Scope
+from kafkalint.readers.terraform.layout import (
+    TFVARS_DIRECTORIES,
+    TFVARS_ENDINGS,
+    TfvarsLayout,
+)
+from kafkalint.readers.terraform.module_files import (
+    Configuration,
+    read_variables,
+    variable_files,
+)
+from kafkalint.readers.terraform.terragrunt import Unit
+from kafkalint.syntax import hcl
+from kafkalint.syntax.text import Text
+from kafkalint.workspace import environment_files
+from kafkalint.workspace.environment_files import environment_word, for_production
+
+_PREFIX = "TF_VAR_"
+
+_MAX_FILES = 100
+_TOO_MANY = f"its module has more than {_MAX_FILES} variable files; pass this one with --var-file"
+_WORD = regex(r"[a-z0-9]+")
+_SHARED = frozenset(
+    "common global globals shared base defaults secret secrets terraform auto".split()
+)
+"""Words in the names of files that are passed together with another file."""
+# By convention, such files are for `init -backend-config` or are meant to be copied and edited.
+_NOT_APPLIED = frozenset({"backend", "example", "sample", "template"})
+
+
+class SuppliedVariables(NamedTuple):
+    """Variable values that override, or are fallbacks for, a module's variable files.
+
+    `files` are the variable files that select this deployment, in increasing precedence.
+    """
+
+    overriding: Values
+    fallback: Values
+    files: tuple[str, ...] = ()
+
+
+def variables(workspace: Workspace) -> SuppliedVariables:
+    """Load --var-file values; .tfvars overrides NAME=value, which overrides TF_VAR_NAME."""
+    first: Values = {}
+    last: Values = {}
+    for name, text in workspace.variables().items():
+        value = _without_secrets(
+            name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False
+        )
+        if text == placeholder_for(name) and not is_sensitive(name):
+            value = tf.unknown_from(phrase("terraform.maybe-secret", name=name))
+        if name.startswith(_PREFIX):
+            last[name.removeprefix(_PREFIX)] = value
+        else:
+            first[name] = value
+    for path in workspace.var_files():
+        for name, value in _load_file(path, workspace, is_named=True).items():
+            first[name] = _without_secrets(name, value, workspace.is_withheld(path))
+    return SuppliedVariables(first, last)
+
+
+def with_declared(workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
+    """Add the variable files of a declared cluster, whatever their names, and its variables."""
+    values = {**chosen.overriding}
+    declared = workspace.declared
+    for path in declared.var_files:
+        values |= _load_file(path, workspace)
+    for name, data in declared.variables.items():
+        typed = Value(data, (), Provenance.SUPPLIED) if isinstance(data, int) else None
+        value = chosen.overriding.get(name) if typed is None else typed
+        if value is not None:
+            values[name] = _without_secrets(name, value, is_withheld=False)
+    return SuppliedVariables(values, chosen.fallback, declared.var_files)
+
+
+def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
+    """Add the inputs and variable files of a Terragrunt unit.
+
+    Inputs have the lowest precedence: Terragrunt passes them as TF_VAR_NAME unless that is set.
+    An adjacent production file may or may not be used, so conflicts with it are unknown.
+    """
+    values: Values = {}
+    for path in (*variable_files(unit.working_files(workspace)), *unit.var_files):
+        values |= _load_file(path, workspace)
+    if unit.is_overridden:
+        values = dict.fromkeys(values, tf.unknown_from(phrase("terraform.terragrunt-overrides")))
+    nearby = environment_files.candidate_files(
+        unit.directory, workspace.list, workspace.directories
+    )
+    offered = [
+        _load_file(path, workspace)
+        for path in environment_files.for_production(nearby, unit.directory)
+        if path.endswith(TFVARS_ENDINGS) and not is_variables(path) and not workspace.var_files()
+    ]
+    inputs = supplied_values.merge_alternative_files([unit.inputs, *offered])
+    return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
+
+
+def _load_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
+    """Return the values of a variable file; `is_named` if it was given with --var-file."""
+    try:
+        text = workspace.var_file(path) if is_named else workspace.read(path)
+        attributes = read_variables(text).attributes if text else {}
+    except InputError as problem:
+        workspace.leave_out(path, problem)
+        return {}
+    scope = Scope()
+    values = {
+        name: evaluate_or_unknown(attribute.value, scope).at((attribute.origin,))
+        for name, attribute in attributes.items()
+    }
+    if not workspace.is_ignored(path):
+        return values
+    return {name: as_uncommitted(value) for name, value in values.items()}
+
+
+def _without_secrets(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> Value[Any]:
+    """Replace the secrets in a value, detected by variable name and map keys.
+
+    In a withheld value, only strings that describe a deployment stay known: an expression could
+    leak any other string, if only through comparisons.
+    """
+    data = value.data
+    if isinstance(data, dict):
+        items = {
+            item_key: _without_secrets(name, item, is_withheld, item_key)
+            for item_key, item in data.items()
+        }
+        return value.with_data(items)
+    if isinstance(data, tuple):
+        return value.with_data(
+            type(data)(_without_secrets(name, item, is_withheld, key) for item in data)
+        )
+    if not isinstance(data, str):
+        is_number = type(data) in (int, float)
+        return (
+            value.with_data(placeholder_for(name))
+            if is_number and is_sensitive(key or name)
+            else value
+        )
+    if placeholder_for(name) == without_secret(name, data) or (key and is_secret(key, data)):
+        return value.with_data(placeholder_for(name))
+    if is_withheld and not describes_deployment(data):
+        return tf.unknown_from(phrase("terraform.withheld", name=name))
+    return value
+
+
+def as_uncommitted(value: Value[Any]) -> Value[Any]:
+    """Mark a value from a Git-ignored file as supplied rather than committed."""
+    if not value.is_known:
+        return value
+    return Value(value.data, value.origins, Provenance.SUPPLIED, NO_REASON, value.sensitive)
+
+
+def _data(text: str) -> Any:
+    """Parse a list or map as `-var` does; return other text unchanged."""
+    if text.lstrip()[:1] not in ("[", "{"):
+        return text
+    try:
+        value = evaluate_or_unknown(hcl.read_expression(Text("", text)), Scope())
+    except InputError:
+        return text
+    return value.data if value.is_known else text
+
+
+def variable_sets(
+    module: Configuration, workspace: Workspace, chosen: SuppliedVariables
+) -> Iterator[SuppliedVariables]:
+    """Yield the variables of each deployment of a root module; --var-file selects only one.
+
+    If no file is named for production and the module needs none, production may use its defaults.
+    """
+    if workspace.declared.var_files or (module.directory or ".") in workspace.declared.paths:
+        yield with_declared(workspace, chosen)
+        return
+    files = {} if workspace.var_files() else dict(_candidates(module, workspace))
+    for path in list(files)[_MAX_FILES:]:
+        workspace.leave_out(path, InputError(_TOO_MANY))
+        del files[path]
+    needs_files = any(
+        "default" not in block.body.attributes and name not in module.variable_values
+        for name, block in module.variables.items()
+    )
+    if not files or not (needs_files or for_production(files, module.directory)):
+        yield chosen
+    for paths in _combinations(files, module.directory):
+        values = {name: value for path in paths for name, value in files[path].items()}
+        yield SuppliedVariables(values | chosen.overriding, chosen.fallback, paths)
+
+
+def _candidates(module: Configuration, workspace: Workspace) -> Iterator[tuple[str, Values]]:
+    directory = module.directory
+    declared = module.variables.keys()
+    if not declared:
+        return
+    layout = TfvarsLayout(workspace.list, workspace.directories)
+    own = list(layout.below(directory))
+    is_alone = own or "modules" in directory.split("/") or environment_word(directory)
+    for path in own if is_alone else _shared_files(directory, layout):
+        is_loaded = is_variables(path) and posixpath.dirname(path) == directory
+        if is_loaded or _words(posixpath.basename(path)) & _NOT_APPLIED:
+            continue
+        values = _load_file(path, workspace)
+        used = len(values.keys() & declared)
+        if used and (is_alone or 2 * used > min(len(values), len(declared))):
+            yield path, values
+
+
+def _shared_files(directory: str, layout: TfvarsLayout) -> Iterator[str]:
+    """Yield the variable files beside a module, except those named after a neighboring module."""
+    parent, name = posixpath.split(directory)
+    neighbors = {*map(posixpath.basename, layout.directories(parent))} - {
+        name,
+        *TFVARS_DIRECTORIES,
+    }
+    for path in layout.beside(directory):
+        if neighbors.isdisjoint(posixpath.relpath(path, directory).replace(".", "/").split("/")):
+            yield path
+
+
+def _combinations(files: Mapping[str, Values], directory: str) -> list[tuple[str, ...]]:
+    """Return the files of each deployment in increasing precedence.
+
+    `common.tfvars` goes with every file, and `prod.secrets.tfvars` with those named for `prod`.
+    """
+    scopes = {path: _words(path) - _SHARED - TFVARS_DIRECTORIES for path in files}
+    shared = [path for path in files if _words(posixpath.basename(path)) & _SHARED]
+    shared.sort(key=lambda path: len(scopes[path]))
+    combinations: dict[frozenset[str], tuple[str, ...]] = {}
+    for path in files:
+        others = [other for other in shared if scopes[other] <= scopes[path]]
+        others += _parts(files, posixpath.dirname(path), directory)
+        paths = (*dict.fromkeys(other for other in others if other != path), path)
+        combinations.setdefault(frozenset(paths), paths)
+    return [
+        paths
+        for members, paths in combinations.items()
+        if not any(members < larger for larger in combinations)
+    ]
+
+
+def _parts(files: Mapping[str, Values], directory: str, module: str) -> list[str]:
+    """Return the files in one environment's directory if they all set different variables."""
+    if directory == module or posixpath.basename(directory) in TFVARS_DIRECTORIES:
+        return []
+    paths = [path for path in files if posixpath.dirname(path) == directory]
+    names = [name for path in paths for name in files[path]]
+    environments = {*map(environment_word, paths)}
+    return paths if len(names) == len(set(names)) and len(environments) == 1 else []
+
+
+def _words(path: str) -> set[str]:
+    return set(_WORD.findall(path.lower().removesuffix(".json")))

@@ -1,0 +1,460 @@
+"""Evaluation of Terragrunt units: module sources, inputs, locals and includes.
+
+Resources missing from one unit may be defined in another. Outputs of other units,
+environment variables and command output are unknown.
+
+Sources: https://terragrunt.gruntwork.io/docs/reference/hcl/ and plans of Terragrunt 1.0.6.
+"""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from os.path import relpath
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from kafkalint.core import render_commands
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.missing_inputs import InputKind
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason, joined, phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import lacking
+from kafkalint.core.values import Origin, Span, Value, absent
+from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.readers.cloud.resource import walk_values
+from kafkalint.readers.cloud.supplied_values import Values, declared_environment
+from kafkalint.readers.cloud.typed_arguments import visible_items
+from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.readers.terraform import (
+    UNIT,
+    is_configuration,
+    is_hidden,
+    is_unit,
+    mentions_kafka,
+    module_files,
+    remote_modules,
+)
+from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.terraform.evaluation.scope import EvaluationContext, Scope
+from kafkalint.readers.terraform.evaluation.values import unknown_from
+from kafkalint.readers.terraform.module_files import Configuration
+from kafkalint.syntax import hcl
+from kafkalint.syntax.hcl.tree import Block, Body, Call, Expression
+from kafkalint.syntax.text import Text
+
+_UNREAD = "this Terragrunt unit is not fully evaluated"
+_REMOTE = "the module of this unit is not here"
+_STACK = "terragrunt.stack.hcl"
+_MODULE = regex(
+    r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
+)
+_OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
+"""Text in `extra_arguments` or `generate` that can override the inputs."""
+_VAR_FILES = ("required_var_files", "optional_var_files")
+"""The variable file attributes, in the order in which Terraform receives them."""
+_COPIES = frozenset({"include_in_copy", "exclude_from_copy"})
+_KAFKA_DECLARATION = regex(r"(?m)^\s*+(?:resource|module) [^\n]{0,99}(?:msk|kafka)")
+_DECLARES = regex(r"\b(?:resource|module|locals|variable)\b")
+_GENERATED = "this unit generates a part of its module"
+_COMMANDS = ("plan", "apply")
+_IN_JSON = "Terragrunt reads the JSON beside this unit"
+_NO_PATH = regex(r"..:|\0|\$\{|^(?:github\.com|bitbucket\.org)/")
+"""A remote address or a string with an unknown part."""
+_OUTPUT = regex(r"\bdependency\.([\w-]+)\.outputs\.([\w-]+)")
+_KAFKA_PROVIDER = regex(r'\bprovider\s+"?kafka"?\s*\{')
+_MAX_READ_DEPTH = 8
+"""The maximum nesting of `read_terragrunt_config`."""
+
+
+@dataclass(frozen=True)
+class Dependency:
+    """Another unit that is applied first.
+
+    Attributes:
+        label: The label of its `dependency` block; "" for a path in `dependencies`.
+        directory: Its directory; None if that is unknown.
+        outputs: The names of its outputs that the dependent unit uses.
+    """
+
+    label: str
+    directory: str | None
+    outputs: frozenset[str] = frozenset()
+
+
+class Unit(NamedTuple):
+    """A deployment of the module directory `module`; `files` are the unit and its includes.
+
+    `is_whole` means that `inputs` and `var_files` are complete, so module defaults apply.
+    `is_overridden` means that any value from a file may be overridden. `remote` is the source
+    of a module that is not in the repository, and `anchor` the unit's `inputs` or first line.
+    `generated_providers` are the texts of generated files that configure the Kafka provider.
+    """
+
+    files: Sequence[str]
+    module: str
+    inputs: Values
+    var_files: Sequence[str]
+    is_whole: bool
+    is_overridden: bool
+    remote: str
+    anchor: Origin
+    environment: str
+    dependencies: tuple[Dependency, ...]
+    generated_providers: tuple[Value[object], ...]
+
+    @property
+    def published(self) -> tuple[Configuration, str] | None:
+        """The bundled model and the address of its module, if that is a well-known one."""
+        release = remote_modules.module_release(self.remote, self.anchor)
+        return remote_modules.find_published(release)
+
+    @property
+    def deploys_remote_kafka(self) -> bool:
+        """Whether its module is remote and appears to deploy Kafka."""
+        return bool(self.remote) and remote_modules.deploys_kafka(self.remote, self.inputs)
+
+    @property
+    def directory(self) -> str:
+        """The directory in which Terragrunt runs."""
+        return posixpath.dirname(self.files[0])
+
+    def working_files(self, workspace: Workspace) -> list[str]:
+        """Return the non-hidden files that Terragrunt copies; the unit's replace the module's."""
+        paths = [*workspace.list(self.module), *workspace.list(self.directory)]
+        return [*{posixpath.basename(path): path for path in paths if not is_hidden(path)}.values()]
+
+
+def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
+    """Yield the readable units; one with a remote source uses its own directory as the module."""
+    for file in files:
+        try:
+            if f"{file.path}.json" in workspace.list(posixpath.dirname(file.path)):
+                raise InputError(_with_command(_IN_JSON, file.path))
+            if _directory(file):
+                yield _unit(_File(file.text, workspace, Budget()), workspace)
+        except InputError as problem:
+            is_kafka = _names_kafka(file)  # then even a syntax error leaves it unchecked
+            unread = InputError(problem.text, line=problem.line) if is_kafka else problem
+            workspace.leave_out(file.path, unread)
+        except (BudgetExceeded, RecursionError) as problem:
+            workspace.leave_out(file.path, InputError(str(problem)))
+
+
+def _unit(unit_file: _File, workspace: Workspace) -> Unit:
+    parts = [*unit_file.included.values(), unit_file]
+    known = [part for part in parts if part]
+    if any(part.generates_resources() for part in known):
+        raise InputError(_with_command(_GENERATED, unit_file.path))
+    sources = [
+        part.value(source)
+        for part in known
+        for block in part.body.of_type("terraform")
+        if (source := block.body.expression("source"))
+    ]
+    arguments = {block.labels: (part, block.body) for part in known for block in part.arguments()}
+    var_files = [path for part, body in arguments.values() for path in part.var_files(body)]
+    is_overridden = None in var_files or any(part.overrides_inputs() for part in known)
+    layers: list[Any] = [layer for part in parts for layer in (part.inputs() if part else [None])]
+    inputs: Values = {}
+    while layers and not is_overridden and isinstance(layers[-1], dict):
+        weaker = layers.pop()
+        both = (name for name in weaker.keys() & inputs.keys() if unit_file.is_merged_deeply)
+        joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
+        inputs = (
+            weaker
+            | inputs
+            | dict.fromkeys(joined, unknown_from(phrase("terraform.terragrunt-merges")))
+        )
+    module = unit_file.path_of(sources[-1]) if sources else unit_file.directory
+    files = [*dict.fromkeys(part.path for part in reversed(known))]
+    paths = [] if is_overridden else [path for path in var_files if path]
+    remote = ""
+    if module is None or not any(map(is_configuration, workspace.list(module))):
+        named = sources[-1].data if sources else None
+        is_deployed = sources or None in parts  # otherwise other units may only include it
+        remote = str(named or posixpath.basename(unit_file.directory)) if is_deployed else ""
+    written = unit_file.body.attributes.get("inputs")
+    environments = (part.environment() for part in reversed(known))
+    return Unit(
+        files,
+        unit_file.directory if module is None else module,
+        inputs,
+        paths,
+        is_whole=not (layers or is_overridden),
+        is_overridden=is_overridden,
+        remote=remote,
+        anchor=written.origin if written else Origin(unit_file.path, Span(1, 1, 1, 1)),
+        environment=declared_environment(inputs, inputs.__getitem__)
+        or next(filter(None, environments), ""),
+        dependencies=tuple(_dependencies(known)),
+        generated_providers=tuple(text for part in known for text in part.generated_providers()),
+    )
+
+
+def _dependencies(parts: Sequence[_File]) -> Iterator[Dependency]:
+    """Yield the dependencies of a unit, whose blocks replace included ones with the same label."""
+    directories: dict[str, str | None] = {}
+    for part in parts:
+        for block in part.body.of_type("dependency"):
+            config_path = block.body.expression("config_path")
+            if block.labels and config_path:
+                directories[block.labels[0]] = part.unit_directory(part.value(config_path))
+        for block in part.body.of_type("dependencies"):
+            for path in visible_items(part.value(block.body.expression("paths"))):
+                yield Dependency("", part.unit_directory(path))
+    used = [pair for part in parts for pair in _OUTPUT.findall(part.content)]
+    for label, directory in directories.items():
+        outputs = frozenset(output for owner, output in used if owner == label)
+        yield Dependency(label, directory, outputs)
+
+
+class _File(EvaluationContext):
+    """A Terragrunt file, evaluated on its own or as an include of the unit `by`."""
+
+    def __init__(
+        self,
+        text: Text,
+        workspace: Workspace,
+        budget: Budget,
+        by: _File | None = None,
+        depth: int = 0,
+    ) -> None:
+        super().__init__(budget)
+        budget.spend(len(text.content) // 10)
+        self.path = text.path
+        self.body = hcl.read(text)
+        self.content = text.content
+        self.directory: str = by.directory if by else posixpath.dirname(text.path)
+        self._workspace = workspace
+        self._by = by
+        self._depth = depth
+        self._locals: Values = {}
+        self.is_merged_deeply = False
+        self.included: dict[str, _File | None] = {}  # None for one that is not understood
+        for number, block in enumerate(self.body.of_type("include")):
+            self.included[(*block.labels, str(number))[0]] = self._include(block.body)
+
+    def _include(self, block: Body) -> _File | None:
+        strategy = self.value(block.expression("merge_strategy")).or_else("shallow")
+        self.is_merged_deeply |= strategy == "deep"
+        text = self._read(self.value(block.expression("path")))
+        if text is None or self._by or strategy not in ("shallow", "deep"):
+            return None
+        return _File(text, self._workspace, self.budget, self, self._depth)
+
+    def _read(self, path: Value[Any]) -> Text | None:
+        named = self.path_of(path)
+        return read_or_none(self._workspace, named) if named else None
+
+    def name(self, root: str, name: str) -> Value[Any]:
+        elsewhere = unknown_from(phrase("terraform.terragrunt-reference", root=root, name=name))
+        if root == "dependency":
+            return unknown_from(lacking(elsewhere.reason, InputKind.DEPENDENCY, name))
+        if root == "include" and (included := self.included.get(name)):
+            return included.exposed()
+        if root == "local" and name not in self._locals:
+            self._locals[name] = elsewhere  # it may refer to itself
+            for block in self.body.of_type("locals"):
+                if attribute := block.body.attributes.get(name):
+                    value = self.value(attribute.value)
+                    self._locals[name] = value.at((*value.origins, attribute.origin))
+                    if is_sensitive(name) and isinstance(value.data, str):
+                        self._workspace.concealed.add(value.data)
+        return self._locals[name] if root == "local" else elsewhere
+
+    def file(self, path: str) -> Text | None:
+        # In an include, only an absolute path is unambiguous.
+        return None if self._by and not Path(path).is_absolute() else self._read(Value(path))
+
+    def environment(self) -> str:
+        """Return the environment that a local declares, or ""."""
+        return declared_environment(self._local_names(), lambda name: self.name("local", name))
+
+    def _local_names(self) -> list[str]:
+        return [name for block in self.body.of_type("locals") for name in block.body.attributes]
+
+    def exposed(self) -> Value[Any]:
+        """Return the `locals` and `inputs` that other configurations can access."""
+        local_values = Value({name: self.name("local", name) for name in self._local_names()})
+        inputs = self.value(self.body.expression("inputs"))
+        is_known = inputs.is_known and not self.included
+        return Value(
+            {"locals": local_values, "inputs": inputs if is_known else unknown_from(_UNREAD)}
+        )
+
+    def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
+        first = arguments[0] if arguments else Value(UNIT)
+        if name == "get_terraform_commands_that_need_vars":
+            return Value(tuple(map(Value, _COMMANDS)))  # among others
+        if name == "read_terragrunt_config":
+            text = self._read(first) if self._depth < _MAX_READ_DEPTH else None
+            other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
+            return other.exposed() if other else None
+        included = self if self._by else next(filter(None, self.included.values()), self)
+        here = _absolute(self.directory)
+        parent = _absolute(posixpath.dirname(included.path))
+        repository = self._workspace.repository(self.path)
+        path = {
+            "get_repo_root": repository,
+            "get_path_to_repo_root": relpath(repository, here),
+            "get_terragrunt_dir": here,
+            "get_parent_terragrunt_dir": parent,
+            "path_relative_to_include": relpath(here, parent),
+            "path_relative_from_include": relpath(parent, here),
+        }.get(name)
+        if name == "find_in_parent_folders" and isinstance(first.data, str):
+            path = next(map(_absolute, self._find_in_parents(first.data, repository)), None)
+        return None if path is None else Value(path.replace(os.sep, "/"))
+
+    def _find_in_parents(self, name: str, repository: str) -> Iterator[str]:
+        directory = self.directory
+        workspace = self._workspace
+        while Path(repository) in Path(_absolute(directory)).parents:
+            directory = module_files.resolve_directory(directory, "..")
+            path = posixpath.join(directory, name)
+            if path in workspace.list(directory):
+                yield from () if workspace.is_hidden(path) else [path]
+            elif "." not in name and not all(map(workspace.is_hidden, self._files_below(path))):
+                yield path
+
+    def _files_below(self, directory: str) -> list[str]:
+        """Return the files in a directory and its direct subdirectories."""
+        directories = [directory, *self._workspace.directories(directory)]
+        return [path for parent in directories for path in self._workspace.list(parent)]
+
+    def value(self, expression: Expression | None) -> Value[Any]:
+        """Evaluate an expression in this file; absent if there is none."""
+        return evaluate_or_unknown(expression, Scope(self)) if expression else absent()
+
+    def path_of(self, value: Value[Any]) -> str | None:
+        """Resolve a value to a local path, or None if it is unknown or remote."""
+        text = value.data
+        if not isinstance(text, str) or _NO_PATH.search(text):
+            return None
+        if Path(text).is_absolute() and not Path(self.directory).is_absolute():
+            text = relpath(text, self.directory or ".").replace(os.sep, "/")
+        return module_files.resolve_directory(self.directory, text)
+
+    def unit_directory(self, value: Value[object]) -> str | None:
+        """Resolve the path of another unit, or of its file, to its directory."""
+        path = self.path_of(value)
+        return posixpath.dirname(path) if path and is_unit(path) else path
+
+    def generated_providers(self) -> Iterator[Value[object]]:
+        """Yield the contents of the generated files that configure the Kafka provider."""
+        for block in self.body.of_type("generate"):
+            contents = block.body.expression("contents")
+            if contents and _KAFKA_PROVIDER.search(contents.source):
+                yield self.value(contents)
+
+    def inputs(self) -> list[Any]:
+        """Return the input maps in increasing precedence; unknown layers are not dicts."""
+        written = self.body.expression("inputs")
+        if isinstance(written, Call) and written.name == "merge" and not written.expands:
+            return [self.value(argument).data for argument in written.arguments]
+        return [self.value(written).data] if written else []
+
+    def arguments(self) -> list[Block]:
+        """Return the `extra_arguments` blocks, which replace included ones of the same name."""
+        around = self.body.of_type("terraform")
+        return [extra for block in around for extra in block.body.of_type("extra_arguments")]
+
+    def var_files(self, arguments: Body) -> Iterator[str | None]:
+        """Yield the variable files of an `extra_arguments` block, with None for unknown ones.
+
+        Terraform runs in a copy of the module, from where a relative path may lead anywhere.
+        """
+        commands = self.value(arguments.expression("commands")).or_else(())
+        is_for_deploying = isinstance(commands, tuple) and all(
+            any(item.data == command for item in commands) for command in _COMMANDS
+        )
+        for listed in filter(None, map(arguments.expression, _VAR_FILES)):
+            paths = self.value(listed).data
+            for path in paths if is_for_deploying and isinstance(paths, tuple) else [absent()]:
+                is_outside = str(path.data).startswith("..")
+                yield None if is_outside else self.path_of(path)
+
+    def overrides_inputs(self) -> bool:
+        """Return whether the file passes values outside `inputs` or filters the copied files."""
+        copies = (block.body.attributes for block in self.body.of_type("terraform"))
+        texts = [*self._texts(self.arguments()), *self._generated()]
+        return any(map(_COPIES.intersection, copies)) or any(map(_OVERRIDES.search, texts))
+
+    def generates_resources(self) -> bool:
+        """Return whether a generated file adds Kafka resources or overrides declarations."""
+        texts = self._generated()
+        pattern = _DECLARES if any("override." in text for text in texts) else _KAFKA_DECLARATION
+        return any(map(pattern.search, texts))
+
+    def _generated(self) -> list[str]:
+        """Return the names and contents of generated files."""
+        return self._texts(self.body.of_type("generate"), self.body.expression("generate"))
+
+    def _texts(self, blocks: Iterable[Block], other: Expression | None = None) -> list[str]:
+        """Return the source and evaluated strings of all attributes except variable files."""
+        attributes = (attribute for block in blocks for attribute in block.body.attributes.values())
+        written = [attribute.value for attribute in attributes if attribute.name not in _VAR_FILES]
+        written += filter(None, [other])
+        values = (
+            held.data for expression in written for held in walk_values(self.value(expression))
+        )
+        return [
+            *(expression.source for expression in written),
+            *(x for x in values if isinstance(x, str)),
+        ]
+
+
+def _absolute(path: str) -> str:
+    """Make a path absolute without resolving symlinks, as Terragrunt does."""
+    return os.path.normpath(Path(path).absolute())
+
+
+def modules(file: SourceFile) -> set[str]:
+    """Return the directory names of the modules that a Terragrunt file may call.
+
+    The unit's own directory is included because shared includes often derive the module name
+    from it.
+    """
+    return {*_MODULE.findall(file.text.content), *_directory(file)}
+
+
+def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[Notice]:
+    """Yield a notice for each Kafka unit that is not evaluated, or only in part."""
+    for unit in evaluated:
+        if unit.deploys_remote_kafka and not unit.published:
+            yield Notice("unreadable", unit.files[0], 1, _with_command(_REMOTE, unit.files[0]))
+        elif not unit.is_whole and mentions_kafka(f"{unit.module} {unit.remote}".encode()):
+            yield Notice("unresolved", unit.files[0], 1, _with_command(_UNREAD, unit.files[0]))
+    read = {path for unit in evaluated for path in unit.files}
+    for file in files:
+        if file.path not in read and not is_hidden(file.path) and _names_kafka(file):
+            yield Notice(
+                "unreadable" if file.path.endswith(_STACK) else "unresolved",
+                file.path,
+                1,
+                _with_command(_UNREAD, file.path),
+            )
+
+
+def _names_kafka(file: SourceFile) -> bool:
+    sources = modules(file) - {*_directory(file)} or _directory(file)
+    return any(remote_modules.deploys_kafka(name, ()) for name in sources)
+
+
+def _directory(file: SourceFile) -> list[str]:
+    """Return a list with the unit's directory name, or an empty list for an include."""
+    directory, name = posixpath.split(file.path)
+    return [posixpath.basename(directory)] if name == UNIT else []
+
+
+def _with_command(reason: str, path: str) -> Reason:
+    directory = posixpath.dirname(path)
+    if path.endswith(_STACK):  # each generated unit has its own plan
+        directory = posixpath.join(directory, ".terragrunt-stack/UNIT")
+    return joined("; ", (reason, render_commands.plan(directory, "terragrunt")))

@@ -1,0 +1,55 @@
+"""Charts of strangers: what a few lines may cost, and that a notice names what is left out."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+
+import pytest
+from directories import write
+from effort import effort
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.readers.helm.releases import MAX_RELEASES
+
+pytestmark = pytest.mark.conformance
+
+CHART = "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies:\n"
+DEPENDENCY = "- {{name: kafka, version: 32.4.3, repository: '{}', alias: a{}}}\n"
+DEPENDENCIES = "".join(
+    DEPENDENCY.format("https://charts.bitnami.com/bitnami", number) for number in range(1_000)
+)
+VALUES = "# bitnami/kafka\nkraft: {enabled: true}\ncontroller: {replicaCount: 3}\n"
+LAYERS = {
+    f"values-{layer}.yaml": "# kafka\nreplicaCount: 3\n"
+    + "".join(f"a{number}: {{replicaCount: 3}}\n" for number in range(100))
+    for layer in range(50)
+}
+COMMAND = "helm install k bitnami/kafka --version $V --set a=b -f other.yaml\n"
+
+
+@pytest.mark.parametrize(
+    ("files", "left_out"),
+    [
+        ({"Chart.yaml": CHART + DEPENDENCIES}, "first 100 installations"),
+        ({"Chart.yaml": CHART + DEPENDENCIES, **LAYERS}, "first 100 installations"),
+        (
+            {f"values-{number}.yaml": VALUES for number in range(90)}
+            | {f"{number}.sh": COMMAND * 3_000 for number in range(9)},
+            "scripts of this directory are too long",
+        ),
+        ({"values.yaml": VALUES, "a.sh": f"helm install {'bitnami' * 15_000}"}, ""),
+    ],
+    ids=["dependencies", "layers", "scripts", "name"],
+)
+def test_repetitive_charts_are_audited_quickly(
+    files: Mapping[str, str], left_out: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, files)
+    with effort() as spent:
+        report = audit_paths(["."], Options())
+    assert 0 < len(report.clusters) <= MAX_RELEASES
+    assert left_out in " ".join(notice.message for notice in report.notices)
+    assert report.incomplete is bool(left_out)
+    assert spent.seconds < 2

@@ -1,0 +1,72 @@
+"""Kafka charts that are not evaluated are reported with the reason."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from directories import write
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.readers.helm.local_charts import has_server
+from kafkalint.workspace.workspace import Files
+
+RELEASES = "releases:\n- {name: bus, chart: fork/cp-kafka}\n"
+OPTIONAL = """\
+name: app
+dependencies:
+- name: kafka
+  version: 20.0.0
+  repository: https://charts.bitnami.com/bitnami
+  condition: kafka.enabled
+"""
+
+
+@pytest.fixture(autouse=True)
+def _in_tmp_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("path", "content", "reason"),
+    [
+        ("helmfile.yaml", RELEASES, "not in the repository"),
+        ("helmfile.yaml", f"bases: [sites.yaml]\n---\n{RELEASES}", "without sites.yaml"),
+        ("kafka.yaml", "configurationOverrides: {log.retention.hours: 4}\n", "not in the repo"),
+    ],
+)
+def test_unavailable_chart_is_reported(
+    tmp_path: Path, path: str, content: str, reason: str
+) -> None:
+    write(tmp_path, {path: content})
+    (notice,) = audit_paths(["."], Options()).notices
+    assert (notice.kind, notice.path) == ("unreadable", path)
+    assert reason in notice.message
+
+
+def test_values_of_a_client_chart_are_not_reported(tmp_path: Path) -> None:
+    overrides = "configurationOverrides: {plugin.path: /opt, ssl.keystore.type: PEM}\n"
+    write(tmp_path, {"kafka-connect.yaml": overrides})
+    assert not audit_paths(["."], Options()).notices
+
+
+def test_disabled_packed_chart_says_how_to_enable_it(tmp_path: Path) -> None:
+    write(
+        tmp_path / "app", {"Chart.yaml": OPTIONAL, "values-prod.yaml": "kafka: {enabled: false}\n"}
+    )
+    write(tmp_path / "app/charts", {"kafka-20.0.0.tgz": ""})
+    (notice,) = audit_paths(["."], Options()).notices
+    assert "--values" in notice.message
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_rendered"), [("Secret", False), ("StatefulSet", True), ("PrometheusRule", True)]
+)
+def test_chart_is_rendered_only_for_kinds_of_a_cluster(
+    tmp_path: Path, kind: str, is_rendered: bool
+) -> None:
+    write(tmp_path / "app", {"Chart.yaml": "name: app\n"})
+    write(tmp_path / "app/templates", {"a.yaml": f"kind: {kind}\nmetadata: {{name: kafka}}\n"})
+    write(tmp_path / "app/tests", {"a.yaml": "tests:\n- it: works\n  asserts: [{name: kafka}]\n"})
+    files = Files()
+    assert has_server("app", files.read, files.below) is is_rendered

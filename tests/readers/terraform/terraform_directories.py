@@ -1,0 +1,83 @@
+"""Directories of Terraform files, and what is read out of them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from kafkalint.core.values import Value
+from kafkalint.knowledge.secrets.detection import without_secret
+from kafkalint.readers import terraform
+from kafkalint.readers.cloud.resource import Resource, Stack, plain
+from kafkalint.readers.interface import SourceFile
+from kafkalint.readers.terraform.module import RootModule
+from kafkalint.readers.terraform.stacks import _raised_recursion_limit, read_stacks
+from kafkalint.workspace.workspace import Files
+
+
+class Directories:
+    """The root modules of a directory of files, and their resources."""
+
+    def __init__(self, read: list[tuple[RootModule, Stack | None]]) -> None:
+        self.roots = [root for root, _ in read]
+        self.stacks = [stack for _, stack in read if stack is not None]
+
+    @property
+    def stack(self) -> Stack:
+        """The only one."""
+        (stack,) = self.stacks
+        return stack
+
+    def __getitem__(self, address: str) -> Resource:
+        """The resource of that address."""
+        (found,) = (r for e in self.stacks for r in e.resources if r.address == address)
+        return found
+
+    @property
+    def addresses(self) -> list[str]:
+        return [resource.address for stack in self.stacks for resource in stack.resources]
+
+    @property
+    def said(self) -> list[str]:
+        """What was told of the files."""
+        return [
+            f"{notice.kind} {notice.path}:{notice.line} {notice.message}"
+            for root in self.roots
+            for notice in root.notices
+        ]
+
+    def value(self, address: str, *path: str) -> Value[Any]:
+        return self[address].value(*path)
+
+    def data(self, address: str, *path: str) -> Any:
+        """Plain data of an argument; fails where it is not known."""
+        value = self.value(address, *path)
+        assert value.is_known, value
+        return plain(value)
+
+
+def read_directory(
+    directory: Path,
+    files: Mapping[str, str],
+    variables: Mapping[str, str] | None = None,
+    var_files: Sequence[str] = (),
+) -> Directories:
+    """Write `files` into `directory`, the working directory, and read them."""
+    for path, content in files.items():
+        target = directory / path
+        target.parent.mkdir(parents=True, exist_ok=True)
+        target.write_text(content)
+    workspace = Files(variables, var_files=var_files, mask=without_secret)
+    claimed = []
+    for path in files:
+        if terraform.claims(path, files[path].encode()):
+            text = workspace.read(path)
+            assert text is not None
+            claimed.append(SourceFile(path, text))
+    with _raised_recursion_limit():
+        return Directories(list(read_stacks(claimed, workspace)))
+
+
+Read = Callable[..., Directories]
+Evaluate = Callable[..., Value[Any]]
