@@ -19,7 +19,7 @@ from typing import Any
 
 def main() -> None:
     from kafkalint.cli import main as kafkalint
-    from kafkalint.readers.live.client.single_connection import BrokerConnection
+    from kafkalint.network.client.single_connection import BrokerConnection
 
     target, fetch, leave = Path(sys.argv[1]), BrokerConnection.fetch, os._exit
     requests: Counter[str] = Counter()

@@ -19,8 +19,8 @@ from uuid import UUID
 
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.versions import METADATA_LEVELS
+from kafkalint.network.collection.cluster_state import LARGEST_REPLICAS
 from kafkalint.readers.live import snapshot as live
-from kafkalint.readers.live.collection.cluster_state import LARGEST_REPLICAS
 from kafkalint.readers.live.snapshot import to_json
 
 KAFKA = "4.1"

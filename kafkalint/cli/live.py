@@ -33,10 +33,10 @@ from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report, UnreadCluster
 from kafkalint.engine.rule import Rule
 from kafkalint.model import Cluster
+from kafkalint.network.aws.account import AuditedClusters
+from kafkalint.network.aws.calls import policy
+from kafkalint.network.client.settings import is_address_list
 from kafkalint.readers.live import model, notices
-from kafkalint.readers.live.aws.account import AuditedClusters
-from kafkalint.readers.live.aws.calls import policy
-from kafkalint.readers.live.client.settings import is_address_list
 from kafkalint.readers.live.model.running_state import SNAPSHOTS
 from kafkalint.readers.live.notices import snapshot_notices
 from kafkalint.readers.live.snapshot import Snapshot, to_json
@@ -188,7 +188,7 @@ def _read(args: outcome.Arguments, chosen: Options) -> Snapshot | AuditedCluster
     settings = brokers.settings(args.bootstrap)
     snapshot = brokers.take(settings)
     if args.canary:
-        from kafkalint.readers.live.canary import with_canary
+        from kafkalint.network.canary import with_canary
 
         snapshot = with_canary(snapshot, settings, args.canary, brokers.call_seconds)
     if not args.command_config and (args.snapshot_file or "").endswith(SNAPSHOTS):

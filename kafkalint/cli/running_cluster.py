@@ -19,12 +19,12 @@ from kafkalint.core import log
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.notices import Notice
 from kafkalint.model import Cluster
+from kafkalint.network.aws import account
+from kafkalint.network.aws.calls import Session
+from kafkalint.network.client import properties as client_properties
+from kafkalint.network.client import settings as client_settings
+from kafkalint.network.client.connection_settings import Settings
 from kafkalint.readers.live import model, notices
-from kafkalint.readers.live.aws import account
-from kafkalint.readers.live.aws.calls import Session
-from kafkalint.readers.live.client import properties as client_properties
-from kafkalint.readers.live.client import settings as client_settings
-from kafkalint.readers.live.client.connection_settings import Settings
 from kafkalint.readers.live.snapshot import Snapshot, from_json
 
 _logger = logging.getLogger(__name__)
@@ -143,7 +143,7 @@ class ConnectionOptions(NamedTuple):
 
     def take(self, settings: Settings) -> Snapshot:
         """Read the cluster that `settings` lead to. Raises UnreachableCluster."""
-        from kafkalint.readers.live import cluster_reading, connection
+        from kafkalint.network import cluster_reading, connection
 
         with (
             progress(", ".join(settings.bootstrap)) as tell,

@@ -10,7 +10,7 @@ import pytest
 from kafkalint.cli import run
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.core.errors import InputError
-from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.network.client.connection_settings import Settings
 
 Tree = Callable[[Mapping[str, str]], Path]
 Capture = pytest.CaptureFixture[str]

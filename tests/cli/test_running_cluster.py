@@ -16,7 +16,7 @@ from fake_cluster import CLUSTER_ID, FakeCluster, Make, making, response
 
 from kafkalint.cli import run
 from kafkalint.cli.running_cluster import ConnectionOptions
-from kafkalint.readers.live import probing
+from kafkalint.network import probing
 
 POD = "main-0.main-brokers.shop.svc"
 Capture = pytest.CaptureFixture[str]
@@ -86,7 +86,7 @@ def test_errors(make: Make, capsys: Capture, options: str, status: int, message:
 def test_timeout_extends_connections_and_requests(
     make: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("kafkalint.readers.live.connection.SECONDS", 0.01)
+    monkeypatch.setattr("kafkalint.network.connection.SECONDS", 0.01)
     monkeypatch.setattr("kafkalint.cli.running_cluster._CALL_SECONDS", 0.01)
     fake = make()
     answer = fake.answer

@@ -17,10 +17,10 @@ from harness.ports import LOOPBACK, free_port
 from harness.secured import Secured, secured
 
 from kafkalint.core.errors import UsageError
-from kafkalint.readers.live import canary
-from kafkalint.readers.live.canary import with_canary
-from kafkalint.readers.live.client import properties
-from kafkalint.readers.live.client import settings as client_settings
+from kafkalint.network import canary
+from kafkalint.network.canary import with_canary
+from kafkalint.network.client import properties
+from kafkalint.network.client import settings as client_settings
 from kafkalint.readers.live.snapshot import Snapshot
 
 

@@ -25,9 +25,9 @@ from harness.ports import LOOPBACK, free_port
 from harness.secured import PASSWORD, Secured
 from harness.shapes import running
 
-from kafkalint.readers.live.client import properties
-from kafkalint.readers.live.client import settings as client_settings
-from kafkalint.readers.live.cluster_reading import UnreachableCluster
+from kafkalint.network.client import properties
+from kafkalint.network.client import settings as client_settings
+from kafkalint.network.cluster_reading import UnreachableCluster
 from kafkalint.readers.live.snapshot import Snapshot
 
 LOGIN = "org.apache.kafka.common.security"

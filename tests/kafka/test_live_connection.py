@@ -16,10 +16,10 @@ from harness.secured import Secured, secured
 from msgspec.structs import replace
 
 from kafkalint.cli import run
-from kafkalint.readers.live.client import properties
-from kafkalint.readers.live.client import settings as client_settings
-from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
-from kafkalint.readers.live.connection import ConnectionProblem, connect
+from kafkalint.network.client import properties
+from kafkalint.network.client import settings as client_settings
+from kafkalint.network.client.connection_settings import Sasl, Settings, Tls
+from kafkalint.network.connection import ConnectionProblem, connect
 from kafkalint.readers.live.snapshot import from_json
 
 PATIENCE = 90  # seconds that nobody needs, so that

@@ -16,10 +16,10 @@ from harness.looking import take_by
 from harness.ports import LOOPBACK, free_port
 from harness.shapes import running
 
-from kafkalint.readers.live.client import properties
-from kafkalint.readers.live.client.connection_settings import Settings
-from kafkalint.readers.live.client.settings import settings
-from kafkalint.readers.live.connection import ConnectionProblem, connect
+from kafkalint.network.client import properties
+from kafkalint.network.client.connection_settings import Settings
+from kafkalint.network.client.settings import settings
+from kafkalint.network.connection import ConnectionProblem, connect
 
 MODULE = "com.sun.security.auth.module.Krb5LoginModule required"
 SERVICE = "sasl.kerberos.service.name=broker\n"

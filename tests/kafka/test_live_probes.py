@@ -15,8 +15,8 @@ from harness.shapes import one_node
 from harness.zookeeper import with_zookeeper
 from msgspec.structs import replace
 
-from kafkalint.readers.live import probing
-from kafkalint.readers.live.client.connection_settings import Tls
+from kafkalint.network import probing
+from kafkalint.network.client.connection_settings import Tls
 from kafkalint.readers.live.snapshot import Probe, Snapshot
 
 SECONDS = 60

@@ -25,10 +25,10 @@ from harness.installation import Kafka
 from harness.secured import PASSWORD, Secured, secured
 from harness.zookeeper import with_zookeeper
 
-from kafkalint.readers.live.client import properties
-from kafkalint.readers.live.client import settings as client_settings
-from kafkalint.readers.live.client.connection_settings import Settings
-from kafkalint.readers.live.cluster_reading import GRACE_SECONDS, take
+from kafkalint.network.client import properties
+from kafkalint.network.client import settings as client_settings
+from kafkalint.network.client.connection_settings import Settings
+from kafkalint.network.cluster_reading import GRACE_SECONDS, take
 from kafkalint.readers.live.snapshot import Snapshot, from_json, to_json
 
 SECONDS = 60

@@ -27,9 +27,9 @@ from harness.secured import secured
 from harness.shapes import Place
 from harness.tools import Tools, java_properties
 
+from kafkalint.network.client.connection_settings import Settings
+from kafkalint.network.cluster_reading import take
 from kafkalint.readers.live import model, notices
-from kafkalint.readers.live.client.connection_settings import Settings
-from kafkalint.readers.live.cluster_reading import take
 from kafkalint.readers.live.model import liveness
 from kafkalint.readers.live.snapshot import Snapshot
 from kafkalint.reporters import Style, load

@@ -15,7 +15,7 @@ from botocore.exceptions import ClientError
 from botocore.stub import validate_parameters
 
 from kafkalint.core.errors import InputError
-from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.network.client.connection_settings import Settings
 from kafkalint.readers.live.snapshot import Snapshot
 
 Answer = Mapping[str, Any] | Exception | Callable[[dict[str, Any]], Mapping[str, Any]]

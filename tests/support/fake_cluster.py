@@ -18,7 +18,7 @@ import kafka.protocol.consumer as consumer
 import kafka.protocol.metadata as metadata
 import kafka.protocol.sasl as sasl
 
-from kafkalint.readers.live.collection import group_lag
+from kafkalint.network.collection import group_lag
 
 HANG, GARBAGE, CLOSE, DIE = "hang", "garbage", "close", "die"
 CLUSTER_ID = "fake-cluster"

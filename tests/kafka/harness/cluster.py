@@ -26,7 +26,7 @@ from harness.archive import CLUSTER_ID
 from harness.host import Host, HostError
 from harness.installation import Kafka
 from harness.ports import LOOPBACK
-from kafkalint.readers.live.client.single_connection import Address, BrokerConnection
+from kafkalint.network.client.single_connection import Address, BrokerConnection
 
 START_SECONDS = 120
 STOP_SECONDS = 60

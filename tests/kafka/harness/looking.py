@@ -9,9 +9,9 @@ from typing import NamedTuple
 from harness.hardened import Hardened
 from kafkalint import audit
 from kafkalint.engine.findings import Report
-from kafkalint.readers.live import cluster_reading as live
+from kafkalint.network import cluster_reading as live
+from kafkalint.network.client.connection_settings import Sasl, Settings, Tls
 from kafkalint.readers.live import model, notices
-from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
 from kafkalint.readers.live.snapshot import Snapshot
 
 SECONDS, CALL_SECONDS = 180.0, 60.0  # nothing hangs, but other work may go on

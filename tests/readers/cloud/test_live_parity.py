@@ -15,7 +15,7 @@ from test_format_parity import EXPECTED, findings, undecided
 
 from kafkalint import audit
 from kafkalint.engine.findings import Report
-from kafkalint.readers.live.aws.account import ClusterChoice, audit_account
+from kafkalint.network.aws.account import ClusterChoice, audit_account
 
 REGION = "eu-west-1"
 ARN = f"arn:aws:kafka:{REGION}:123456789012:cluster/orders/0d0f-1"

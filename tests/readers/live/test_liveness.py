@@ -11,9 +11,9 @@ from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model.facts.health.running_cluster import current_state
+from kafkalint.network.collection import cluster_state
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen
-from kafkalint.readers.live.collection import cluster_state
 
 NOW = 1_700_000_060_000
 SETTINGS = {

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.network.read_only_client import ApiError, refusal
 from kafkalint.readers.live import notices
 from kafkalint.readers.live.permissions import with_incomplete_lists
-from kafkalint.readers.live.read_only_client import ApiError, refusal
 from kafkalint.readers.live.snapshot import Acl, Refusal, Snapshot, Topic
 
 DENIED = "CLUSTER_AUTHORIZATION_FAILED"

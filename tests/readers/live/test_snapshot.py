@@ -11,7 +11,7 @@ from snapshot_schema import schema
 
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.knowledge.secrets.detection import LONGEST
-from kafkalint.readers.live.collection import config
+from kafkalint.network.collection import config
 from kafkalint.readers.live.snapshot import (
     Acl,
     Broker,

@@ -1,0 +1,462 @@
+"""`kafkalint live --msk`: an account's MSK clusters, their resources and reachable brokers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, NamedTuple
+
+import msgspec
+
+from kafkalint.core.errors import InputError, UsageError
+from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.phrases import as_reason
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.core.visible import visible
+from kafkalint.model import Cluster
+from kafkalint.network.aws import cloudwatch
+from kafkalint.network.aws.calls import AwsProblem, ClientOf, Refused, Region, Session
+from kafkalint.network.client.connection_settings import PROTOCOLS, Sasl, Settings, Tokens
+from kafkalint.readers.cloud import aws_responses, platforms
+from kafkalint.readers.cloud import aws_responses as api
+from kafkalint.readers.cloud.resource import Resource, Stack
+from kafkalint.readers.live import model
+from kafkalint.readers.live.model.metrics import with_metrics
+from kafkalint.readers.live.notices import metric_notices, snapshot_notices
+from kafkalint.readers.live.snapshot import Snapshot
+
+FIRST_REGION = "us-east-1"
+_BOOTSTRAP = {
+    ("PLAINTEXT", False): "BootstrapBrokerString",
+    ("SSL", False): "BootstrapBrokerStringTls",
+    ("SASL_SSL", False): "BootstrapBrokerStringSaslScram",
+    ("SASL_SSL", True): "BootstrapBrokerStringSaslIam",
+}
+"""Which of GetBootstrapBrokers' strings is for which protocol, and for IAM's tokens."""
+
+Take = Callable[[Settings], Snapshot]
+"""Reads a running cluster; raises InputError where none of it can be reached."""
+
+_ALL = "all"
+REGIONS_AT_ONCE = 12
+CLUSTERS_AT_ONCE = 8
+TOPICS_AT_ONCE = 8
+
+NO_GUARD = (
+    "AWS has no deletion protection for MSK; `prevent_destroy` in Terraform is not visible here"
+)
+_KAFKA = regex(r"(?i)AWS/(Kafka|MSK)\b")
+
+
+class ClusterChoice(NamedTuple):
+    """A selection of clusters (an ARN, a name or "all"), with the AWS region, profile and role."""
+
+    wanted: str
+    region: str = ""
+    profile: str = ""
+    role: str = ""
+
+
+class AuditedClusters(NamedTuple):
+    """The MSK clusters, the notices from reading them, and snapshots of brokers or metrics."""
+
+    clusters: tuple[Cluster, ...]
+    notices: tuple[Notice, ...]
+    snapshots: tuple[Snapshot, ...]
+
+
+class DescribedCluster(NamedTuple):
+    """An MSK cluster with its resources, notices of failed calls and broker addresses.
+
+    `bootstrap` is GetBootstrapBrokers' answer, empty where it was refused.
+    """
+
+    name: str
+    region: Region
+    stack: Stack
+    notices: tuple[Notice, ...]
+    bootstrap: dict[str, str]
+
+
+def audit_account(
+    choice: ClusterChoice,
+    client: Settings | None,
+    take: Take,
+    session: Session,
+    *,
+    reads_metrics: bool = True,
+) -> AuditedClusters:
+    """Read the selected MSK clusters, using IAM authentication if `client` is None.
+
+    With `reads_metrics`, CloudWatch supplies the state of clusters whose brokers are not read.
+
+    Raises UsageError if none matches, and AwsProblem if AWS is inaccessible.
+    """
+    regions, notices = _regions(choice, session)
+    listed, more = _find_clusters(choice.wanted, regions, session.client_of)
+    notices += more
+    clusters = []
+    snapshots = []
+    for described in listed:
+        reading = platforms.clusters(described.stack)
+        notices += [*described.notices, *reading.notices]
+        for cluster in reading.clusters:
+            snapshot = None
+            if len(listed) == 1:
+                snapshot, broker_notices = _read_brokers(described, choice, client, take)
+                notices += broker_notices
+            if snapshot:
+                cluster = _joined(cluster, model.readable_cluster(snapshot, notices))
+            if reads_metrics and cluster.running is None:
+                snapshot = cloudwatch.take(described.region, described.name, cluster)
+                cluster = with_metrics(cluster, snapshot)
+            if snapshot:
+                snapshots.append(snapshot)
+                notices += metric_notices(snapshot)
+            identity = f"{described.region.name}/{described.name}"
+            clusters.append(replace(cluster, id=identity, files=()))
+    return AuditedClusters(tuple(clusters), tuple(notices), tuple(snapshots))
+
+
+def _regions(choice: ClusterChoice, session: Session) -> tuple[list[str], list[Notice]]:
+    if choice.region or choice.wanted.startswith("arn:"):
+        return [choice.region or FIRST_REGION], []
+    if choice.wanted == _ALL:
+        return _enabled_regions(session.client_of, session.region or FIRST_REGION)
+    if not session.region:
+        raise UsageError(
+            f"the AWS region of '{choice.wanted}' is unknown",
+            remedy="Set --region NAME or AWS_REGION",
+        )
+    return [session.region], []
+
+
+def _read_brokers(
+    listed: DescribedCluster, choice: ClusterChoice, client: Settings | None, take: Take
+) -> tuple[Snapshot | None, list[Notice]]:
+    """Return a snapshot of the brokers, or None if they cannot be reached."""
+    settings = _client_settings(listed, choice, client)
+    if settings is None:
+        why = "AWS returns no broker address that fits this client's settings"
+        return None, [_unread_brokers(listed, why)]
+    try:
+        snapshot = take(settings)
+    except InputError as problem:
+        return None, [_unread_brokers(listed, problem.message.splitlines()[0])]
+    return snapshot, [*snapshot_notices(snapshot)]
+
+
+def _unread_brokers(msk: DescribedCluster, why: str) -> Notice:
+    text = (
+        f"{msk.name}: could not read its brokers, so only data from the AWS API is checked: {why}"
+    )
+    return Notice("skipped", "", 0, text)
+
+
+def _client_settings(
+    cluster: DescribedCluster, choice: ClusterChoice, client: Settings | None
+) -> Settings | None:
+    is_iam = client is None or _signs(client)
+    protocol = client.protocol if client else "SASL_SSL"
+    assert protocol in PROTOCOLS
+    text = cluster.bootstrap.get(_BOOTSTRAP.get((protocol, is_iam and protocol == "SASL_SSL"), ""))
+    if not text:
+        return None
+    bootstrap = tuple(text.split(","))
+    if client is not None and not is_iam:
+        return msgspec.structs.replace(client, bootstrap=bootstrap)
+    client = client or Settings(bootstrap, protocol)
+    tokens = client.sasl.tokens if client.sasl else None
+    if tokens is None or not (tokens.profile or tokens.role):
+        tokens = Tokens("msk", profile=choice.profile, role=choice.role)
+    sasl = Sasl("OAUTHBEARER", tokens=msgspec.structs.replace(tokens, region=cluster.region.name))
+    return msgspec.structs.replace(client, bootstrap=bootstrap, sasl=sasl)
+
+
+def _signs(client: Settings) -> bool:
+    return bool(client.sasl and client.sasl.tokens and client.sasl.tokens.source == "msk")
+
+
+def _joined(managed: Cluster, running: Cluster) -> Cluster:
+    """Merge the brokers' settings and state with the fields that only AWS reports."""
+    if not running.nodes:
+        return managed
+    return replace(
+        running,
+        name=managed.name,
+        platform=managed.platform,
+        managed=managed.managed,
+        monitoring=replace(
+            running.monitoring,
+            alerts=managed.monitoring.alerts,
+            unknown_alerts_reason=managed.monitoring.unknown_alerts_reason,
+        ),
+        related_services=managed.related_services,
+    )
+
+
+def _find_clusters(
+    wanted: str, regions: Sequence[str], client_of: ClientOf
+) -> tuple[list[DescribedCluster], list[Notice]]:
+    """Describe the clusters in `regions` that match `wanted`: an ARN, a name or "all".
+
+    Raises UsageError if none matches, and AwsProblem if AWS is inaccessible.
+    """
+    if wanted.startswith("arn:"):
+        region = Region(_region_of(wanted), client_of)
+        try:
+            info = region.fetch("cluster", ClusterArn=wanted)["ClusterInfo"]
+        except Refused as refused:
+            raise AwsProblem(f"{wanted} cannot be described: {refused}") from None
+        return [ClusterReader(region, info).read()], []
+    listed, notices = _listed(wanted, regions, client_of)
+    if not listed:
+        if notices:
+            raise AwsProblem(notices[0].message)
+        where = ", ".join(regions)
+        what = "no MSK cluster" if wanted == _ALL else f"no MSK cluster called '{wanted}'"
+        raise UsageError(f"{what} in {where}", remedy="--region names another region")
+    with ThreadPoolExecutor(CLUSTERS_AT_ONCE) as pool:
+        clusters = list(pool.map(lambda pair: ClusterReader(*pair).read(), listed))
+    return clusters, notices
+
+
+def _enabled_regions(client_of: ClientOf, first: str) -> tuple[list[str], list[Notice]]:
+    """Return the account's enabled regions, or only `first` if listing them fails."""
+    try:
+        answer = Region(first, client_of).pages("regions")
+    except Refused as refused:
+        return [first], [_notice(refused, f"only {first} is audited")]
+    return sorted(str(region["RegionName"]) for region in answer), []
+
+
+def _region_of(arn: str) -> str:
+    parts = arn.split(":")
+    if len(parts) < 6 or parts[2] != "kafka" or not parts[3]:
+        raise UsageError(f"{arn} is not the ARN of an MSK cluster")
+    return parts[3]
+
+
+def _listed(
+    wanted: str, regions: Sequence[str], client_of: ClientOf
+) -> tuple[list[tuple[Region, dict[str, Any]]], list[Notice]]:
+    def fetch(name: str) -> tuple[Region, list[dict[str, Any]], Notice | None]:
+        region = Region(name, client_of)
+        try:
+            arguments = {} if wanted == _ALL else {"ClusterNameFilter": wanted}
+            return region, region.pages("clusters", **arguments), None
+        except Refused as refused:
+            return region, [], _notice(refused, f"clusters in {name} were not audited")
+
+    with ThreadPoolExecutor(REGIONS_AT_ONCE) as pool:
+        answers = list(pool.map(fetch, regions))
+    listed = [
+        (region, info)
+        for region, clusters, _ in answers
+        for info in clusters
+        if wanted in (_ALL, info.get("ClusterName"))
+    ]
+    return listed, [notice for _, _, notice in answers if notice is not None]
+
+
+def _notice(refused: Refused, consequence: str) -> Notice:
+    kind: NoticeKind = "permission" if refused.is_permission else "unreadable"
+    return Notice(kind, "", 0, visible(f"{refused}: {consequence}"))
+
+
+class ClusterReader:
+    """Reads the resources of one cluster, continuing after failed calls."""
+
+    def __init__(self, region: Region, info: dict[str, Any]) -> None:
+        self.region = region
+        self.info = info
+        self.arn = str(info["ClusterArn"])
+        self.name = str(info.get("ClusterName", self.arn))
+        self.notices: list[Notice] = []
+
+    def read(self) -> DescribedCluster:
+        """Fetch the cluster's resources and bootstrap addresses."""
+        provisioned = self.info.get("Provisioned") or {}
+        resources = [_cluster_resource(self.info, self._keys(provisioned))]
+        resources += self._network(provisioned)
+        resources += self._configuration(provisioned)
+        resources += self._secrets(provisioned)
+        resources += self._policy()
+        resources += self._topics()
+        resources += self._watched()
+        stack = Stack(
+            f"{self.region.name}",
+            _logical_origin(self.name),
+            tuple(resources),
+            partial=as_reason("; ".join(notice.message for notice in self.notices)),
+        )
+        return DescribedCluster(
+            self.name, self.region, stack, tuple(self.notices), self._bootstrap()
+        )
+
+    def _try(self, fetch: Callable[[], Any], lost: str) -> Any:
+        """Return the result of `fetch`; on failure, record a notice and return None."""
+        try:
+            return fetch()
+        except Refused as refused:
+            self.notices.append(_notice(refused, f"{self.name}: {lost}"))
+            return None
+
+    def _keys(self, provisioned: dict[str, Any]) -> dict[str, str]:
+        """Return the manager of the disk encryption key: the API also reports AWS's default key."""
+        held = (provisioned.get("EncryptionInfo") or {}).get("EncryptionAtRest") or {}
+        key = held.get("DataVolumeKMSKeyId")
+        if not key:
+            return {}
+        lost = "the key that encrypts its disks is unknown"
+        answer = self._try(lambda: self.region.fetch("key", KeyId=key), lost)
+        return {key: answer["KeyMetadata"].get("KeyManager", "")} if answer else {}
+
+    def _network(self, provisioned: dict[str, Any]) -> Iterable[Resource]:
+        group = provisioned.get("BrokerNodeGroupInfo") or {}
+        subnets = group.get("ClientSubnets") or []
+        groups = group.get("SecurityGroups") or []
+        for network in (self.info.get("Serverless") or {}).get("VpcConfigs") or ():
+            subnets = [*subnets, *(network.get("SubnetIds") or ())]
+            groups = [*groups, *(network.get("SecurityGroupIds") or ())]
+        resources: list[Resource] = []
+        if subnets:
+            lost = "the zones of its subnets are unknown"
+            answer = self._try(lambda: self.region.pages("subnets", SubnetIds=subnets), lost)
+            resources += [
+                api.subnet(subnet, self._place(subnet, "SubnetId")) for subnet in answer or ()
+            ]
+        if groups:
+            lost = "the rules of its security groups are unknown"
+            answer = self._try(lambda: self.region.pages("groups", GroupIds=groups), lost)
+            resources += [
+                api.security_group(item, self._place(item, "GroupId")) for item in answer or ()
+            ]
+        return resources
+
+    def _configuration(self, provisioned: dict[str, Any]) -> Iterable[Resource]:
+        software = provisioned.get("CurrentBrokerSoftwareInfo") or {}
+        arn = software.get("ConfigurationArn")
+        revision = software.get("ConfigurationRevision")
+        if not arn:
+            return ()
+        answer = self._try(
+            lambda: self.region.fetch("configuration", Arn=arn, Revision=revision),
+            "its broker settings are unknown",
+        )
+        if answer is None:
+            return ()
+        name = arn.split("/")[1] if "/" in arn else arn
+        described = {"Arn": arn, "Name": name}
+        return (api.configuration(described, answer, _logical_origin(f"configuration {name}")),)
+
+    def _secrets(self, provisioned: dict[str, Any]) -> Iterable[Resource]:
+        sasl = (provisioned.get("ClientAuthentication") or {}).get("Sasl") or {}
+        if not (sasl.get("Scram") or {}).get("Enabled"):
+            return ()
+        listed = self._try(
+            lambda: self.region.pages("secrets", ClusterArn=self.arn),
+            "its users are unknown",
+        )
+        if listed is None:
+            return ()
+        lost = "the key of a secret is unknown"
+        described = [
+            self._try(lambda arn=arn: self.region.fetch("secret", SecretId=arn), lost)  # type: ignore[misc]
+            for arn in listed
+        ]
+        held = [
+            api.secret(secret, self._place(secret, "Name"))
+            for secret in described
+            if secret is not None
+        ]
+        return [api.scram_secrets(self.arn, listed, _logical_origin(self.name)), *held]
+
+    def _policy(self) -> Iterable[Resource]:
+        try:
+            answer = self.region.fetch("policy", ClusterArn=self.arn)
+        except Refused as refused:
+            if "NotFound" not in refused.reason:
+                lost = f"{self.name}: the accounts that can connect are unknown"
+                self.notices.append(_notice(refused, lost))
+            return ()
+        return (api.cluster_policy(self.arn, answer, _logical_origin(f"policy of {self.name}")),)
+
+    def _topics(self) -> Iterable[Resource]:
+        lost = "its topics are unknown"
+        listed = self._try(lambda: self.region.pages("topics", ClusterArn=self.arn), lost) or ()
+        with ThreadPoolExecutor(TOPICS_AT_ONCE) as pool:
+            return list(pool.map(self._topic, listed))
+
+    def _topic(self, seen: dict[str, Any]) -> Resource:
+        """Fetch a topic's settings, marking the resource as partial on failure."""
+        name = str(seen.get("TopicName", ""))
+        here = _logical_origin(f"topic {name}")
+        try:
+            seen = self.region.fetch("topic", ClusterArn=self.arn, TopicName=name)
+        except Refused as refused:
+            return replace(api.topic(self.arn, seen, here), partial=as_reason(str(refused)))
+        return api.topic(self.arn, seen, here)
+
+    def _watched(self) -> Iterable[Resource]:
+        alarms = self._try(lambda: _alarms(self.region), "its alarms are unknown")
+        scaling = self._try(self._scaling, "storage auto scaling is unknown")
+        return [*(alarms or ()), *(scaling or ())]
+
+    def _scaling(self) -> list[Resource]:
+        def for_cluster(call: str) -> list[Any]:
+            answers = self.region.pages(call, ServiceNamespace="kafka")
+            return [answer for answer in answers if answer.get("ResourceId") == self.arn]
+
+        here = _logical_origin(self.arn)
+        targets = [api.scalable_target(answer, here) for answer in for_cluster("targets")]
+        policies = for_cluster("policies") if targets else []
+        return [*targets, *(api.scaling_policy(answer, here) for answer in policies)]
+
+    def _place(self, answer: dict[str, Any], name: str) -> Origin:
+        return _logical_origin(str(answer.get(name, "")))
+
+    def _bootstrap(self) -> dict[str, str]:
+        answer = self._try(
+            lambda: self.region.fetch("brokers", ClusterArn=self.arn),
+            "its broker addresses are unknown",
+        )
+        return {
+            name: text
+            for name, text in (answer or {}).items()
+            if name.startswith("BootstrapBrokerString") and isinstance(text, str)
+        }
+
+
+def _alarms(region: Region) -> list[Resource]:
+    """Fetch the alarms on Kafka metrics and all composite alarms."""
+    single = region.pages("alarms", AlarmTypes=["MetricAlarm"])
+    composite = region.pages("composite alarms", AlarmTypes=["CompositeAlarm"])
+    watching = [alarm for alarm in single if _KAFKA.search(str(alarm))]
+    alarms = [
+        api.alarm(alarm, _logical_origin(f"alarm {alarm.get('AlarmName')}")) for alarm in watching
+    ]
+    return [*alarms, *map(_composite_alarm, composite)]
+
+
+def _logical_origin(owner: str) -> Origin:
+    """Return the logical origin of an AWS resource."""
+    return Origin("", None, owner)
+
+
+def _cluster_resource(info: dict[str, Any], keys: dict[str, str]) -> Resource:
+    """Convert a DescribeClusterV2 response; `keys` maps KMS keys to their managers."""
+    resource = aws_responses.cluster(info, _logical_origin(str(info.get("ClusterName", ""))), keys)
+    resource.guards["prevent_destroy"] = unknown(NO_GUARD, resource.anchor)
+    return resource
+
+
+def _composite_alarm(answer: dict[str, Any]) -> Resource:
+    """Convert a CloudWatch composite alarm to a resource with only its name and rule."""
+    name = str(answer.get("AlarmName", ""))
+    here = _logical_origin(f"alarm {name}")
+    rule = str(answer.get("AlarmRule", ""))
+    arguments = {"alarm_name": Value(name, (here,)), "alarm_rule": Value(rule, (here,))}
+    return Resource("aws_cloudwatch_composite_alarm", name, here, arguments)

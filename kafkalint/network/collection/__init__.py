@@ -1,0 +1,97 @@
+"""The admin requests that build a snapshot.
+
+Each `fetch_` function takes a `Reader` and a snapshot of the reachable brokers, the controller and
+the failed connections, and returns a partial snapshot. Failures of single items become refusals; a
+total failure raises.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any, TypeVar
+
+import kafka.protocol.admin as messages
+from kafka.admin import ConfigSourceType
+
+from kafkalint.knowledge.secrets.detection import HOLDS_PASSWORD, is_secret
+from kafkalint.network.read_only_client import Reader, enum_name, refusal
+from kafkalint.readers.live.snapshot import Broker, Config, Plain, Refusal, Synonym, storable
+
+P = TypeVar("P", bound=Plain)
+
+TOPIC = 2
+BROKER = 4
+
+
+def query_brokers(
+    reader: Reader,
+    brokers: Sequence[Broker],
+    call: str,
+    request: Callable[[Broker], Any],
+    read: Callable[[Broker, Any], P],
+) -> tuple[list[P], tuple[Refusal, ...]]:
+    """Send a request to every broker; return the parsed responses and the failures."""
+    answers = reader.fetch_all([(broker.id, request(broker)) for broker in brokers])
+    results = []
+    refusals = []
+    for broker, answer in zip(brokers, answers, strict=True):
+        try:
+            if isinstance(answer, BaseException):
+                raise answer
+            results.append(storable(read(broker, answer)))
+        except Exception as error:
+            refusals.append(refusal(call, f"broker {broker.id}", error))
+    return results, tuple(refusals)
+
+
+def configs_request(kind: int, names: Sequence[str], include_synonyms: bool) -> Any:
+    """Build a DescribeConfigs request; the broker name "" selects cluster-wide defaults."""
+    resource = messages.DescribeConfigsRequest.DescribeConfigsResource
+    return messages.DescribeConfigsRequest(
+        resources=[
+            resource(resource_type=kind, resource_name=name, configuration_keys=None)
+            for name in names
+        ],
+        include_synonyms=include_synonyms,
+        include_documentation=False,
+    )
+
+
+def described_setting(answer: Any) -> Config:
+    """Convert one entry of a DescribeConfigs response."""
+    synonyms = [
+        Synonym(synonym.name, synonym.value, enum_name(ConfigSourceType, synonym.source))
+        for synonym in answer.synonyms or ()
+    ]
+    if [other.source for other in synonyms] == ["DEFAULT_CONFIG"]:
+        synonyms = []
+    source = enum_name(ConfigSourceType, answer.config_source)
+    is_sensitive = bool(answer.is_sensitive)
+    is_fixed = bool(answer.read_only)
+    return config(answer.name, answer.value, source, is_sensitive, is_fixed, synonyms)
+
+
+def config(
+    key: str,
+    value: str | None,
+    source: str,
+    sensitive: bool = False,
+    read_only: bool = False,
+    synonyms: Iterable[Synonym] = (),
+) -> Config:
+    """Build a Config without secret values, even if the broker sent them."""
+    hidden = sensitive or _is_dropped(key, value)
+    kept = tuple(
+        Synonym(
+            other.name,
+            None if hidden or _is_dropped(other.name, other.value) else other.value,
+            other.source,
+        )
+        for other in synonyms
+    )
+    return Config(None if hidden else value, source, hidden, read_only, kept)
+
+
+def _is_dropped(key: str, value: str | None) -> bool:
+    """Return whether a value is or contains a secret: snapshots do not redact partially."""
+    return is_secret(key, value) or HOLDS_PASSWORD.search(value or "") is not None

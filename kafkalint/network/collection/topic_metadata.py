@@ -1,0 +1,198 @@
+"""Topics: where their replicas are, which of them are in sync, and how they are set."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+import kafka.errors as kafka_errors
+import kafka.protocol.admin as messages
+from kafka.protocol.metadata import MetadataRequest
+from msgspec.structs import replace
+
+from kafkalint.network.collection import TOPIC, configs_request, described_setting
+from kafkalint.network.read_only_client import (
+    ApiError,
+    Reader,
+    check,
+    combined_refusal,
+    refusal,
+)
+from kafkalint.readers.live.snapshot import (
+    Config,
+    HealthRecheck,
+    Partition,
+    PartitionHealth,
+    Refusal,
+    Snapshot,
+    Topic,
+)
+
+PAGE = 2000  # the broker's default limit of partitions per response
+TOPICS_AT_ONCE = 100
+REQUESTS_AT_ONCE = 20
+# Our choice: enough for an ordinary leader election, without delaying the audit much.
+SECOND_LOOK_SECONDS = 2.0
+
+
+def fetch_placement(reader: Reader, cluster: Snapshot) -> Snapshot:
+    """Fetch the visible topics and their partitions; `topics` is None if no page was read."""
+    topics = []
+    failed: tuple[Refusal, ...] = ()
+    try:
+        for topic in _placement(reader, ()):
+            topics.append(topic)
+    except Exception as error:
+        call = "DescribeTopicPartitions" if _supports_elr(reader) else "Metadata"
+        failed = (refusal(call, "topics", error),)
+    return Snapshot(topics=tuple(topics) if topics or not failed else None, refusals=failed)
+
+
+def _supports_elr(reader: Reader) -> bool:
+    return reader.speaks("DescribeTopicPartitions")
+
+
+def _placement(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
+    """Yield the named topics, or all topics if `names` is empty."""
+    if not _supports_elr(reader):
+        yield from _by_metadata(reader, names)
+        return
+    pending: Topic | None = None
+    for answer in _pages(reader, names):
+        for topic_answer in answer.topics:
+            if topic_answer.error_code and not topic_answer.partitions:
+                continue  # deleted meanwhile, or not authorized
+            topic = _topic(topic_answer, has_elr=True)
+            if pending and pending.name == topic.name:  # a page ended within it
+                topic = replace(topic, partitions=(*pending.partitions, *topic.partitions))
+            elif pending:
+                yield pending
+            pending = topic
+    if pending:
+        yield pending
+
+
+def _pages(reader: Reader, names: Sequence[str]) -> Iterator[Any]:
+    request = messages.DescribeTopicPartitionsRequest
+    cursor = None
+    reached = ("", -1)
+    while True:
+        answer = reader.fetch(
+            request(
+                topics=[request.TopicRequest(name=name) for name in names],
+                response_partition_limit=PAGE,
+                cursor=cursor,
+            )
+        )
+        yield answer
+        if not answer.next_cursor:
+            return
+        place = answer.next_cursor.topic_name, answer.next_cursor.partition_index
+        if place <= reached:
+            raise ValueError("the pages of topics do not advance")
+        reached = place
+        cursor = request.Cursor(topic_name=place[0], partition_index=place[1])
+
+
+def _by_metadata(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
+    wanted = MetadataRequest.MetadataRequestTopic
+    answer = reader.fetch(
+        MetadataRequest(
+            topics=[wanted(name=name) for name in names] or None,
+            allow_auto_topic_creation=False,
+            include_cluster_authorized_operations=False,
+            include_topic_authorized_operations=False,
+            min_version=4,  # older versions auto-create the requested topics
+        )
+    )
+    for topic in answer.topics:
+        if not topic.error_code or topic.partitions:
+            yield _topic(topic, has_elr=False)
+
+
+def _topic(answer: Any, has_elr: bool) -> Topic:
+    partitions = [
+        Partition(
+            partition.partition_index,
+            partition.leader_id,
+            tuple(partition.replica_nodes),
+            tuple(partition.isr_nodes),
+            _numbers(partition.eligible_leader_replicas) if has_elr else None,
+            _numbers(partition.last_known_elr) if has_elr else None,
+            tuple(getattr(partition, "offline_replicas", None) or ()),
+        )
+        for partition in answer.partitions
+    ]
+    partitions.sort(key=lambda partition: partition.id)
+    identity = str(getattr(answer, "topic_id", None) or "")
+    return Topic(answer.name, identity, bool(answer.is_internal), tuple(partitions))
+
+
+def _numbers(numbers: Any) -> tuple[int, ...] | None:
+    return None if numbers is None else tuple(numbers)
+
+
+def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Iterator[Snapshot]:
+    """Yield topic settings in concurrently fetched batches, then the failures."""
+    names = [topic.name for topic in listing.topics or ()]
+    requests = [
+        (None, configs_request(TOPIC, names[at : at + TOPICS_AT_ONCE], include_synonyms=False))
+        for at in range(0, len(names), TOPICS_AT_ONCE)
+    ]
+    known: dict[tuple[Any, ...], dict[str, Config]] = {}  # most topics share their settings
+    failed: list[tuple[str, BaseException]] = []
+    for first in range(0, len(requests), REQUESTS_AT_ONCE):
+        some = requests[first : first + REQUESTS_AT_ONCE]
+        topics = []
+        for (_, request), answer in zip(some, reader.fetch_all(some), strict=True):
+            if isinstance(answer, BaseException):
+                failed += [(f"topic {item.resource_name}", answer) for item in request.resources]
+                continue
+            for result in answer.results:
+                try:
+                    check(result.error_code, result.error_message)
+                except ApiError as error:
+                    if not issubclass(error.cause, kafka_errors.UnknownTopicOrPartitionError):
+                        failed.append((f"topic {result.resource_name}", error))
+                    continue  # or it was deleted meanwhile
+                key = tuple(
+                    (entry.name, entry.value, entry.config_source, entry.is_sensitive)
+                    for entry in result.configs
+                )
+                if key not in known:
+                    known[key] = {entry.name: described_setting(entry) for entry in result.configs}
+                topics.append(Topic(result.resource_name, configs=known[key]))
+        yield Snapshot(topics=tuple(topics))
+    refusals = combined_refusal("DescribeConfigs", f"{len(failed)} topics", failed)
+    yield Snapshot(refusals=tuple(refusals))
+
+
+def is_unhealthy(partition: Partition) -> bool:
+    """Return whether a partition is offline or under-replicated."""
+    return partition.leader < 0 or len(partition.isr) < len(partition.replicas)
+
+
+def recheck_health(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Snapshot:
+    """Query again the partitions that were offline or under-replicated at the first look."""
+    if not listing.topics:
+        return Snapshot()
+    since = time.monotonic()
+    unhealthy = {
+        topic.name: {partition.id for partition in topic.partitions if is_unhealthy(partition)}
+        for topic in listing.topics
+    }
+    names = sorted(name for name, numbers in unhealthy.items() if numbers)
+    if not names:
+        return Snapshot(second_look=HealthRecheck(0.0))
+    time.sleep(min(SECOND_LOOK_SECONDS, reader.seconds_left))
+    try:
+        partitions = tuple(
+            PartitionHealth(topic.name, partition.id, partition.leader, partition.isr)
+            for topic in _placement(reader, names)
+            for partition in topic.partitions
+            if partition.id in unhealthy[topic.name]
+        )
+    except Exception as error:
+        return Snapshot(refusals=(refusal("DescribeTopicPartitions", "second look", error),))
+    return Snapshot(second_look=HealthRecheck(time.monotonic() - since, partitions))

@@ -1,0 +1,328 @@
+"""Network probes of listeners and administrative ports.
+
+Only addresses on broker hosts are probed (see `client.address_policy`). Probes change nothing
+and send no credentials or client certificates.
+
+ZooKeeper: a session is opened as every client does (ZooKeeper's ConnectRequest), since
+four-letter words are mostly switched off. JMX: the registry's greeting (Java RMI's wire
+protocol: "JRMI", version 2, stream) is answered with 0x4e before authentication; one that
+wants TLS does not answer it.
+"""
+
+from __future__ import annotations
+
+import ssl
+import struct
+from collections.abc import Iterable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import NamedTuple
+
+from kafka.protocol.admin import DescribeClusterRequest
+from kafka.protocol.metadata import MetadataRequest
+from msgspec.structs import replace
+
+from kafkalint.network import offered_tls
+from kafkalint.network.client.address_policy import MAX_PORTS, probeable
+from kafkalint.network.client.connection_settings import Settings
+from kafkalint.network.client.single_connection import (
+    Address,
+    BrokerConnection,
+    ClosedError,
+    InvalidResponseError,
+    open_socket,
+    trusting_context,
+)
+from kafkalint.network.collection.cluster_state import operation_names
+from kafkalint.network.connection_problems import socket_problem
+from kafkalint.readers.live.snapshot import (
+    Broker,
+    OpenPort,
+    Probe,
+    Refusal,
+    Snapshot,
+    advertised_listeners,
+    broker_setting,
+    controller_listener_names,
+    listener_protocols,
+)
+from kafkalint.syntax.scalar import whole_number
+
+SECONDS = 3.0
+THREADS = 48
+NAMED = 3  # addresses in a notice
+
+ZOOKEEPER_PORT = 2181
+JMX_PORT = 9999
+"""The port in nearly every example of JMX_PORT; nothing tells a client which one it is."""
+
+_ZOOKEEPER_CONNECT = struct.pack(">iqiqi16s?", 0, 0, 4000, 0, 16, bytes(16), True)
+_RMI_GREETING = b"JRMI\x00\x02\x4b"
+_RMI_ACKNOWLEDGED = b"\x4e"
+
+_ENCRYPTED = frozenset({"SSL", "SASL_SSL"})
+_SASL = frozenset({"SASL_PLAINTEXT", "SASL_SSL"})
+_UNKNOWN_MECHANISM = 33
+_SILENCE = (TimeoutError, ClosedError, InvalidResponseError, ssl.SSLError, OSError)
+
+
+class Target(NamedTuple):
+    """An advertised listener; `protocol` is "" where the broker does not say."""
+
+    broker: int
+    address: Address
+    listener: str = ""
+    protocol: str = ""
+
+
+def probe(
+    brokers: Sequence[Broker], settings: Settings, seconds: float, confirmed: Sequence[Address] = ()
+) -> Snapshot:
+    """Probe the listeners, ZooKeeper and JMX ports, allowing `seconds` per step."""
+    listeners = [
+        target._replace(address=target.address.mapped(settings))
+        for target in listener_targets(brokers, settings.protocol)
+    ]
+    zookeepers = [address.mapped(settings) for address in _zookeeper_targets(brokers)]
+    jmx = [(broker, address.mapped(settings)) for broker, address in _jmx_targets(listeners)]
+    addresses = [
+        *(target.address for target in listeners),
+        *zookeepers,
+        *(address for _, address in jmx),
+    ]
+    if settings.connect_to:  # outside the brokers' network, other addresses may be other machines
+        allowed = frozenset(address for address in addresses if address.via)
+        reason = "with --connect-to, only its addresses are probed"
+    else:
+        hosts = [Address(broker.host, broker.port) for broker in brokers]
+        allowed = probeable(addresses, Address.of(settings.bootstrap[0]), hosts, seconds, confirmed)
+        reason = f"only broker hosts are probed, up to {MAX_PORTS} ports each"
+    with ThreadPoolExecutor(THREADS) as pool:
+        probes = [
+            pool.submit(probe_listener, target, settings, seconds)
+            for target in listeners
+            if target.address in allowed
+        ]
+        others = [
+            pool.submit(_probe_zookeeper, address, seconds)
+            for address in zookeepers
+            if address in allowed
+        ]
+        others += [
+            pool.submit(_probe_jmx, broker, address, seconds)
+            for broker, address in jmx
+            if address in allowed
+        ]
+        tried: list[Probe] = [future.result() for future in probes]
+        answered: list[OpenPort] = [future.result() for future in others]
+    named = (*(target.address for target in listeners), *zookeepers)
+    left_out = [address for address in dict.fromkeys(named) if address not in allowed]
+    return Snapshot(
+        probes=tuple(tried), open_ports=tuple(answered), refusals=tuple(_refusals(left_out, reason))
+    )
+
+
+def _refusals(left_out: Sequence[Address], reason: str) -> Iterator[Refusal]:
+    if left_out:
+        named = ", ".join(map(str, left_out[:NAMED]))
+        more = f" and {len(left_out) - NAMED} more" if len(left_out) > NAMED else ""
+        text = f"not probed: {named}{more} ({reason})"
+        yield Refusal("Probe", "cluster", "limit", text, count=len(left_out))
+
+
+def listener_targets(brokers: Iterable[Broker], spoken: str) -> tuple[Target, ...]:
+    """Return the advertised listeners; `spoken` is the protocol if settings are unavailable."""
+    return tuple(target for broker in brokers for target in _broker_targets(broker, spoken))
+
+
+def _broker_targets(broker: Broker, spoken: str) -> Iterator[Target]:
+    endpoints = advertised_listeners(broker)
+    protocols = listener_protocols(broker)
+    if not endpoints:
+        yield Target(broker.id, Address(broker.host, broker.port), "", spoken)
+    for name, host, port in endpoints:
+        number = whole_number(port) or 0
+        if 0 < number < 65536 and name not in controller_listener_names(broker):
+            address = Address(host.strip("[]") or broker.host, number)
+            yield Target(broker.id, address, name, protocols.get(name, ""))
+
+
+def _zookeeper_targets(brokers: Iterable[Broker]) -> tuple[Address, ...]:
+    """Return the addresses in the brokers' zookeeper.connect."""
+    addresses: dict[Address, None] = {}
+    for broker in brokers:
+        text = broker_setting(broker, "zookeeper.connect").partition("/")[0]
+        for part in filter(None, (part.strip() for part in text.split(","))):
+            host, _, port = part.rpartition(":")
+            host = host if port.isdecimal() else ""
+            addresses[
+                Address((host or part).strip("[]"), int(port) if host else ZOOKEEPER_PORT)
+            ] = None
+    return tuple(addresses)
+
+
+def _jmx_targets(targets: Iterable[Target]) -> tuple[tuple[int, Address], ...]:
+    """Return a broker ID and the conventional JMX address for each host."""
+    hosts = {target.address.host: target.broker for target in targets}
+    return tuple((broker, Address(host, JMX_PORT)) for host, broker in hosts.items())
+
+
+def _probe_zookeeper(address: Address, seconds: float) -> OpenPort:
+    """Test whether ZooKeeper opens a session without authentication."""
+    response = _exchange(
+        address, struct.pack(">i", len(_ZOOKEEPER_CONNECT)) + _ZOOKEEPER_CONNECT, 8, seconds
+    )
+    return OpenPort(
+        address.host,
+        address.port,
+        "zookeeper",
+        None,
+        None if response is None else _is_session(response),
+    )
+
+
+def _is_session(answer: bytes) -> bool:
+    """Return whether the bytes begin a ConnectResponse: a length and protocol version 0."""
+    if len(answer) < 8:
+        return False
+    length, version = struct.unpack(">ii", answer[:8])
+    # ZooKeeper's ConnectResponse has 36 bytes, plus an optional read-only flag.
+    return length in range(36, 41) and version == 0
+
+
+def _probe_jmx(broker: int, address: Address, seconds: float) -> OpenPort:
+    """Test whether an RMI registry responds at the address."""
+    response = _exchange(address, _RMI_GREETING, 1, seconds)
+    answers = None if response is None else response == _RMI_ACKNOWLEDGED
+    return OpenPort(address.host, address.port, "jmx", broker, answers)
+
+
+def _exchange(address: Address, request: bytes, length: int, seconds: float) -> bytes | None:
+    """Send a request and return up to `length` bytes; None if the connection fails."""
+    try:
+        connection = open_socket(address, seconds)
+    except OSError:
+        return None
+    with connection:
+        try:
+            connection.settimeout(seconds)
+            connection.sendall(request)
+            return connection.recv(length)
+        except OSError:
+            return b""
+
+
+def probe_listener(target: Target, settings: Settings, seconds: float) -> Probe:
+    """Probe a listener, recording connection errors in the result."""
+    result = Probe(target.broker, target.address.host, target.address.port, target.listener)
+    try:
+        open_socket(target.address, seconds).close()
+    except OSError as problem:
+        return replace(
+            result, reachable=False, error=socket_problem(target.address, problem).message
+        )
+    result = replace(result, reachable=True)
+    encrypted = is_encrypted(target.address, seconds, target.protocol in _ENCRYPTED)
+    if encrypted is None:
+        return replace(result, error="it speaks neither the Kafka protocol nor TLS")
+    if encrypted:
+        result = _with_encryption(result, target.address, settings, seconds)
+    return _with_login(result, target, encrypted, seconds)
+
+
+def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | None:
+    """Return whether the listener uses TLS; None if it speaks neither TLS nor Kafka."""
+    for encrypted in (is_expected, not is_expected):
+        context = trusting_context() if encrypted else None
+        try:
+            with BrokerConnection(address, seconds, context) as wire:
+                wire.fetch_api_versions()
+            return encrypted
+        except ssl.SSLError as problem:
+            if encrypted and "alert" in str(problem).lower():
+                return True  # a TLS alert proves that the listener uses TLS
+        except _SILENCE:
+            continue
+    return None
+
+
+def _with_encryption(result: Probe, address: Address, settings: Settings, seconds: float) -> Probe:
+    taken = offered_tls.accepted(address, seconds)
+    trust = offered_tls.trust(address, settings, seconds)
+    return replace(
+        result,
+        tls_versions=taken.versions,
+        ciphers=taken.ciphers,
+        chain=offered_tls.chain(address, seconds),
+        trusted=trust.trusted,
+        trust_error=trust.error,
+        hostname_matches=trust.matches_host,
+    )
+
+
+def _with_login(result: Probe, target: Target, encrypted: bool, seconds: float) -> Probe:
+    """Add the protocol, SASL mechanisms and anonymous access to a probe result."""
+    mechanisms = offered_mechanisms(target.address, encrypted, seconds)
+    if mechanisms is not None:
+        protocol = "SASL_SSL" if encrypted else "SASL_PLAINTEXT"
+        result = replace(result, protocol=protocol, sasl_mechanisms=mechanisms)
+        return replace(result, accepts_unauthenticated=False)
+    protocol = "SSL" if encrypted else "PLAINTEXT"
+    if target.protocol in _SASL:
+        return replace(result, protocol=target.protocol)
+    service = _serves(target.address, encrypted, seconds)
+    return replace(
+        result,
+        protocol=protocol,
+        accepts_unauthenticated=service.serves_anonymous,
+        client_certificate="required" if service.wants_certificate else None,
+        anonymous_operations=service.operations,
+    )
+
+
+def offered_mechanisms(address: Address, encrypted: bool, seconds: float) -> tuple[str, ...] | None:
+    """Return the listener's SASL mechanisms, or None if it offers none."""
+    try:
+        with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
+            wire.fetch_api_versions()
+            code, offered = wire.offered_mechanisms()
+    except _SILENCE:
+        return None
+    return offered if code == _UNKNOWN_MECHANISM and offered else None
+
+
+class _Service(NamedTuple):
+    """Whether an anonymous client is served or needs a certificate, and what it may do."""
+
+    serves_anonymous: bool | None
+    wants_certificate: bool = False
+    operations: tuple[str, ...] | None = None
+
+
+def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
+    """Return the outcome of a real request from an anonymous client."""
+    try:
+        with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
+            known = wire.fetch_api_versions()
+            wire.fetch(MetadataRequest(topics=[], allow_auto_topic_creation=False))
+            return _Service(True, operations=_operations(wire, known))
+    except ssl.SSLError as problem:
+        wants = "certificate" in str(problem).lower() or "handshake failure" in str(problem).lower()
+        return _Service(False, True) if wants else _Service(None)
+    except (ClosedError, ConnectionResetError, BrokenPipeError):
+        return _Service(False)
+    except _SILENCE:
+        return _Service(None)
+
+
+def _operations(
+    wire: BrokerConnection, known: dict[int, tuple[int, int]]
+) -> tuple[str, ...] | None:
+    """Return the cluster operations allowed anonymously; None before Kafka 2.8."""
+    request = DescribeClusterRequest(include_cluster_authorized_operations=True)
+    if request.API_KEY not in known:
+        return None
+    try:
+        answer = wire.fetch(request)
+    except _SILENCE:
+        return None
+    return None if answer.error_code else operation_names(answer.authorized_operations)

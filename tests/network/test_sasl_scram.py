@@ -1,0 +1,122 @@
+"""SCRAM logins: a server that weakens the exchange or cannot prove itself is refused.
+
+The server is a fake that does the whole exchange (RFC 5802), well or not.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import hmac
+from collections.abc import Iterator
+from typing import Any
+
+import kafka.net.sasl as sasl
+import kafka.net.sasl.scram as scram
+import pytest
+from fake_cluster import FakeCluster, Make, making, response
+
+from kafkalint.network.client.connection_settings import Sasl, Settings
+from kafkalint.network.connection import ConnectionProblem, connect
+
+PASSWORD = "correct horse"
+SALT = b"salt"
+
+
+class Server:
+    """Answers SaslAuthenticate; the arguments are what it does differently from a broker."""
+
+    def __init__(
+        self,
+        iterations: str = "4096",
+        password: str = PASSWORD,
+        nonce: str = "",
+        mechanism: str = "SCRAM-SHA-512",
+    ) -> None:
+        self.iterations = iterations
+        self.password = password
+        self.nonce = nonce
+        self.mechanism = mechanism
+        self.proofs: list[str] = []
+        self._exchange = ""
+
+    def handshake(self, _: Any) -> Any:
+        return response("SaslHandshake")(error_code=0, mechanisms=[self.mechanism])
+
+    def authenticate(self, request: Any) -> Any:
+        message = bytes(request.auth_bytes).decode()
+        answer = self._first(message[3:]) if message.startswith("n,,") else self._final(message)
+        return response("SaslAuthenticate")(
+            error_code=0, error_message=None, auth_bytes=answer.encode(), session_lifetime_ms=0
+        )
+
+    def _first(self, bare: str) -> str:
+        nonce = self.nonce or bare.partition("r=")[2] + "server"
+        answer = f"r={nonce},s={base64.b64encode(SALT).decode()},i={self.iterations}"
+        self._exchange = f"{bare},{answer}"
+        return answer
+
+    def _final(self, message: str) -> str:
+        without_proof, _, proof = message.rpartition(",p=")
+        self.proofs.append(proof)
+        digest = self.mechanism.removeprefix("SCRAM-").replace("-", "").lower()
+        salted = hashlib.pbkdf2_hmac(digest, self.password.encode(), SALT, int(self.iterations))
+        key = hmac.digest(salted, b"Server Key", digest)
+        signature = hmac.digest(key, f"{self._exchange},{without_proof}".encode(), digest)
+        return f"v={base64.b64encode(signature).decode()}"
+
+
+@pytest.fixture
+def cluster(monkeypatch: pytest.MonkeyPatch) -> Iterator[Make]:
+    """As in a new process: nobody has logged in yet."""
+    for name in scram.ScramClient.MECHANISMS:
+        monkeypatch.setitem(sasl.SASL_MECHANISMS, name, scram.SaslMechanismScram)
+    with making() as make:
+        yield make
+
+
+def listening(cluster: Make, server: Server) -> FakeCluster:
+    handlers = {"SaslHandshake": server.handshake, "SaslAuthenticate": server.authenticate}
+    return cluster(handlers=handlers)
+
+
+def log_in(fake: FakeCluster, server: Server) -> object:
+    login = Sasl(server.mechanism, "admin", PASSWORD)
+    return connect(Settings(fake.bootstrap, "SASL_PLAINTEXT", sasl=login), 30)
+
+
+@pytest.mark.parametrize("mechanism", ["SCRAM-SHA-256", "SCRAM-SHA-512"])
+def test_server_that_knows_the_password_is_trusted(cluster: Make, mechanism: str) -> None:
+    server = Server(mechanism=mechanism)
+
+    assert log_in(listening(cluster, server), server)
+
+
+@pytest.mark.parametrize(
+    ("server", "reason"),
+    [
+        (Server(iterations="1"), "uses 1 iterations; Kafka clients require at least 4096"),
+        (Server(iterations="4095"), "at least 4096"),
+        (Server(iterations="2000000000"), "invalid iteration count"),
+        (Server(iterations="100000000"), "at most 1000000 are allowed"),
+        (Server(iterations="many"), "invalid iteration count"),
+        (Server(nonce="somebody-elses"), "nonce does not begin with the client's"),
+    ],
+)
+def test_weakened_exchange_ends_before_the_client_proves_anything(
+    cluster: Make, server: Server, reason: str
+) -> None:
+    with pytest.raises(ConnectionProblem) as raised:
+        log_in(listening(cluster, server), server)
+
+    assert reason in raised.value.message
+    assert server.proofs == []
+
+
+def test_wrong_server_signature_is_named_as_such(cluster: Make) -> None:
+    server = Server(password="a guess")
+
+    with pytest.raises(ConnectionProblem) as raised:
+        log_in(listening(cluster, server), server)
+
+    assert "the server could not prove that it has the user's credential" in raised.value.message
