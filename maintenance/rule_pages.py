@@ -12,8 +12,9 @@ from mkdocs.structure.pages import Page
 
 from kafkalint.cli.pages.rule_page import example_texts
 from kafkalint.core.environments import ENVIRONMENTS
-from kafkalint.engine import catalogue, requirements
-from kafkalint.engine.rule import Rule
+from kafkalint.engine import requirements
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters._prose import markdown
 
 BESIDE = ("schemas/report.schema.json", "schemas/config.schema.json", "SECURITY.md", "action.yml")

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from kafkalint.core.package_data import json_table
-from kafkalint.engine import catalogue
+from kafkalint.engine.rules import catalogue
 from kafkalint.knowledge.version_boundaries import artifacts
 
 _INTRODUCTION = """\

@@ -21,9 +21,9 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record, replace
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
-from kafkalint.engine import catalogue
 from kafkalint.engine.findings import FOR_PRODUCTION, Environment
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.suppression import Entry
 from kafkalint.model import Cluster
 from kafkalint.syntax import checked_yaml

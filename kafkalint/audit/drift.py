@@ -14,9 +14,9 @@ from kafkalint.core.problems import Effect
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
-from kafkalint.engine import effects
+from kafkalint.engine.comparison import effects
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Transition
 from kafkalint.model.facts.drift import differences
 from kafkalint.readers.assembly import identity

@@ -15,10 +15,11 @@ from kafkalint.core import crashes, log
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import HIDDEN, Origin
-from kafkalint.engine import catalogue, environments, evaluation, readiness, requirements
+from kafkalint.engine import environments, evaluation, readiness, requirements
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.engine.requirements import Checklist, Status
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster
 from kafkalint.readers.assembly.report_scope import context_file_filter

@@ -14,11 +14,10 @@ import yaml
 from kafkalint import audit
 from kafkalint.core import log
 from kafkalint.core.regex import regex
-from kafkalint.engine import effects
-from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison import Comparison, effects
 from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Example, Rule
+from kafkalint.engine.rules.rule import Example, Rule
 from kafkalint.model import Cluster
 
 SNAPSHOT = "snapshot.yaml"

@@ -17,9 +17,9 @@ from kafkalint.audit.units import STANDARD_INPUT, discover
 from kafkalint.core import crashes, log
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
-from kafkalint.engine import effects
+from kafkalint.engine.comparison import effects
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.solver import Audit, Sources
 from kafkalint.model import Cluster
 from kafkalint.workspace.git import TrackedFiles

@@ -29,13 +29,13 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
-from kafkalint.engine import acceptance, baseline, effects
-from kafkalint.engine.comparison import Comparison
+from kafkalint.engine import baseline
+from kafkalint.engine.comparison import Comparison, acceptance, effects
 from kafkalint.engine.comparison.coverage import is_old_read_error, lost_coverage
 from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import AUTO, Finding, Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.exclusion import is_packed_chart

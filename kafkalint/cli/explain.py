@@ -15,9 +15,10 @@ from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import UsageError, did_you_mean
-from kafkalint.engine import catalogue, requirements
+from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.rounds import Consent
 from kafkalint.knowledge.definitions.unknown_keys import owner
 from kafkalint.reporters.text.paint import Paint

@@ -20,8 +20,8 @@ from kafkalint.core.problems import Effect
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import GUIDE, RequirementId, Status
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.rounds import Consent, Outcome
 from kafkalint.reporters import Style, _readiness
 from kafkalint.reporters._language import plural

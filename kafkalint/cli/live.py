@@ -31,7 +31,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report, UnreadCluster
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster
 from kafkalint.network.aws.account import AuditedClusters
 from kafkalint.network.aws.calls import policy

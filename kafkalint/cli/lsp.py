@@ -22,10 +22,10 @@ from kafkalint.cli import check, explain, options, outcome
 from kafkalint.cli.outcome import baseline_of
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
-from kafkalint.engine import catalogue
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import Edit, Finding, Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import Style, _language
 from kafkalint.reporters._prose import first_sentence
 from kafkalint.reporters.text.paint import Paint

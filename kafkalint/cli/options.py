@@ -11,9 +11,9 @@ import click
 from kafkalint import reporters
 from kafkalint.core.environments import ENVIRONMENT_CHOICES
 from kafkalint.core.errors import did_you_mean
-from kafkalint.engine import catalogue
 from kafkalint.engine.findings import AUTO
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import versions
 from kafkalint.reporters import _language
 

@@ -28,8 +28,8 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Verdict
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import Style, _changes, _language, _readiness
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.workspace import disk

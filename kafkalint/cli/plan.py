@@ -14,7 +14,7 @@ from kafkalint.cli.configured import Command
 from kafkalint.core.errors import UsageError
 from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.plan import files, procedure
 from kafkalint.model import platform_of
 from kafkalint.readers.assembly.identity import matching_cluster

@@ -16,8 +16,8 @@ from kafkalint.cli.outcome import Arguments
 from kafkalint.cli.terminal import prepare_stdout, show, stdout_style, write_stdout
 from kafkalint.core.environments import ENVIRONMENTS, EnvironmentName, without_detection
 from kafkalint.core.visible import visible
-from kafkalint.engine import catalogue
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import environment_name, say
 from kafkalint.reporters.text.paint import Paint

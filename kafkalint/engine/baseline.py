@@ -20,8 +20,8 @@ from kafkalint.core.record import Record, replace
 from kafkalint.core.visible import visible_json
 from kafkalint.engine.expression.expression import reset_budget
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.workspace import disk, git
 

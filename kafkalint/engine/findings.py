@@ -18,11 +18,11 @@ from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.problems import Effect
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import HIDDEN, Origin
-from kafkalint.engine.fix_template import FixTemplate
-from kafkalint.engine.problem_type import Impact, ProblemType, Severity
 from kafkalint.engine.requirements import Checklist, RequirementId, Status, Verdict, in_order
-from kafkalint.engine.rule import Rule
-from kafkalint.engine.selection import Selectors
+from kafkalint.engine.rules.fix_template import FixTemplate
+from kafkalint.engine.rules.problem_type import Impact, ProblemType, Severity
+from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.rules.selection import Selectors
 from kafkalint.model import Cluster
 
 FOR_PRODUCTION: frozenset[EnvironmentName] = frozenset({"production", "large-scale"})

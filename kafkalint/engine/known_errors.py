@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from kafkalint.core.package_data import read_data
 from kafkalint.core.regex import regex
-from kafkalint.engine import rule_file
 from kafkalint.engine.findings import Finding
+from kafkalint.engine.rules import rule_file
 
 _LONGEST = 2_000  # characters of a line that are looked at
 _GAP = 200  # characters that `*` in a phrase may stand for

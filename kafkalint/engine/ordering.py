@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.problem_type import IMPACTS, Severity
+from kafkalint.engine.rules.problem_type import IMPACTS, Severity
 from kafkalint.model import platform_of
 from kafkalint.model.facts.listeners.container_ports import exposure
 

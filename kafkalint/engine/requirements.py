@@ -10,7 +10,7 @@ from typing import Any, Literal, get_args
 
 from kafkalint.core.package_data import read_data
 from kafkalint.core.phrases import Reason
-from kafkalint.engine import rule_file
+from kafkalint.engine.rules import rule_file
 
 EvidenceValue = int | str | Reason | tuple[str | Reason, ...]
 

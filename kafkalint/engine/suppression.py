@@ -19,7 +19,7 @@ from typing import NamedTuple
 from kafkalint.core.errors import did_you_mean
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.engine.selection import Selectors
+from kafkalint.engine.rules.selection import Selectors
 from kafkalint.syntax.placeholders import is_filled_in
 from kafkalint.syntax.text import split_lines
 from kafkalint.workspace.exclusion import PathPatterns

@@ -9,7 +9,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.engine.expression.tree import Environment
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.fix_template import Entry
+from kafkalint.engine.rules.fix_template import Entry
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Entity, Listener, Node, RelatedService, Topic, platform_of
 from kafkalint.model.facts import topics

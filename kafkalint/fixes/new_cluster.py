@@ -6,7 +6,7 @@ from collections.abc import Container
 from dataclasses import dataclass
 
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.changes import Change, changes
 from kafkalint.fixes.review import image_tag, replaced_tags
 from kafkalint.model import Cluster

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from kafkalint.engine import evaluation
 from kafkalint.engine.evaluation.subjects import describe_subject
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster
 
 _Problem = tuple[str, str]

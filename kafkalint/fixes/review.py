@@ -10,12 +10,13 @@ from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.problems import Effect
-from kafkalint.engine import catalogue, effects, evaluation, requirements
-from kafkalint.engine.comparison import Comparison
+from kafkalint.engine import evaluation, requirements
+from kafkalint.engine.comparison import Comparison, effects
 from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Environment, Finding, Report, Solution
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.changes import REPLICAS, Change
 from kafkalint.model import Cluster, Transition
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from kafkalint.engine.findings import Finding, Report, Solution
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.changes import LISTS, Change, changes
 from kafkalint.fixes.new_cluster import NewClusterScope
 from kafkalint.fixes.review import objection_threshold

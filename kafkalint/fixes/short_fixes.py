@@ -14,7 +14,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.sentences import overriding_input
 from kafkalint.core.values import HIDDEN, Origin, Value
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.fix_template import platform_tags
+from kafkalint.engine.rules.fix_template import platform_tags
 from kafkalint.engine.settings_syntax import OVERRIDE, settings_syntax
 from kafkalint.fixes import argument_edits, hcl_edits
 from kafkalint.fixes.changes import REPLICAS, Change, Process, resolve_entries

@@ -14,8 +14,8 @@ from kafkalint.core.errors import InputError, KafkalintError
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import is_piped
 from kafkalint.engine.findings import Edit, Finding, Report, Solution
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes import edits, proof
 from kafkalint.fixes.changes import Change, changes
 from kafkalint.fixes.outlines import manual_steps

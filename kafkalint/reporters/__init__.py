@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from typing import NamedTuple, Protocol, TextIO
 
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 
 SHOWABLE = ("passed", "unknown", "suppressed", "accepted", "old")
 

@@ -11,7 +11,7 @@ from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.regex import regex
 from kafkalint.engine.findings import Finding, Solution, combined_solution
 from kafkalint.engine.ordering import has_external_listener
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.model.facts.topics import replication_factor
 from kafkalint.reporters._language import listed, say

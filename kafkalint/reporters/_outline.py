@@ -12,8 +12,8 @@ from dataclasses import dataclass
 
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Requirement, Status, Verdict
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.model.facts.health.running_cluster import has_state
 from kafkalint.model.facts.listeners.container_ports import exposure

@@ -13,8 +13,8 @@ from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Environment, Finding, Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Requirement, Status, Verdict
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts import nodes as roles
 from kafkalint.model.facts import quorum

@@ -12,7 +12,7 @@ from typing import TextIO
 
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import PLAIN, Style, _changes
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import listed, plural, say

@@ -9,7 +9,7 @@ from typing import TextIO
 
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import PLAIN, Style, _changes
 from kafkalint.reporters._locations import Repository, origins
 

@@ -10,11 +10,11 @@ from datetime import UTC, datetime
 from typing import Any, TextIO
 
 from kafkalint import __version__
+from kafkalint.advice import recommendations
 from kafkalint.core.crashes import contained
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible_texts
-from kafkalint.engine.advice import recommendations
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Environment, Finding, Report, Solution, Undecided
 from kafkalint.model import Cluster

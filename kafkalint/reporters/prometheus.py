@@ -10,8 +10,8 @@ from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.model.facts.health.running_cluster import current_state, has_state
 from kafkalint.reporters import PLAIN, Style

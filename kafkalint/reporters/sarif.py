@@ -26,8 +26,8 @@ from kafkalint.core.visible import visible_texts
 from kafkalint.engine import requirements
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Edit, Finding, Report, Undecided
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters import PLAIN, Style
 from kafkalint.reporters._locations import Repository, SourceLines, origins
 from kafkalint.reporters._prose import markdown, parts

@@ -17,11 +17,11 @@ from kafkalint import audit
 from kafkalint.audit.examples import audit_example
 from kafkalint.cli.outcome import status
 from kafkalint.core.phrases import Reason
-from kafkalint.engine import catalogue
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Example, Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Example, Rule
 
 DEPLOYMENTS = Path(__file__).parents[1] / "deployments"
 

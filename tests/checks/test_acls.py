@@ -9,7 +9,7 @@ import pytest
 from kafkalint.checks.authorization import breadth, is_named_by_acl, principals, reads_groups
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason
 from kafkalint.core.values import Origin, Value, known, unknown
-from kafkalint.engine import vocabulary
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Acl, Cluster, Gaps, Topic
 from kafkalint.model.facts import authorization
 

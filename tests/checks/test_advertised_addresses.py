@@ -8,7 +8,7 @@ from model_builders import HERE, cluster, kafka, outcome, written
 from kafkalint.checks.listeners.advertised import advertised_addresses
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Cluster, Container, Node, Port, RelatedService, Running, Variable
 from kafkalint.model.facts.listeners.container_ports import has_own_network
 

@@ -14,7 +14,7 @@ from kafkalint.checks.authorization import (
     super_user_list,
 )
 from kafkalint.core.phrases import as_reason
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Node
 from kafkalint.model.facts.authentication import authenticates_clients, requires_authentication
 from kafkalint.model.facts.authorization import (

@@ -9,7 +9,7 @@ from kafkalint.checks.encryption import probes
 from kafkalint.checks.health import partition_health, voter_state
 from kafkalint.checks.topics import shared_racks
 from kafkalint.core.values import Origin, Value, absent, known, unknown
-from kafkalint.engine import vocabulary
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster, ConsumerGroup, Member, Node, Partition, Topic
 from kafkalint.model.facts.availability import failure_outcomes
 from kafkalint.model.facts.health import partition_state, running_cluster

@@ -8,7 +8,7 @@ from model_builders import HERE, cluster, kafka, mount
 from kafkalint.checks import CheckResult
 from kafkalint.checks.encryption.tls import checks_host_names, tls_stores
 from kafkalint.core.values import Value, absent, known
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Image, Listener, Mount, Node, Variable
 from kafkalint.model.facts.encryption import client_auth, uses_tls, weak_tls
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -17,7 +17,7 @@ from kafkalint.checks.containers.variables import (
     variable_mapping,
 )
 from kafkalint.core.values import Origin, known, unknown
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.knowledge import images
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import Container, Image, Node, Variable

@@ -5,7 +5,7 @@ from __future__ import annotations
 from model_builders import cluster, kafka
 
 from kafkalint.checks import authorization, quorum
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model.facts.listeners import resolution
 
 load()

@@ -8,7 +8,7 @@ from model_builders import HERE, cluster, kafka, outcome, written, zookeeper
 from kafkalint.checks.listeners.startup import inter_broker_config, listener_config
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import known, unknown
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Image, Node
 
 load()

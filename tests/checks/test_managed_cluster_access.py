@@ -8,7 +8,7 @@ from kafkalint.checks import CheckResult
 from kafkalint.checks.listeners.ports import exposes_brokers, port_range
 from kafkalint.checks.msk import scram_secret, wildcards
 from kafkalint.core.values import Origin, Value, absent, known, unknown
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model.managed import Credential, Grant, Ingress
 
 load()

@@ -7,7 +7,7 @@ from model_builders import HERE, kafka
 
 from kafkalint.checks.operations.runtime import stop_seconds
 from kafkalint.core.values import Value, known
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Cluster, Container, Node
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -15,7 +15,7 @@ from kafkalint.checks.listeners.ports import (
 )
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import absent, known
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Node, Port, RelatedService
 from kafkalint.model.facts.listeners.container_ports import (
     PublishedPort,

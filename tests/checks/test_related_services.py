@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from model_builders import HERE, written
 
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Image, Mount, Variable
 from kafkalint.model.clients import client_settings, is_unsecured
 

@@ -9,8 +9,8 @@ import pytest
 import rule_examples
 import yaml
 
-from kafkalint.engine import catalogue
-from kafkalint.engine.rule import _example
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import _example
 
 CASES = yaml.safe_load(Path(__file__).with_name("replication_boundaries.yaml").read_text())
 

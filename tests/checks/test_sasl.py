@@ -7,7 +7,7 @@ from model_builders import HERE, cluster, kafka
 
 from kafkalint.checks.authentication import sasl_config, token_verification
 from kafkalint.core.values import Value, absent, known
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Image, Listener, Node
 from kafkalint.model.facts.authentication import lists_users_in_jaas
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -9,7 +9,7 @@ from kafkalint.checks.authentication import is_well_known, is_written, readable_
 from kafkalint.checks.settings.keys import broker_key, is_topic_key, written_settings
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value, known
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Cluster, Container, Node, RelatedService, Secret, Variable
 
 load()

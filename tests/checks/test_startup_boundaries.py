@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from kafkalint.audit import Options, audit_paths
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import versions
 
 ROOT = Path(__file__).parents[2]

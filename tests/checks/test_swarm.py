@@ -14,7 +14,7 @@ from kafkalint.checks.swarm import (
 )
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import known, unknown
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Mount, Node
 from kafkalint.model.facts.orchestrators import has_placement_label
 

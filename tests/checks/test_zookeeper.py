@@ -6,7 +6,7 @@ from model_builders import cluster, kafka, zookeeper
 
 from kafkalint.checks import CheckResult
 from kafkalint.checks.zookeeper import metadata_access
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 
 load()
 

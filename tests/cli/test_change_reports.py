@@ -15,7 +15,8 @@ from directories import commit, git, write
 from kafkalint import reporters
 from kafkalint.audit.examples import audit_example
 from kafkalint.cli import run
-from kafkalint.engine import catalogue, effects
+from kafkalint.engine.comparison import effects
+from kafkalint.engine.rules import catalogue
 
 Check = Callable[..., tuple[int, str]]
 ORDERS = Path("orders/compose.yml")

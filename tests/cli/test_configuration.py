@@ -13,7 +13,7 @@ from jsonschema import Draft202012Validator
 
 from kafkalint.audit.configuration import parse
 from kafkalint.cli import run
-from kafkalint.engine import catalogue
+from kafkalint.engine.rules import catalogue
 from kafkalint.syntax import checked_yaml
 
 Tree = Callable[[Mapping[str, str]], Path]

@@ -6,7 +6,7 @@ import pytest
 
 from kafkalint.cli import run
 from kafkalint.cli.pages import setting_page
-from kafkalint.engine import catalogue
+from kafkalint.engine.rules import catalogue
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.definitions.settings import Definition

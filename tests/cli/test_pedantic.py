@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli import run
-from kafkalint.engine import catalogue, requirements
+from kafkalint.engine import requirements
+from kafkalint.engine.rules import catalogue
 
 BROKER = """\
 node.id=1

@@ -8,8 +8,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.audit import Options, audit_paths, load_rules
-from kafkalint.engine import effects
-from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison import Comparison, effects
 from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import Report
 

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 import rule_examples as examples
 
-from kafkalint.engine import custom_rules
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import custom_rules
+from kafkalint.engine.rules.rule import Rule
 
 RULE = """\
 id: two-partitions

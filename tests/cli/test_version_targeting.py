@@ -10,8 +10,8 @@ import pytest
 from kafkalint import audit
 from kafkalint.cli import run
 from kafkalint.core.values import Provenance, Value, unknown
-from kafkalint.engine import vocabulary
 from kafkalint.engine.findings import Report
+from kafkalint.engine.rules import vocabulary
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Node

@@ -8,7 +8,8 @@ import pytest
 from effort import effort
 
 from kafkalint.core.package_data import read_data
-from kafkalint.engine import catalogue, known_errors, rule_file
+from kafkalint.engine import known_errors
+from kafkalint.engine.rules import catalogue, rule_file
 
 LINES = {
     "[Producer clientId=producer-1] Got error produce response with correlation id 6 on "

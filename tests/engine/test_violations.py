@@ -21,8 +21,9 @@ from portable_cluster import (
 )
 
 from kafkalint.cli import run
-from kafkalint.engine import catalogue, requirements, vocabulary
+from kafkalint.engine import requirements
 from kafkalint.engine.expression import Expression, checker
+from kafkalint.engine.rules import catalogue, vocabulary
 
 ONE_REPLICA = Spec(everywhere={REPLICAS: "1"})
 SASL_WITHOUT_TLS = Spec(everywhere={CLIENTS: "SASL_PLAINTEXT"})

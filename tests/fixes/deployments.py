@@ -10,9 +10,9 @@ import rule_examples as examples
 
 from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core.values import known
-from kafkalint.engine.catalogue import built_in
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Example, Rule
+from kafkalint.engine.rules.catalogue import built_in
+from kafkalint.engine.rules.rule import Example, Rule
 from kafkalint.fixes.rounds import Consent
 from kafkalint.knowledge import images
 from kafkalint.knowledge.images import naming

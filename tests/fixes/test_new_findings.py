@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint import audit
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
 
 from .deployments import EVERYTHING

@@ -55,7 +55,7 @@ def test_retention_and_segment_edits_need_their_rule_selected(
 def test_crash_of_the_analysis_prevents_the_edit(
     monkeypatch: pytest.MonkeyPatch, capsys: Capture
 ) -> None:
-    monkeypatch.setattr("kafkalint.engine.effects.analyze", lambda *_: 1 / 0)
+    monkeypatch.setattr("kafkalint.engine.comparison.effects.analyze", lambda *_: 1 / 0)
 
     assert fixed(BROKER + UNCLEAN, "--unsafe") == BROKER + UNCLEAN
     assert "The analysis of the edit crashed" in capsys.readouterr().err

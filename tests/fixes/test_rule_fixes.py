@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.engine import catalogue
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
 
 from .deployments import EVERYTHING, Deployment, deployments

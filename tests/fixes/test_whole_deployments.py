@@ -12,7 +12,7 @@ from solved_reports import audit_with_edits
 from kafkalint import audit
 from kafkalint.cli import run
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
 from kafkalint.fixes.rounds import Consent
 

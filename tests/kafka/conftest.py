@@ -19,8 +19,8 @@ from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, TOOLS, Release
 from harness.secured import Secured, secured
 from harness.tools import Tools
 
-from kafkalint.engine import catalogue
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 
 HERE = Path(__file__).parent
 REQUIRED = ("KAFKALINT_REQUIRE_KAFKA", "CI")

@@ -29,7 +29,7 @@ from kafkalint.audit import examples
 from kafkalint.cli import live
 from kafkalint.core.problems import Effect
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Example, Rule
+from kafkalint.engine.rules.rule import Example, Rule
 
 Texts = Mapping[str, str]
 

@@ -26,7 +26,7 @@ from kafkalint import audit
 from kafkalint.checks.durability import mismatched_on_controllers
 from kafkalint.core.record import replace
 from kafkalint.core.values import known
-from kafkalint.engine import vocabulary
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic
 from kafkalint.model.facts import topics

@@ -19,7 +19,7 @@ from harness.host import Host
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 
 from kafkalint import audit
-from kafkalint.engine import catalogue
+from kafkalint.engine.rules import catalogue
 from kafkalint.fixes import rounds
 from kafkalint.model import Node
 

@@ -38,7 +38,7 @@ from kafka.protocol.admin import IncrementalAlterConfigsRequest
 from msgspec.structs import replace
 
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model.facts.nodes import kafka_version
 
 SECONDS = 60

@@ -32,11 +32,11 @@ from harness.shapes import Place, kraft
 from msgspec import structs
 
 from kafkalint import audit
+from kafkalint.advice.recommendations import remedies
 from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
-from kafkalint.engine import vocabulary
-from kafkalint.engine.advice.recommendations import remedies
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic
 from kafkalint.model.facts.availability import failure_formulas, failure_outcomes, running_losses

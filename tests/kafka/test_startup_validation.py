@@ -26,9 +26,9 @@ from harness.releases import ASKED_ALONE, LAST_WITH_ZOOKEEPER, NEWEST, Release
 from startups import PLAIN, Case, cases
 
 from kafkalint import audit
-from kafkalint.engine import catalogue
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
 
 _MAP = "listener.security.protocol.map"
 LEAST_AGREEMENT = 0.98

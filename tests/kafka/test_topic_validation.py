@@ -19,7 +19,7 @@ from kafkalint import audit
 from kafkalint.checks.topics import invalid_definition
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
-from kafkalint.engine import vocabulary
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic
 from kafkalint.model.facts import topics

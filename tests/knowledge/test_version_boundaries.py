@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.checks.changes.version_steps import CONDITIONS
-from kafkalint.engine import catalogue
+from kafkalint.engine.rules import catalogue
 from kafkalint.knowledge.version_boundaries import Artifact, VersionRange, artifacts
 
 

@@ -11,7 +11,7 @@ import pytest
 from kafkalint.core.environments import ENVIRONMENTS
 from kafkalint.core.package_data import json_table, read_data
 from kafkalint.engine import requirements
-from kafkalint.engine.problem_type import IMPACTS
+from kafkalint.engine.rules.problem_type import IMPACTS
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.roles import ImageRole
 

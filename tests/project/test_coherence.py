@@ -11,8 +11,9 @@ import yaml
 
 from kafkalint.audit.examples import SNAPSHOT, without_markers
 from kafkalint.cli import run
-from kafkalint.engine import catalogue, requirements
-from kafkalint.engine.rule import Example
+from kafkalint.engine import requirements
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Example
 from kafkalint.readers.live import snapshot
 from maintenance import coherence
 

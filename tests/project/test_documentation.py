@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.engine import catalogue
+from kafkalint.engine.rules import catalogue
 
 pytestmark = pytest.mark.conformance
 

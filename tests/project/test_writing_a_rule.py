@@ -10,9 +10,9 @@ import rule_examples as examples
 
 from kafkalint import __version__
 from kafkalint.cli import run
-from kafkalint.engine import custom_rules
 from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import custom_rules
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.syntax import checked_yaml
 
 KEYS = list(checked_yaml.schema("rule")["properties"])

@@ -8,8 +8,8 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value
 from kafkalint.engine.findings import Finding, Passed, Report, Undecided
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Node
 from kafkalint.reporters.redaction import Redaction
 

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import load
 from kafkalint.reporters.markdown import escaping
 from tests.reporters.reports import report, rule

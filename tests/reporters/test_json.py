@@ -48,7 +48,7 @@ def test_an_empty_report_fits_the_schema(validator: Draft202012Validator) -> Non
     [
         "model.facts.nodes.kafka_version",
         "model.facts.availability.running_losses.losses",
-        "engine.advice.recommendations.remedies",
+        "advice.recommendations.remedies",
     ],
 )
 def test_crashed_section_is_omitted_and_reported(

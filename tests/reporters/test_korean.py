@@ -13,8 +13,9 @@ from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.sentences import defaults_to, joined_reasons
 from kafkalint.core.unknown_reasons import because
-from kafkalint.engine import catalogue, requirements
+from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
+from kafkalint.engine.rules import catalogue
 from kafkalint.reporters import _language
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.reporters.text.paint import columns

@@ -10,9 +10,10 @@ from directories import write
 
 from kafkalint import audit
 from kafkalint.audit.examples import audit_example
-from kafkalint.engine import catalogue, requirements
+from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters import _language, _readiness
 
 CHECKOUT = Path(__file__).parents[2]

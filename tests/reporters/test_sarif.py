@@ -15,8 +15,8 @@ from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
-from kafkalint.engine import catalogue
 from kafkalint.engine.findings import Report, Undecided
+from kafkalint.engine.rules import catalogue
 from kafkalint.reporters import load
 from kafkalint.reporters.sarif import MOST_RESULTS
 from tests.reporters.reports import COMPOSE, PATH, place, report

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from kafkalint.audit.examples import audit_example
-from kafkalint.engine import catalogue
 from kafkalint.engine.requirements import Status
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 
 RULES = catalogue.load(select=["guide"])
 

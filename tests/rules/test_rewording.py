@@ -11,10 +11,10 @@ import yaml
 from test_rule_wording import TEXT_KEYS
 
 from kafkalint.audit import examples
-from kafkalint.engine import catalogue
 from kafkalint.engine.expression import Template
 from kafkalint.engine.findings import Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.rule import Rule
 
 pytestmark = pytest.mark.conformance
 

@@ -8,8 +8,8 @@ import pytest
 import rule_examples as examples
 
 from kafkalint.core.package_data import data_dir
-from kafkalint.engine import catalogue, rule_file, rule_validation
-from kafkalint.engine.rule import Example, Rule
+from kafkalint.engine.rules import catalogue, rule_file, rule_validation
+from kafkalint.engine.rules.rule import Example, Rule
 from kafkalint.syntax import checked_yaml
 
 KEYS = list(checked_yaml.schema("rule")["properties"])

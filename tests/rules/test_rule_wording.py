@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 import rule_examples as examples
 
-from kafkalint.engine import catalogue, rule_file
 from kafkalint.engine.expression import Template
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue, rule_file
+from kafkalint.engine.rules.rule import Rule
 
 RULES = catalogue.built_in()
 TEXT_KEYS = {

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kafkalint.engine import catalogue, requirements
+from kafkalint.engine import requirements
 from kafkalint.engine.findings import FOR_PRODUCTION
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Rule
 
 IMMINENT_FAILURES = {
     "canary-failed",

@@ -10,10 +10,11 @@ from typing import NamedTuple
 from kafkalint import audit
 from kafkalint.audit.examples import BEFORE, SNAPSHOT, audit_example, without_markers
 from kafkalint.core.errors import raise_all
-from kafkalint.engine import requirements, rule_validation
+from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Example, Rule
+from kafkalint.engine.rules import rule_validation
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Example, Rule
 
 
 class Place(NamedTuple):

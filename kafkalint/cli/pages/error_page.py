@@ -10,7 +10,7 @@ from kafkalint.core.values import HIDDEN
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.known_errors import KnownError, PossibleCause, Text
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.facts.listeners.container_ports import advertised_listeners
 from kafkalint.reporters import _language

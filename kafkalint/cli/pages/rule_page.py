@@ -10,12 +10,13 @@ from kafkalint.audit import examples
 from kafkalint.cli import fixing
 from kafkalint.core.environments import ENVIRONMENTS
 from kafkalint.core.visible import visible
-from kafkalint.engine import requirements, runbook, vocabulary
+from kafkalint.engine import requirements
 from kafkalint.engine.expression import checker, field_access
 from kafkalint.engine.expression.checker import Type
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import ProblemType
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import runbook, vocabulary
+from kafkalint.engine.rules.problem_type import ProblemType
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.changes import changes
 from kafkalint.fixes.rounds import Outcome
 from kafkalint.model import facts

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, Value
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.knowledge import images, platforms, versions
 from kafkalint.knowledge.definitions import settings, unknown_keys, zookeeper
 from kafkalint.knowledge.definitions.settings import Definition

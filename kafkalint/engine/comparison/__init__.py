@@ -14,8 +14,8 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
+from kafkalint.engine.comparison.pairing import Pairing, pair
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.pairing import Pairing, pair
 from kafkalint.engine.requirements import Checklist
 from kafkalint.model import Cluster
 from kafkalint.model.transition import is_same_model

@@ -7,8 +7,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from kafkalint.core.values import Origin
-from kafkalint.engine import pairing
-from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.comparison import Comparison, pairing
 from kafkalint.engine.evaluation.subjects import describe_subject
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import RequirementId, Status

@@ -24,7 +24,7 @@ from kafkalint.engine.evaluation import grouping
 from kafkalint.engine.evaluation.evaluator import ClusterEvaluator
 from kafkalint.engine.evaluation.grouping import IsShown, show_all
 from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Undecided
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.engine.violations import Violations
 from kafkalint.model import Cluster, Transition

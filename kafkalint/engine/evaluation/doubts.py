@@ -11,7 +11,7 @@ from functools import cached_property
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Origin, Value
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Entity, Node, Topic, Transition
 from kafkalint.model.data_coverage import uncovered_program
 from kafkalint.model.inputs import UnreadInput

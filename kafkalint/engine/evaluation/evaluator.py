@@ -11,7 +11,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Origin, Value, absent, unknown
-from kafkalint.engine import requirements, rule_validation, violations, vocabulary
+from kafkalint.engine import requirements, violations
 from kafkalint.engine.evaluation.doubts import Doubts
 from kafkalint.engine.evaluation.outcomes import Failure, UndecidedCheck
 from kafkalint.engine.evaluation.subjects import Subject
@@ -20,8 +20,9 @@ from kafkalint.engine.expression.expression import environment as new_scope
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.expression.tree import ExpressionError
 from kafkalint.engine.findings import Environment, Passed
-from kafkalint.engine.problem_type import SEVERITIES, Impact, ProblemType, Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import rule_validation, vocabulary
+from kafkalint.engine.rules.problem_type import SEVERITIES, Impact, ProblemType, Severity
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.violations import Violations
 from kafkalint.model import Cluster, Entity, Topic
 from kafkalint.model.facts.topics import broker_variants

@@ -9,10 +9,10 @@ from kafkalint.core.values import Origin
 from kafkalint.engine.evaluation.subjects import Subject
 from kafkalint.engine.expression.expression import Evidence
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
-from kafkalint.engine.problem_type import Impact, ProblemType, Severity
 from kafkalint.engine.requirements import RequirementId
-from kafkalint.engine.rule import Rule
-from kafkalint.engine.selection import Selectors
+from kafkalint.engine.rules.problem_type import Impact, ProblemType, Severity
+from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.rules.selection import Selectors
 
 
 class Failure(NamedTuple):

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.engine.evaluation.outcomes import Failure
 from kafkalint.engine.evaluation.subjects import owning_node
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, Entity
 
 

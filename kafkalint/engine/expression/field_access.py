@@ -10,8 +10,8 @@ from typing import Any
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, unknown
-from kafkalint.engine import vocabulary
 from kafkalint.engine.expression import operations
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import FieldGroup
 from kafkalint.model.facts import settings, topics
 

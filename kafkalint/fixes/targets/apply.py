@@ -9,8 +9,8 @@ from kafkalint.core import crashes
 from kafkalint.core.errors import KafkalintError
 from kafkalint.core.notices import Notice
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Checklist, RequirementId, Status
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
 from kafkalint.fixes.new_cluster import NewClusterScope
 from kafkalint.fixes.source_text import SourceText

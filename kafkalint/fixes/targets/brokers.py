@@ -6,21 +6,21 @@ import posixpath
 from functools import partial
 from textwrap import indent
 
-from kafkalint.core import shell_words
-from kafkalint.core.regex import regex
-from kafkalint.engine.advice.compose_commands import in_project_directory
-from kafkalint.engine.advice.credential_files import (
+from kafkalint.advice.compose_commands import in_project_directory
+from kafkalint.advice.credential_files import (
     PASSWORD_VARIABLE,
     scram_user_commands,
 )
-from kafkalint.engine.advice.security_plan import SecurityPlan
-from kafkalint.engine.advice.security_target import (
+from kafkalint.advice.security_plan import SecurityPlan
+from kafkalint.advice.security_target import (
     INTER_BROKER_PROTOCOL,
     NodeTarget,
     authorizer_target,
     node_targets,
     security_target,
 )
+from kafkalint.core import shell_words
+from kafkalint.core.regex import regex
 from kafkalint.fixes.source_text import Replacement
 from kafkalint.fixes.targets import inter_broker
 from kafkalint.fixes.targets.compose_clients import connect_clients

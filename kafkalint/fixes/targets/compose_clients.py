@@ -8,14 +8,14 @@ from functools import partial
 from re import Match
 from textwrap import indent
 
-from kafkalint.core import shell_words
-from kafkalint.core.regex import regex
-from kafkalint.engine.advice.credential_files import (
+from kafkalint.advice.credential_files import (
     CredentialFiles,
     local_directory,
 )
-from kafkalint.engine.advice.listener_migration import ListenerMigration
-from kafkalint.engine.advice.security_plan import SecurityPlan
+from kafkalint.advice.listener_migration import ListenerMigration
+from kafkalint.advice.security_plan import SecurityPlan
+from kafkalint.core import shell_words
+from kafkalint.core.regex import regex
 from kafkalint.fixes.targets.draft import Draft
 from kafkalint.fixes.targets.node_files import Service, write_variables
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials

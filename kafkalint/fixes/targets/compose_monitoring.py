@@ -10,11 +10,11 @@ from typing import Any
 
 import yaml
 
+from kafkalint.advice import lag_exporter
+from kafkalint.advice.lag_exporter import Connection
 from kafkalint.checks.monitoring.alerts import is_monitored
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
-from kafkalint.engine.advice import lag_exporter
-from kafkalint.engine.advice.lag_exporter import Connection
 from kafkalint.fixes.changes import Process
 from kafkalint.fixes.targets import monitoring
 from kafkalint.fixes.targets.draft import Draft, EditError, Step

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from kafkalint.advice.security_target import INTER_BROKER_NAME, INTER_BROKER_PROTOCOL
 from kafkalint.core.hosts import is_loopback
-from kafkalint.engine.advice.security_target import INTER_BROKER_NAME, INTER_BROKER_PROTOCOL
 from kafkalint.fixes.targets.draft import Draft, EditError
 from kafkalint.fixes.targets.node_files import Values, write_settings
 from kafkalint.knowledge.targets import instruction

@@ -10,12 +10,12 @@ from posixpath import basename, commonpath, dirname, join, normpath, relpath
 
 import yaml
 
+from kafkalint.advice import lag_exporter
+from kafkalint.advice.lag_exporter import Connection, host_of
+from kafkalint.advice.security_plan import compose_tool
 from kafkalint.checks.monitoring.alerts import is_monitored
 from kafkalint.core import shell_words
 from kafkalint.core.shell_words import quote
-from kafkalint.engine.advice import lag_exporter
-from kafkalint.engine.advice.lag_exporter import Connection, host_of
-from kafkalint.engine.advice.security_plan import compose_tool
 from kafkalint.fixes.edits import alerting_rule
 from kafkalint.fixes.targets.draft import Draft, EditError, Step
 from kafkalint.fixes.yaml_edits import YamlDocument

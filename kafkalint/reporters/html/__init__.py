@@ -15,8 +15,8 @@ from kafkalint.core.crashes import contained, until_crash
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.availability.racks import zone

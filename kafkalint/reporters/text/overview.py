@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from rich.table import Table
 from rich.text import Text
 
+from kafkalint.advice.recommendations import remedies
 from kafkalint.core.visible import visible
-from kafkalint.engine.advice.recommendations import remedies
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.running_losses import Loss, losses

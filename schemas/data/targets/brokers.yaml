@@ -1,5 +1,5 @@
 # Self-managed nodes, configured by property files or by the variables of a container.
-# The settings depend on each node's listeners: see kafkalint/engine/advice.
+# The settings depend on each node's listeners: see kafkalint/advice.
 
 fragments:
   directory: |

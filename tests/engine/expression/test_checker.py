@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.core.values import Value
-from kafkalint.engine import vocabulary
 from kafkalint.engine.expression import Expression, ExpressionError, checker
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster, Container, Node, Topic
 
 

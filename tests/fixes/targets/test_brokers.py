@@ -14,8 +14,8 @@ import yaml
 from kafkalint import audit
 from kafkalint.cli import run
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules.problem_type import Severity
 
 SECURITY = ("tls", "authentication", "acls")
 EXPECTED = {

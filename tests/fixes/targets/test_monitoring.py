@@ -14,7 +14,7 @@ from kafkalint.audit import Options, audit_paths
 from kafkalint.checks.monitoring.alerts import is_monitored
 from kafkalint.cli import run
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 
 NODE = """\
 process.roles=broker,controller

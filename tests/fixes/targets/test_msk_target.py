@@ -20,8 +20,8 @@ from kafkalint.audit import Options, audit_paths
 from kafkalint.cli.fixing import fix_paths
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ATTEMPTS, cluster

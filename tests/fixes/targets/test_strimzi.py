@@ -13,8 +13,8 @@ from strimzi_attempts import ATTEMPTS, BASE, MONITORING, NODES, fix, kafka, reso
 from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules.problem_type import Severity
 
 
 @pytest.fixture(autouse=True)

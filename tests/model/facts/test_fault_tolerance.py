@@ -6,7 +6,7 @@ import pytest
 from model_builders import cluster, combined, kafka, topic, zookeeper
 
 from kafkalint.core.phrases import as_reason
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import failure_outcomes
 from kafkalint.model.facts.quorum import quorum

@@ -9,7 +9,7 @@ from kafkalint.checks.listeners.startup import listener_config
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.record import replace
 from kafkalint.core.values import absent, known, unknown
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Listener, Node, Port
 from kafkalint.model.facts.listeners.container_ports import exposure, is_bound_to_loopback
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, listeners

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint.engine import vocabulary
-from kafkalint.engine.advice.recommendations import Recommendation, remedies
+from kafkalint.advice.recommendations import Recommendation, remedies
+from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster, Partition
 from kafkalint.model.facts.availability import failure_formulas
 from kafkalint.model.facts.availability.failure_formulas import FINE, OFFLINE, REFUSES

@@ -7,7 +7,7 @@ from model_builders import cluster, kafka, outcome
 
 from kafkalint.checks.quorum import quorum_config
 from kafkalint.core.phrases import as_reason
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Node
 from kafkalint.model.facts.nodes import is_broker, is_controller, roles
 

@@ -8,7 +8,7 @@ from model_builders import HERE, cluster, contained, kafka, mount, zookeeper
 from kafkalint.checks.storage import gets_id_from_zookeeper
 from kafkalint.core.record import replace
 from kafkalint.core.values import known, unknown
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Directory, Mount, Node
 from kafkalint.model.facts.storage.data_directories import (
     directories,

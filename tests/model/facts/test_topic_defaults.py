@@ -6,7 +6,7 @@ import pytest
 from model_builders import cluster, kafka
 
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason
-from kafkalint.engine.vocabulary import load
+from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Node
 from kafkalint.model.facts.topics import common_broker_value
 

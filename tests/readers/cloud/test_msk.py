@@ -9,7 +9,8 @@ from cloud_stacks import GOOD_PROPERTIES, good_msk, only, ref, stack, surroundin
 
 from kafkalint.checks.settings.keys import written_settings
 from kafkalint.core.values import Origin, Provenance, Span, Value, known, unknown
-from kafkalint.engine import catalogue, evaluation, vocabulary
+from kafkalint.engine import evaluation
+from kafkalint.engine.rules import catalogue, vocabulary
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.availability.racks import rack, zone_count, zone_sizes
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -8,7 +8,8 @@ import pytest
 from cloud_stacks import only, ref, stack
 
 from kafkalint.core.values import Value, unknown
-from kafkalint.engine import catalogue, evaluation, vocabulary
+from kafkalint.engine import evaluation
+from kafkalint.engine.rules import catalogue, vocabulary
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.racks import zone_count

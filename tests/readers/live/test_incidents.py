@@ -8,8 +8,8 @@ from msgspec.structs import replace
 
 from kafkalint import audit
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import running_losses, stopping
 from kafkalint.model.facts.health.running_cluster import endangered

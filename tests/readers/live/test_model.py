@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from kafkalint.core.values import Provenance
-from kafkalint.engine import vocabulary
+from kafkalint.engine.rules import vocabulary
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import settings

@@ -29,7 +29,7 @@ from solved_reports import audit_with_edits
 from kafkalint import reporters
 from kafkalint.audit import Options
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.engine import catalogue
+from kafkalint.engine.rules import catalogue
 
 Deployment = Mapping[str, str]
 """Paths to what the files hold."""

@@ -11,7 +11,7 @@ import pytest
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import Style, load
 from tests.reporters.reports import COMPOSE, PATH, cluster, node, place, report, rule
 

@@ -9,11 +9,12 @@ import pytest
 from kafkalint.core.errors import FileError
 from kafkalint.core.phrases import as_reason
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent, unknown
-from kafkalint.engine import evaluation, vocabulary
+from kafkalint.engine import evaluation
 from kafkalint.engine.evaluation.subjects import describe_subject
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.problem_type import Severity
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import vocabulary
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Entity, Listener, Node, Topic
 from kafkalint.model.inputs import UnreadInput

@@ -10,11 +10,11 @@ from difflib import get_close_matches
 
 from kafkalint import checks
 from kafkalint.core.errors import FileError, did_you_mean, raise_all
-from kafkalint.engine import fix_template, vocabulary
 from kafkalint.engine.expression import Expression, ExpressionError, checker
 from kafkalint.engine.expression.message_template import compile_placeholders
-from kafkalint.engine.rule import LANGUAGES, Rule
-from kafkalint.engine.rule_file import Field
+from kafkalint.engine.rules import fix_template, vocabulary
+from kafkalint.engine.rules.rule import LANGUAGES, Rule
+from kafkalint.engine.rules.rule_file import Field
 
 
 def validate(rule: Rule) -> None:

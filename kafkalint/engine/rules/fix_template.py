@@ -7,16 +7,16 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Literal, NamedTuple
 
+from kafkalint.advice.compose_commands import command_for, compose_command
 from kafkalint.core import shell_words
 from kafkalint.core.package_data import read_data
 from kafkalint.core.values import Value
 from kafkalint.core.visible import visible
-from kafkalint.engine import rule_file
-from kafkalint.engine.advice.compose_commands import command_for, compose_command
 from kafkalint.engine.expression import Expression, Template
 from kafkalint.engine.expression.expression import reset_budget
 from kafkalint.engine.expression.tree import Environment
-from kafkalint.engine.rule_file import Field
+from kafkalint.engine.rules import rule_file
+from kafkalint.engine.rules.rule_file import Field
 from kafkalint.engine.settings_syntax import format_settings, with_variable_names
 from kafkalint.knowledge import charts, platforms
 from kafkalint.model import Cluster, Node, RelatedService, platform_of

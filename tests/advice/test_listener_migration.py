@@ -11,9 +11,9 @@ import yaml
 
 from kafkalint import audit
 from kafkalint.cli import run
-from kafkalint.engine import catalogue, runbook
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules import catalogue, runbook
 
 [RULE] = [rule for rule in catalogue.built_in() if rule.id == "no-client-authentication"]
 ZOOKEEPER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"

@@ -8,8 +8,7 @@ from collections.abc import Callable, Iterable
 from functools import cache
 from typing import Any
 
-from kafkalint import checks
-from kafkalint.engine import advice
+from kafkalint import advice, checks
 from kafkalint.model import Cluster, Entity, facts
 from kafkalint.model.facts import FACTS, SUBJECTS
 

@@ -13,7 +13,7 @@ from transcripts import output_of
 
 from kafkalint.cli import run
 from kafkalint.core.errors import FileError, FileErrors
-from kafkalint.engine import custom_rules
+from kafkalint.engine.rules import custom_rules
 from kafkalint.syntax import checked_yaml
 
 RULE_PATH = "house/few-partitions.yaml"

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from jsonschema import Draft202012Validator
 
 from kafkalint.core.errors import FileError, FileErrors, UsageError
-from kafkalint.engine import catalogue, custom_rules
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules import catalogue, custom_rules
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.syntax import checked_yaml
 
 RULE = """\

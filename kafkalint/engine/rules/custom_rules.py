@@ -8,8 +8,8 @@ from pathlib import Path
 
 from kafkalint.core.errors import FileError, InputError, UsageError, did_you_mean, raise_all
 from kafkalint.core.regex import regex
-from kafkalint.engine import rule_validation
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules import rule_validation
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.syntax import checked_yaml
 from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary

@@ -10,10 +10,8 @@ import re
 from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass
 
-from kafkalint.core import shell_words
-from kafkalint.core.visible import visible
-from kafkalint.engine.advice.compose_commands import command_for, in_project_directory
-from kafkalint.engine.advice.credential_files import (
+from kafkalint.advice.compose_commands import command_for, in_project_directory
+from kafkalint.advice.credential_files import (
     ADMIN_USER,
     NODE_USER,
     CredentialFiles,
@@ -21,7 +19,9 @@ from kafkalint.engine.advice.credential_files import (
     local_directory,
     scram_user_commands,
 )
-from kafkalint.engine.advice.listener_migration import MECHANISM, ListenerMigration, moves
+from kafkalint.advice.listener_migration import MECHANISM, ListenerMigration, moves
+from kafkalint.core import shell_words
+from kafkalint.core.visible import visible
 from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Listener, Node, platform_of
 from kafkalint.model.facts import authorization, once

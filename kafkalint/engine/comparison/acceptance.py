@@ -13,9 +13,9 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
+from kafkalint.engine.comparison.trailer_labels import Target, offered_labels
 from kafkalint.engine.findings import Finding, Gap, Report
 from kafkalint.engine.suppression import invalid_reason
-from kafkalint.engine.trailer_labels import Target, offered_labels
 from kafkalint.model import Cluster
 from kafkalint.syntax.placeholders import REASON
 

@@ -8,9 +8,10 @@ from pathlib import Path
 
 from kafkalint.core.errors import UsageError, did_you_mean
 from kafkalint.core.package_data import data_dir
-from kafkalint.engine import custom_rules, requirements
-from kafkalint.engine.rule import Rule
-from kafkalint.engine.selection import Selection
+from kafkalint.engine import requirements
+from kafkalint.engine.rules import custom_rules
+from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.rules.selection import Selection
 
 
 def load(

@@ -12,12 +12,12 @@ from kafkalint.core.closed_sets import find_member
 from kafkalint.core.environments import ENVIRONMENTS, EnvironmentName
 from kafkalint.core.problems import Effect
 from kafkalint.core.sentences import normalize_message
-from kafkalint.engine import fix_template
 from kafkalint.engine.expression import Expression, Template
 from kafkalint.engine.expression.expression import reset_budget
 from kafkalint.engine.expression.tree import Environment
-from kafkalint.engine.fix_template import FixTemplate
-from kafkalint.engine.rule_file import Field
+from kafkalint.engine.rules import fix_template
+from kafkalint.engine.rules.fix_template import FixTemplate
+from kafkalint.engine.rules.rule_file import Field
 from kafkalint.model import Cluster
 
 _WORDS = ("", "low", "medium", "high", "critical")

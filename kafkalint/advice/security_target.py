@@ -5,9 +5,8 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 
-from kafkalint.core.visible import visible
-from kafkalint.engine.advice.listener_migration import MECHANISM, ListenerMigration, moves_in_place
-from kafkalint.engine.advice.security_plan import (
+from kafkalint.advice.listener_migration import MECHANISM, ListenerMigration, moves_in_place
+from kafkalint.advice.security_plan import (
     STORES,
     NodePlan,
     SecurityPlan,
@@ -15,6 +14,7 @@ from kafkalint.engine.advice.security_plan import (
     setting_lines,
     shows_listeners,
 )
+from kafkalint.core.visible import visible
 from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Node, platform_of
 from kafkalint.model.facts import authorization, fact, once

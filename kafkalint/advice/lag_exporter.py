@@ -10,10 +10,10 @@ from typing import Any
 
 import yaml
 
+from kafkalint.advice.listener_migration import ListenerMigration, moves
+from kafkalint.advice.security_target import node_targets
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
-from kafkalint.engine.advice.listener_migration import ListenerMigration, moves
-from kafkalint.engine.advice.security_target import node_targets
 from kafkalint.knowledge import targets
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts import fact, once

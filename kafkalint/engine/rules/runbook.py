@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from kafkalint.advice.security_plan import security_plan
 from kafkalint.core.visible import visible
-from kafkalint.engine import rule_file
-from kafkalint.engine.advice.security_plan import security_plan
 from kafkalint.engine.expression.expression import environment
 from kafkalint.engine.expression.tree import Environment
-from kafkalint.engine.fix_template import Paragraph
-from kafkalint.engine.rule import Rule
-from kafkalint.engine.rule_file import Field
+from kafkalint.engine.rules import rule_file
+from kafkalint.engine.rules.fix_template import Paragraph
+from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.rules.rule_file import Field
 from kafkalint.model import Cluster
 
 

@@ -19,9 +19,10 @@ from kafkalint.core.environments import (
 )
 from kafkalint.core.errors import FileError
 from kafkalint.core.visible import visible
-from kafkalint.engine import requirements, rule_file
+from kafkalint.engine import requirements
 from kafkalint.engine.expression import Expression
-from kafkalint.engine.problem_type import (
+from kafkalint.engine.rules import rule_file
+from kafkalint.engine.rules.problem_type import (
     IMPACTS,
     SEVERITIES,
     Impact,
@@ -29,8 +30,8 @@ from kafkalint.engine.problem_type import (
     Severities,
     severities,
 )
-from kafkalint.engine.rule_file import Field
-from kafkalint.engine.selection import Selection, Selectors
+from kafkalint.engine.rules.rule_file import Field
+from kafkalint.engine.rules.selection import Selection, Selectors
 from kafkalint.syntax import checked_yaml
 
 LANGUAGES = ("en", "ko")

@@ -12,7 +12,7 @@ from kafkalint.core.problems import Effect
 from kafkalint.core.record import replace
 from kafkalint.engine import evaluation
 from kafkalint.engine.findings import Environment, Finding, Report
-from kafkalint.engine.rule import Rule
+from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Transition
 from kafkalint.model.cluster import StackState
 

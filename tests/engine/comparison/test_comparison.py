@@ -11,7 +11,7 @@ from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.coverage import lost_coverage
 from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Report
-from kafkalint.engine.problem_type import Severity
+from kafkalint.engine.rules.problem_type import Severity
 
 BROKER = """\
   {name}:

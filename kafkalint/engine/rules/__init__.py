@@ -1,0 +1,1 @@
+"""Rule files: their loading, validation and selection."""
