@@ -10,8 +10,8 @@ from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core import log
 from kafkalint.core.record import replace
 from kafkalint.engine.requirements import RequirementId
-from kafkalint.fixes.diff import Patch, unified_diff
-from kafkalint.fixes.hcl_edits import keep_alignment
+from kafkalint.fixes.editing.diff import Patch, unified_diff
+from kafkalint.fixes.editing.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
 from kafkalint.fixes.targets.apply import reach_targets
 from kafkalint.reporters.text.paint import Paint

@@ -1,6 +1,6 @@
 """Generation of the file edits and cluster commands that fix findings.
 
-`changes` derives the required key changes from a rule's `fix:` section. `edits` proposes
+`changes` derives the required key changes from a rule's `fix:` section. `editing` proposes
 text edits for them, and `proof` verifies an edit by comparing the model before and after.
 `review` determines its effects on the running cluster.
 `solver` searches for verified edits with few reloads, and `rounds` repeats until nothing is

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.record import Record
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.fixes.changes import REPLICAS, Change, Process
-from kafkalint.fixes.service_edits import field_of
+from kafkalint.fixes.editing.service_edits import field_of
 from kafkalint.model import Cluster, DeclaredResource, Entity, FieldGroup, Node, RelatedService
 from kafkalint.model.facts.broker_differences import SHARED
 from kafkalint.model.facts.nodes import is_broker

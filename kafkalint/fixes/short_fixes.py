@@ -16,11 +16,11 @@ from kafkalint.core.values import HIDDEN, Origin, Value
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules.fix_template import platform_tags
 from kafkalint.engine.settings_syntax import OVERRIDE, settings_syntax
-from kafkalint.fixes import argument_edits, hcl_edits
 from kafkalint.fixes.changes import REPLICAS, Change, Process, resolve_entries
+from kafkalint.fixes.editing import argument_edits, hcl_edits
+from kafkalint.fixes.editing.source_text import SourceText
+from kafkalint.fixes.editing.written_entry import LITERAL, TextRange, WrittenEntry, text_ranges
 from kafkalint.fixes.review import guesses
-from kafkalint.fixes.source_text import SourceText
-from kafkalint.fixes.written_entry import LITERAL, TextRange, WrittenEntry, text_ranges
 from kafkalint.knowledge.module_inputs import module_inputs
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Cluster, Node, Topic

@@ -16,19 +16,20 @@ from kafkalint.core.values import is_piped
 from kafkalint.engine.findings import Edit, Finding, Report, Solution
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
-from kafkalint.fixes import edits, proof
+from kafkalint.fixes import proof
 from kafkalint.fixes.changes import Change, changes
-from kafkalint.fixes.outlines import manual_steps
-from kafkalint.fixes.remaining import RemainingProblems
-from kafkalint.fixes.review import Reviewer, guesses, objection_threshold
-from kafkalint.fixes.source_text import (
+from kafkalint.fixes.editing import edits
+from kafkalint.fixes.editing.source_text import (
     CandidateEdit,
     Replacement,
     SourceText,
     apply_replacements,
     group_by_path,
 )
-from kafkalint.fixes.source_text import edits as edits_of
+from kafkalint.fixes.editing.source_text import edits as edits_of
+from kafkalint.fixes.outlines import manual_steps
+from kafkalint.fixes.remaining import RemainingProblems
+from kafkalint.fixes.review import Reviewer, guesses, objection_threshold
 from kafkalint.model import Cluster
 from kafkalint.model.facts import once
 

@@ -10,8 +10,8 @@ import pytest
 from kafkalint.cli import run
 from kafkalint.core.phrases import as_reason
 from kafkalint.engine.findings import Solution
-from kafkalint.fixes import edits
-from kafkalint.fixes.source_text import Replacement, SourceText
+from kafkalint.fixes.editing import edits
+from kafkalint.fixes.editing.source_text import Replacement, SourceText
 
 BROKER = "broker.id=1\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\nlog.dirs=/srv/kafka\n"
 UNCLEAN = "unclean.leader.election.enable=true\n"

@@ -14,7 +14,7 @@ from pathlib import Path
 import yaml
 from tools import unavailable
 
-from kafkalint.fixes.edits import alerting_rule
+from kafkalint.fixes.editing.edits import alerting_rule
 
 SOURCE = "github.com/prometheus/prometheus/cmd/promtool@v0.316.0"
 DEBIAN_SECONDS = 300

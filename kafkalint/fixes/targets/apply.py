@@ -12,8 +12,9 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Checklist, RequirementId, Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
+from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.fixes.new_cluster import NewClusterScope
-from kafkalint.fixes.source_text import SourceText
 from kafkalint.fixes.targets import (
     brokers,
     compose_monitoring,
@@ -23,7 +24,6 @@ from kafkalint.fixes.targets import (
     replication,
     strimzi,
 )
-from kafkalint.fixes.targets.draft import Draft, EditError, Step
 from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster, platform_of
 from kafkalint.workspace import disk

@@ -21,10 +21,10 @@ from kafkalint.advice.security_target import (
 )
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
-from kafkalint.fixes.source_text import Replacement
+from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.source_text import Replacement
 from kafkalint.fixes.targets import inter_broker
 from kafkalint.fixes.targets.compose_clients import connect_clients
-from kafkalint.fixes.targets.draft import Draft, EditError, Step
 from kafkalint.fixes.targets.node_files import (
     Service,
     Values,

@@ -16,10 +16,10 @@ from kafkalint.advice.listener_migration import ListenerMigration
 from kafkalint.advice.security_plan import SecurityPlan
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
-from kafkalint.fixes.targets.draft import Draft
+from kafkalint.fixes.editing.draft import Draft
+from kafkalint.fixes.editing.yaml_edits import KeyPath
 from kafkalint.fixes.targets.node_files import Service, write_variables
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
-from kafkalint.fixes.yaml_edits import KeyPath
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster, Container, RelatedService
 from kafkalint.model.addresses import find_addresses

@@ -16,11 +16,11 @@ from kafkalint.checks.monitoring.alerts import is_monitored
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
 from kafkalint.fixes.changes import Process
+from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.fixes.targets import monitoring
-from kafkalint.fixes.targets.draft import Draft, EditError, Step
 from kafkalint.fixes.targets.monitoring import JMX, LAG_EXPORTER, fragment, instruction
 from kafkalint.fixes.targets.node_files import Service, Values, write_variables
-from kafkalint.fixes.yaml_edits import YamlDocument
 from kafkalint.model import Cluster, Node, RelatedService
 from kafkalint.model.facts.monitoring import exporter_of, exporters, unscraped_exporters
 from kafkalint.model.facts.nodes import brokers

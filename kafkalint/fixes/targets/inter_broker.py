@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from kafkalint.advice.security_target import INTER_BROKER_NAME, INTER_BROKER_PROTOCOL
 from kafkalint.core.hosts import is_loopback
-from kafkalint.fixes.targets.draft import Draft, EditError
+from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.targets.node_files import Values, write_settings
 from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster, Listener, Node

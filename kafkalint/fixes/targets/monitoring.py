@@ -16,9 +16,9 @@ from kafkalint.advice.security_plan import compose_tool
 from kafkalint.checks.monitoring.alerts import is_monitored
 from kafkalint.core import shell_words
 from kafkalint.core.shell_words import quote
-from kafkalint.fixes.edits import alerting_rule
-from kafkalint.fixes.targets.draft import Draft, EditError, Step
-from kafkalint.fixes.yaml_edits import YamlDocument
+from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.edits import alerting_rule
+from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.knowledge import signals, targets
 from kafkalint.model import Cluster, Node, platform_of
 from kafkalint.model.facts.authorization import is_authorizing

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping
 
 from kafkalint.core.values import Origin, Provenance
 from kafkalint.fixes.changes import Process
-from kafkalint.fixes.edits import delete_lines
-from kafkalint.fixes.targets.draft import Draft, EditError
-from kafkalint.fixes.written_entry import text_ranges
-from kafkalint.fixes.yaml_edits import KeyPath, YamlDocument
+from kafkalint.fixes.editing.draft import Draft, EditError
+from kafkalint.fixes.editing.edits import delete_lines
+from kafkalint.fixes.editing.written_entry import text_ranges
+from kafkalint.fixes.editing.yaml_edits import KeyPath, YamlDocument
 from kafkalint.model import Node
 from kafkalint.model.facts.settings import has_mounted_config, variable_of
 from kafkalint.syntax import dotenv, properties

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalint.fixes.targets.draft import Draft
+from kafkalint.fixes.editing.draft import Draft
 from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from posixpath import basename, dirname, join, normpath
 from textwrap import indent
 
+from kafkalint.fixes.editing.draft import Draft, Step
+from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.fixes.targets import compose_monitoring, monitoring
-from kafkalint.fixes.targets.draft import Draft, Step
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS, missing_alerts, rule_groups
-from kafkalint.fixes.yaml_edits import YamlDocument
 from kafkalint.model import Cluster, platform_of
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.workspace import disk

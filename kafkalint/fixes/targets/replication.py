@@ -5,7 +5,7 @@ from __future__ import annotations
 from textwrap import indent
 
 from kafkalint.engine.settings_syntax import format_settings
-from kafkalint.fixes.targets.draft import Draft, Step
+from kafkalint.fixes.editing.draft import Draft, Step
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import broker_count

@@ -18,10 +18,10 @@ from kafkalint.core.hosts import is_zone_label
 from kafkalint.core.regex import regex
 from kafkalint.core.values import known
 from kafkalint.engine.requirements import RequirementId
-from kafkalint.fixes.targets.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.yaml_edits import KeyPath, Style, YamlDocument, documents, plain_value
 from kafkalint.fixes.targets.monitoring import missing_alerts, rule_groups
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
-from kafkalint.fixes.yaml_edits import KeyPath, Style, YamlDocument, documents, plain_value
 from kafkalint.knowledge import signals, targets
 from kafkalint.model import Alert, Cluster, Node
 from kafkalint.model.facts.availability.racks import possible_zones

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli import run
+from kafkalint.fixes.editing.draft import Draft, Step
 from kafkalint.fixes.targets import apply
-from kafkalint.fixes.targets.draft import Draft, Step
 from kafkalint.model import Cluster
 
 Write = Callable[[Cluster, Draft], None]

@@ -22,7 +22,7 @@ from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.fixes.hcl_edits import keep_alignment
+from kafkalint.fixes.editing.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ATTEMPTS, cluster
 from tests.support.directories import write

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.fixes.targets.draft import Step
+from kafkalint.fixes.editing.draft import Step
 from kafkalint.fixes.targets.msk import access, alarms, configuration
 from kafkalint.model import Cluster
 

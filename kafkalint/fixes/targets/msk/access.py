@@ -8,14 +8,14 @@ from collections.abc import Iterator, Sequence
 from textwrap import indent
 
 from kafkalint.core.values import Value
-from kafkalint.fixes import hcl_edits
-from kafkalint.fixes.source_text import Replacement, SourceText, indent_of
-from kafkalint.fixes.targets.draft import Draft
+from kafkalint.fixes.editing import hcl_edits
+from kafkalint.fixes.editing.draft import Draft
+from kafkalint.fixes.editing.source_text import Replacement, SourceText, indent_of
+from kafkalint.fixes.editing.written_entry import text_ranges
 from kafkalint.fixes.targets.msk.configuration import allows_everyone
 from kafkalint.fixes.targets.msk.module import Module, identifier, with_arguments
 from kafkalint.fixes.targets.msk.referrers import address_referrers
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
-from kafkalint.fixes.written_entry import text_ranges
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.managed import managed_settings

@@ -6,8 +6,8 @@ import posixpath
 from collections.abc import Iterator
 
 from kafkalint.checks.monitoring.alerts import working_alerts
-from kafkalint.fixes import hcl_edits
-from kafkalint.fixes.targets.draft import Draft, EditError
+from kafkalint.fixes.editing import hcl_edits
+from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.targets.msk.module import Module, identifier, with_arguments
 from kafkalint.knowledge.msk_alarms import ALARMS, alarm_resource
 from kafkalint.knowledge.targets import fragment, instruction

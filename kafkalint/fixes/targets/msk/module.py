@@ -9,9 +9,9 @@ from itertools import chain, count
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.fixes import hcl_edits
-from kafkalint.fixes.source_text import SourceText
-from kafkalint.fixes.targets.draft import Draft, EditError
+from kafkalint.fixes.editing import hcl_edits
+from kafkalint.fixes.editing.draft import Draft, EditError
+from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.knowledge.module_inputs import module_inputs
 from kafkalint.model import Cluster
 from kafkalint.model.cluster import without_keys

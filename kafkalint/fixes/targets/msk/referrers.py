@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from kafkalint.fixes import hcl_edits
+from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.targets.msk.module import Module
 from kafkalint.syntax.hcl import tree
 

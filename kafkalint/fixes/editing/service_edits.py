@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.fixes.changes import LISTS, Change, Process
-from kafkalint.fixes.source_text import CandidateEdit, SourceText, indent_of
-from kafkalint.fixes.written_entry import Source, TextRange, needs_quotes, text_ranges
+from kafkalint.fixes.editing.source_text import CandidateEdit, SourceText, indent_of
+from kafkalint.fixes.editing.written_entry import Source, TextRange, needs_quotes, text_ranges
 from kafkalint.model import Container, Mount, Port
 
 _FIELDS = {

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText
+from kafkalint.fixes.editing.source_text import CandidateEdit, Replacement, SourceText
 
 Source = Callable[[str], SourceText | None]
 """A function that returns a file's text, or None if the file cannot be edited."""

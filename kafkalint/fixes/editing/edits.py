@@ -14,10 +14,10 @@ from typing import NamedTuple
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value
-from kafkalint.fixes import argument_edits, service_edits, yaml_additions, yaml_edits
 from kafkalint.fixes.changes import REPLICAS, Change, Process
-from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText, indent_of
-from kafkalint.fixes.written_entry import Source, TextRange, text_ranges
+from kafkalint.fixes.editing import argument_edits, service_edits, yaml_additions, yaml_edits
+from kafkalint.fixes.editing.source_text import CandidateEdit, Replacement, SourceText, indent_of
+from kafkalint.fixes.editing.written_entry import Source, TextRange, text_ranges
 from kafkalint.knowledge import signals
 from kafkalint.knowledge.definitions import unknown_keys
 from kafkalint.model import Cluster, Entity, Node, Topic

@@ -22,9 +22,9 @@ from typing import Any
 import yaml
 
 from kafkalint.core.regex import regex
-from kafkalint.fixes.source_text import Replacement
-from kafkalint.fixes.targets.draft import Draft, EditError
-from kafkalint.fixes.written_entry import LITERAL, needs_quotes
+from kafkalint.fixes.editing.draft import Draft, EditError
+from kafkalint.fixes.editing.source_text import Replacement
+from kafkalint.fixes.editing.written_entry import LITERAL, needs_quotes
 
 _LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _FLOW_INDICATOR = regex(r"[,\[\]{}?]")

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import MASK, Value
-from kafkalint.fixes.source_text import SourceText
+from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Cluster

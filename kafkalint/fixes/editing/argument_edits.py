@@ -7,10 +7,16 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from kafkalint.core.values import Value
-from kafkalint.fixes import hcl_edits, yaml_additions, yaml_edits
 from kafkalint.fixes.changes import Change
-from kafkalint.fixes.source_text import CandidateEdit
-from kafkalint.fixes.written_entry import LITERAL, Source, TextRange, WrittenEntry, text_ranges
+from kafkalint.fixes.editing import hcl_edits, yaml_additions, yaml_edits
+from kafkalint.fixes.editing.source_text import CandidateEdit
+from kafkalint.fixes.editing.written_entry import (
+    LITERAL,
+    Source,
+    TextRange,
+    WrittenEntry,
+    text_ranges,
+)
 from kafkalint.model import Cluster, Node
 from kafkalint.readers.cloud.aws_shapes import shapes
 

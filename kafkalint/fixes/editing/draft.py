@@ -10,7 +10,7 @@ from pathlib import PurePosixPath
 
 from kafkalint.core.errors import KafkalintError
 from kafkalint.engine.requirements import RequirementId
-from kafkalint.fixes.source_text import Replacement, SourceText, apply_replacements
+from kafkalint.fixes.editing.source_text import Replacement, SourceText, apply_replacements
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk
 

@@ -7,7 +7,7 @@ from textwrap import indent
 
 from kafkalint.core.errors import KafkalintError
 from kafkalint.core.regex import regex
-from kafkalint.fixes.source_text import Replacement, SourceText, indent_of
+from kafkalint.fixes.editing.source_text import Replacement, SourceText, indent_of
 from kafkalint.syntax.hcl import reader, tree
 from kafkalint.syntax.text import Text
 

@@ -16,7 +16,7 @@ from kafkalint.cli import run
 from kafkalint.engine.findings import Solution
 from kafkalint.fixes import proof, rounds, solver
 
-from .deployments import EVERYTHING
+from ..deployments import EVERYTHING
 
 Fix = Callable[..., dict[str, str]]
 

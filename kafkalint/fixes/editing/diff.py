@@ -9,8 +9,8 @@ from io import BytesIO
 
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Report
-from kafkalint.fixes.source_text import SourceText
-from kafkalint.fixes.variable_files import mask_unchanged_values
+from kafkalint.fixes.editing.source_text import SourceText
+from kafkalint.fixes.editing.variable_files import mask_unchanged_values
 from kafkalint.syntax.text import split_lines
 
 _MANY_LINES = 1_000

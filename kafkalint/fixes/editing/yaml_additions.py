@@ -7,10 +7,10 @@ from itertools import takewhile
 
 import yaml
 
-from kafkalint.fixes import yaml_edits
-from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText
-from kafkalint.fixes.written_entry import TextRange
-from kafkalint.fixes.yaml_edits import Node
+from kafkalint.fixes.editing import yaml_edits
+from kafkalint.fixes.editing.source_text import CandidateEdit, Replacement, SourceText
+from kafkalint.fixes.editing.written_entry import TextRange
+from kafkalint.fixes.editing.yaml_edits import Node
 
 
 def additions(place: TextRange, key: str, values: Mapping[str, object]) -> Iterator[CandidateEdit]:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.fixes.source_text import SourceText
-from kafkalint.fixes.targets.draft import Draft, EditError
-from kafkalint.fixes.yaml_edits import KeyPath, YamlDocument, documents
+from kafkalint.fixes.editing.draft import Draft, EditError
+from kafkalint.fixes.editing.source_text import SourceText
+from kafkalint.fixes.editing.yaml_edits import KeyPath, YamlDocument, documents
 
 
 def draft_of(text: str) -> Draft:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.fixes.source_text import Replacement, SourceText, edits
+from kafkalint.fixes.editing.source_text import Replacement, SourceText, edits
 
 
 @pytest.mark.parametrize("line_break", ["\n", "\r\n"])

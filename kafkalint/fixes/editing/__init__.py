@@ -1,0 +1,1 @@
+"""Text edits in the syntax of each kind of file, and their diffs."""
