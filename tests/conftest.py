@@ -18,6 +18,7 @@ from real_kafka import (  # noqa: F401
 )
 
 CHECKOUT = Path(__file__).parent.parent
+ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 # Environments that tests make get the versions that the tests themselves run with.
 os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "constraints.txt"))
 # Git does the same for everyone: whoever runs the tests may have no name, or sign every commit.
@@ -67,6 +68,7 @@ def multitool() -> Multitool:
 
 
 def pytest_collection_finish() -> None:
-    """Let the garbage collector pass over all tests, each of which would take its time."""
+    """Keep the garbage collector from rescanning the collected tests and each growing model."""
     gc.collect()
     gc.freeze()
+    gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)

@@ -3,8 +3,8 @@
 A fact is a function of one entity, marked with `@fact`; rules read it as a field:
 `broker_count(cluster)` is `cluster.broker_count`. It is computed once for each entity. A subject is
 a function from a cluster to the entities of one kind, marked with `@subject`; rules name that kind
-in `for:`. This package has the shared ones; the others are beside their checks. `engine.rules.vocabulary`
-discovers them all.
+in `for:`. This package has the shared ones; the others are beside their checks.
+`engine.rules.vocabulary` discovers them all.
 """
 
 from __future__ import annotations
