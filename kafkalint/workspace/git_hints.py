@@ -11,8 +11,10 @@ from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
 from kafkalint.workspace import git
 
-_REVISION = regex(r"(?P<name>@|\w[\w./@#+-]*)(?:[~^]\d*)*")
+_REVISION = regex(r"(?P<name>@|\w[\w./@#+-]*)(?:[~^]\d*|\^\{\w*\})*")
 """A name, optionally with the way to one of its ancestors (gitrevisions(7))."""
+_LOCAL_NAME = regex(r"0+|[A-Z_]+_HEAD")
+"""Names that no remote has. CI gives zeros as the previous commit of a new branch."""
 _FULL_ID = regex(r"[0-9a-f]{40}|[0-9a-f]{64}")
 _ABBREVIATED_ID = regex(r"[0-9a-f]{7,}")
 
@@ -41,7 +43,9 @@ def _advice(revision: str, remotes: Sequence[str]) -> str:
 
 
 def _fetch_command(name: str, remotes: Sequence[str]) -> str:
-    """Return the command after which `name` resolves with its history; "" if it already does."""
+    """Return the command after which `name` resolves with its history; "" if there is none."""
+    if _LOCAL_NAME.fullmatch(name):
+        return ""
     # The merge base and the commit trailers need the history of HEAD too.
     options = ["--unshallow"] if git.is_shallow() else []
     default_remote = remotes[0]
@@ -53,7 +57,7 @@ def _fetch_command(name: str, remotes: Sequence[str]) -> str:
         return _fetch(*options, default_remote, f"refs/heads/*:refs/remotes/{default_remote}/*")
 
     # Without a destination, a single-branch clone stores the commit only in FETCH_HEAD.
-    remote, _, branch = name.removeprefix("refs/remotes/").partition("/")
+    remote, _, branch = name.removeprefix("refs/").removeprefix("remotes/").partition("/")
     if remote in remotes and branch:
         return _fetch(*options, remote, f"{branch}:refs/remotes/{remote}/{branch}")
     command = _fetch(*options, default_remote, f"{name}:{name}")

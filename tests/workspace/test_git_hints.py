@@ -50,7 +50,8 @@ def test_remote_branch_is_suggested_where_it_exists(upstream: Path, remote: str)
 
 @pytest.mark.parametrize("option", ["--single-branch", "--depth=1"])
 @pytest.mark.parametrize(
-    "pattern", ["main", "origin/main", "origin/main~1", "v1.0", "refs/tags/v1.0", "{}", "{:.8}"]
+    "pattern",
+    ["main", "origin/main", "remotes/origin/main~1", "v1.0", "refs/tags/v1.0", "{}", "{:.8}"],
 )
 def test_command_fetches_the_base_and_its_history(
     upstream: Path, option: str, pattern: str
@@ -73,7 +74,7 @@ def test_command_completes_a_shallow_or_partial_clone(upstream: Path, option: st
     assert is_available("HEAD~1")
 
 
-@pytest.mark.parametrize("revision", ["HEAD~9", "--upload-pack=sh", "a:b"])
+@pytest.mark.parametrize("revision", ["HEAD~9", "--upload-pack=sh", "a:b", "0" * 40, "ORIG_HEAD"])
 def test_no_command_is_offered_for_what_cannot_be_fetched(upstream: Path, revision: str) -> None:
     git("clone", upstream.as_uri(), ".")
     assert "git fetch" not in missing_revision_message(revision)
