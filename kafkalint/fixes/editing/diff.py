@@ -6,7 +6,9 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from io import BytesIO
+from posixpath import commonprefix
 
+from kafkalint.core.values import HIDDEN
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Report
 from kafkalint.fixes.editing.source_text import SourceText
@@ -68,13 +70,23 @@ class _File:
     def marked(self, sign: bytes, start: int, end: int) -> Iterator[bytes]:
         for number in range(start, end):
             line = self.lines[number].rstrip("\r\n")
-            shown = self._report.hide_line(self._path, self._masked_lines[number])
+            shown = self._redacted(line, self._masked_lines[number])
             if shown != line or not self._is_text:
                 yield _MASKED + sign.strip() + shown.encode() + b"\n"
             elif self._raw[number].endswith(b"\n"):
                 yield sign + self._raw[number]
             else:
                 yield sign + self._raw[number] + b"\n\\ No newline at end of file\n"
+
+    def _redacted(self, line: str, masked_line: str) -> str:
+        without_secrets = self._report.hide_line(self._path, line)
+        if masked_line == line:
+            return without_secrets
+        without_values = self._report.hide_line(self._path, masked_line)
+        if without_secrets in (line, without_values):
+            return without_values
+        # A masked value can be the name that identifies a later one as a secret.
+        return commonprefix([without_secrets, without_values]).removesuffix(HIDDEN) + HIDDEN
 
 
 def _hunks(old: _File, new: _File) -> Iterator[bytes]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
@@ -25,10 +26,16 @@ from kafkalint.syntax.text import Text
 _OTHER_FORMATS = (".yaml", ".yml", ".json", ".tf", ".tofu", ".hcl")
 _ENV_FILE_NAME = regex(r"(?:\A|[/._-])env(?:[._-][^/]*)?\Z")
 _ENV_ASSIGNMENT = regex(r"(?m)^[ \t]*+(?:export[ \t]+)?[A-Z][A-Z\d_]*+[ \t]*[=:]")
+_PROPERTY = regex(r"(?m)^[a-z]++\.[\w.]++[ \t]*=")
+_JVM_TUNING = regex(r"(?:\s*+-(?:X[\w:+-]++(?:=[\d.]++[kmgKMG]?)?|server))+")
 _NUMBER_OR_BOOLEAN = regex(r"(?i)-?\d+(?:\.\d+)?|true|false|null|")
 _COMMENTED_VALUE = regex(
-    r"""(?<!\S)(?:#|//)[^="\r\n]{0,200}?(?P<name>[\w-]{0,200}+)[ \t]*+(?:=|(?="))(?P<value>.*)"""
+    r"(?:#|(?<!:)//)"
+    r"""(?:[^="\r\n]{0,200}?"?(?P<name>\w[\w-]{0,200}+)"?[ \t]*+=(?!=)|[ \t]*+(?="))"""
+    r"(?P<value>.*)"
 )
+"""An assignment or a quoted list item that is commented out."""
+_TRAILING_COMMENT = regex(r"""["'\]}, \t]*+(?:#|//)[^\r\n]*""")
 _BLOCK_COMMENT = regex(r"(?s)(?<!\S)/\*(?P<text>.*?)(?:\*/|\Z)")
 _LINE = regex(r"\S[^\r\n]*")
 
@@ -49,6 +56,9 @@ class _Item:
     lines: range = field(compare=False)
 
 
+_Parser = Callable[[SourceText], Iterator[_Item]]
+
+
 def mask_unchanged_values(
     old: SourceText,
     new: SourceText,
@@ -64,7 +74,7 @@ def mask_unchanged_values(
         sensitive_variables: The names of the Terraform variables that are declared as secrets.
     """
     if _is_tfvars(old.path, clusters):
-        parse = _tfvars_items
+        parse: _Parser = partial(_tfvars_items, sensitive_variables)
     elif _is_env_file(old):
         parse = _env_items
     else:
@@ -89,8 +99,10 @@ def _is_tfvars(path: str, clusters: Sequence[Cluster]) -> bool:
 def _is_env_file(source: SourceText) -> bool:
     if source.path.endswith(_OTHER_FORMATS):
         return False
+    if _ENV_FILE_NAME.search(source.path):
+        return True
     # Compose and systemd load env files of any name.
-    return bool(_ENV_FILE_NAME.search(source.path) or _ENV_ASSIGNMENT.search(source.content))
+    return len(_ENV_ASSIGNMENT.findall(source.content)) > len(_PROPERTY.findall(source.content))
 
 
 def _masked(source: SourceText, items: Iterable[_Item], hidden: Collection[_Item]) -> str:
@@ -98,38 +110,43 @@ def _masked(source: SourceText, items: Iterable[_Item], hidden: Collection[_Item
     for item in items:
         if item in hidden:
             end = item.start + len(item.text)
-            characters[item.start : end] = MASK * len(item.text)
+            if comment := _TRAILING_COMMENT.match(source.content, end):
+                end = comment.end()  # It may hold the previous secret.
+            characters[item.start : end] = MASK * (end - item.start)
     return "".join(characters)
 
 
 # The values in a file
 
 
-def _items(source: SourceText, parse: Callable[[SourceText], Iterator[_Item]]) -> list[_Item]:
+def _items(source: SourceText, parse: _Parser) -> list[_Item]:
     try:
         items = list(parse(source))
     except InputError:  # Any line may be a value.
         return list(_split(source, (0, len(source.content))))
     for comment in _COMMENTED_VALUE.finditer(source.content):
-        items += _split(source, comment.span("value"), comment["name"])
+        items += _split(source, comment.span("value"), comment["name"] or "")
     return items
 
 
 def _env_items(source: SourceText) -> Iterator[_Item]:
     for entry in dotenv.read(Text(source.path, source.content)):
-        # A name without a value may be a part of the value above it.
-        span = entry.value_origin.span if entry.is_set else entry.origin.span
+        # A line of unquoted Base64 parses as a name without a value.
+        is_variable = entry.key.isupper() or entry.value.strip("=")
+        span = entry.value_origin.span if is_variable else entry.origin.span
         assert span is not None
         lines = range(span.line, span.end_line + 1)
         yield from _split(source, source.offsets(span), entry.key, lines)
 
 
-def _tfvars_items(source: SourceText) -> Iterator[_Item]:
+def _tfvars_items(sensitive_variables: Collection[str], source: SourceText) -> Iterator[_Item]:
     body = read_variables(Text(source.path, source.content))
     for name, attribute in body.attributes.items():
         lines = range(attribute.span.line, attribute.span.end_line + 1)
-        for scalar in _scalars(attribute.value):
-            yield from _split(source, (scalar.start, scalar.end), name, lines)
+        # The keys of a sensitive map are secrets too.
+        parts = [attribute.value] if name in sensitive_variables else _scalars(attribute.value)
+        for part in parts:
+            yield from _split(source, (part.start, part.end), name, lines)
     for comment in _BLOCK_COMMENT.finditer(source.content):
         yield from _split(source, comment.span("text"))
 
@@ -190,17 +207,23 @@ def _settings(cluster: Cluster) -> Iterator[tuple[str, Value[object]]]:
         for key, value in configuration.items():
             if settings.readers(key):  # An image turns any KAFKA_* variable into a key.
                 yield key, value
+    for value in _platform_settings(cluster):
+        yield "", value
 
+
+def _platform_settings(cluster: Cluster) -> Iterator[Value[object]]:
     for node in cluster.nodes:
         if node.container and node.container.image:
-            yield "", node.container.image.reference
+            yield node.container.image.reference
+        for options in node.jvm_options:
+            if _JVM_TUNING.fullmatch(options.or_else("")):  # System properties can be secrets.
+                yield options
     if cluster.managed:
         for argument in vars(cluster.managed).values():
             if isinstance(argument, Value):
-                yield "", argument
+                yield argument
     if cluster.provisioned:
-        for argument in cluster.provisioned.arguments.values():
-            yield "", argument
+        yield from cluster.provisioned.arguments.values()
 
 
 def _without_spaces(text: str) -> str:

@@ -51,6 +51,9 @@ def diff(tree: Callable[[Mapping[str, str]], Path], capsys: pytest.CaptureFixtur
     [
         'pager = "4711"',
         "pager = 4711",
+        'pager = { "4711" = "alice" }',
+        'webhook = "walnut" # was 4711',
+        'entry = { name = "db_password", value = 47114711 }',
         'webhook = "walnut-4711"',
         'logins = { alice = ["walnut-4711"] }',
         '# webhook = "walnut-4711"',
@@ -74,7 +77,8 @@ def test_tfvars_value_is_masked(diff: Diff, neighbour: str, layout: str) -> None
         'subnets = ["subnet-d", "subnet-e", "subnet-f"]',
         "days = 7",
         "enabled = true",
-        "# Network",
+        "# ===== Network =====",
+        '# at least 3 in "prod"',
     ],
 )
 def test_tfvars_setting_is_shown(diff: Diff, neighbour: str) -> None:
@@ -112,6 +116,7 @@ def test_declared_variable_file_of_any_name_is_masked(diff: Diff) -> None:
         "export HOOK='walnut'",
         'NOTES="walnut\nwalnut=1"',
         "#HOOK=walnut",
+        "QmFzZTY0walnut=",
     ],
 )
 def test_env_value_is_masked(diff: Diff, name: str, neighbour: str) -> None:
@@ -122,7 +127,10 @@ def test_env_value_is_masked(diff: Diff, name: str, neighbour: str) -> None:
     assert "Use --write" in output
 
 
-@pytest.mark.parametrize("neighbour", ["KAFKA_COMPRESSION_TYPE=zstd", "WORKERS=4", "DEBUG=false"])
+@pytest.mark.parametrize(
+    "neighbour",
+    ["KAFKA_COMPRESSION_TYPE=zstd", "KAFKA_HEAP_OPTS=-Xmx1G -Xms1G", "WORKERS=4", "DEBUG=false"],
+)
 def test_env_setting_is_shown(diff: Diff, neighbour: str) -> None:
     variables = ENVIRONMENT.format(above="", below=neighbour)
     output = diff({"compose.yml": COMPOSE.format("a.env"), "a.env": variables})
