@@ -71,6 +71,7 @@ def assert_secure(report: Report) -> None:
     assert steps(report) == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [
@@ -100,6 +101,7 @@ def test_each_step_is_valid_and_omitted_once_done(text: str) -> None:
     assert_secure(report)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("image", "prefix"),
     [

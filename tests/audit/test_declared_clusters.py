@@ -195,6 +195,7 @@ def test_commands_reject_an_unknown_cluster(
     assert "no cluster 'c'" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_change_of_a_declared_input_is_compared_with_the_base() -> None:
     declare(TERRAFORM, "eu: {path: msk, var-files: [eu.vars]}")
     base = commit()

@@ -92,6 +92,7 @@ def check(
     return report
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "before", "after"),
     [
@@ -110,6 +111,7 @@ def test_cluster_with_the_same_model_is_not_affected(
     assert (report["status"], {x["affected"] for x in report["clusters"]}) == (0, {False})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head", "is_new"),
     [
@@ -138,6 +140,7 @@ def test_topic_of_one_overlay_does_not_affect_the_other(check: Check) -> None:
     assert (report["status"], [name[:3] for name in report["affected"]]) == (0, ["eu#"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "status"), [("dev", 0), ("asia", 1)])
 def test_added_overlay_fails_only_in_production(check: Check, name: str, status: int) -> None:
     report = check(OVERLAYS, {f"{name}/kustomization.yaml": "resources: [../base]"})
@@ -202,6 +205,7 @@ class TestDeclarations:
         report = check({"a/kafka.yaml": KAFKA}, self.BASE)
         assert (report["status"], [x["id"] for x in report["clusters"]]) == (0, ["orders"])
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("discover", ["true", "false"])
     def test_entry_that_points_to_a_copy_is_incomplete(self, check: Check, discover: str) -> None:
         base = {**self.BASE, **self.edited("false", discover)}
@@ -224,6 +228,7 @@ class TestDeclarations:
         head = {"b/kustomization.yaml": "resources: [../a]", **self.edited("a}", "b}")}
         assert check(base, head)["status"] == 0
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("path", "rest", "version", "status"),
         [
@@ -254,6 +259,7 @@ class TestDeclarations:
         report = check(self.BASE, head)
         assert (report["status"], report["affected"]) == (1, ["sales"])
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("entry", ["{orders: {path: a, environment: development}}", "{}"])
     def test_entry_cannot_exempt_its_own_change(self, check: Check, entry: str) -> None:
         plaintext = KAFKA.replace("tls: true", "tls: false")
@@ -270,6 +276,7 @@ class TestDeclarations:
         assert check(base, self.edited("a}", "a, var-files: [job.env]}"))["status"] == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("key", "effects"), [("volumes", ["deletes-data"]), ("x-unused", [])])
 def test_removed_development_broker_is_listed_only_if_it_has_a_volume(
     check: Check, key: str, effects: list[str]
@@ -290,6 +297,7 @@ def test_topic_for_another_cluster_than_that_of_its_overlay_fails(check: Check) 
     assert (report["status"], report["new"]) == (1, {"strimzi-resource-without-effect"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "is_new"), [("1", "0", True), ("0", "1", False)])
 def test_only_a_worse_problem_of_a_release_is_new(
     check: Check, old: str, new: str, is_new: bool

@@ -127,6 +127,7 @@ def audit_with_rule(example: Example, rule: Rule) -> Report:
         return audit_example(example, [rule])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("directory", sorted(DEPLOYMENTS.iterdir()), ids=lambda path: path.name)
 def test_deployments_have_the_same_results(directory: Path) -> None:
     assert_independent_of_wording(partial(audit_directory, directory))

@@ -31,6 +31,7 @@ def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     Path("compose.yml").write_text("services:\n" + "".join(map(SERVICE.format, (1, 2, 3))))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted({*reporters.names()} - {"html"}))
 def test_default_report_reads_the_deployment_once(name: str) -> None:
     with mock.patch.object(pipeline, "read", wraps=pipeline.read) as read:
@@ -46,6 +47,7 @@ def test_writing_a_report_with_edits_reads_nothing() -> None:
     read.assert_not_called()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("option", "has_edits"), [("--full", False), ("--edits", True)])
 def test_json_has_edits_only_on_request(option: str, has_edits: bool) -> None:
     run(["check", option, "--format", "text", "--format", "json=report.json"])

@@ -20,6 +20,7 @@ FILES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_committed", [True, False])
 @pytest.mark.parametrize(
     ("path", "text", "is_related"),

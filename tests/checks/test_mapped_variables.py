@@ -59,6 +59,7 @@ def test_correct_variable_names_produce_no_findings(image: str, tmp_path: Path) 
     assert findings(tmp_path, image, names) == {}
 
 
+@pytest.mark.slow
 def test_the_names_of_another_image_are_found(image: str, tmp_path: Path) -> None:
     """KAFKA_CFG_ means something to bitnami's image alone, KAFKA_ without it to all others."""
     of_bitnami = "bitnami" in image

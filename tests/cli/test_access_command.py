@@ -71,6 +71,7 @@ def authorize(acls: Sequence[str], is_open: bool, request: tuple[str, str, str, 
     return user == "User:root" or is_open or results == {"ALLOW"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(60))
 def test_both_views_agree_with_brute_force(access: Access, seed: int) -> None:
     random, is_open = Random(seed), seed % 3 == 0

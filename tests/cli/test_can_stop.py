@@ -150,6 +150,7 @@ def test_voter_lag_is_derived_from_offsets(offset: int, expected: int) -> None:
     assert status(snapshot(quorum=Quorum(7, 1, 10**6, voters)), "8") == expected
 
 
+@pytest.mark.slow
 def test_agrees_with_brute_force(capsys: Capture) -> None:
     for draw in map(random.Random, range(200)):
         alive = {*RACKS} - {draw.randint(2, 9)}

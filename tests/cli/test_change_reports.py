@@ -79,6 +79,7 @@ def commit_edit(name: str) -> None:
     commit()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("form", "alternative"), [("text", 0), ("markdown", 1)])
 @pytest.mark.parametrize("edit", EDITS)
 def test_one_printed_command_passes_the_check(
@@ -93,6 +94,7 @@ def test_one_printed_command_passes_the_check(
     assert git("rev-list", "--count", "main..") == str(1 + alternative)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "status"), [("effect and finding", 0), ("finding", 1), ("unreadable cluster", 3)]
 )
@@ -109,6 +111,7 @@ def test_comment_lists_the_findings_that_an_effect_would_accept(check: Check) ->
     assert "also accepts the findings on its lines: log-dirs-in-tmp." in check("markdown")[1]
 
 
+@pytest.mark.slow
 def test_effect_does_not_accept_a_mandatory_finding(check: Check) -> None:
     Path(".kafkalint.yaml").write_text("mandatory: [log-dirs-in-tmp]")
     commit_edit("effect and finding")
@@ -118,6 +121,7 @@ def test_effect_does_not_accept_a_mandatory_finding(check: Check) -> None:
     assert check("json")[0] == 1
 
 
+@pytest.mark.slow
 def test_comment_explains_an_incomplete_check(check: Check) -> None:
     ORDERS.write_text(COMPOSE + "}{")
     text = check("markdown")[1]
@@ -129,6 +133,7 @@ def test_comment_explains_an_incomplete_check(check: Check) -> None:
     assert "- unknown, because the check is incomplete" in check("markdown")[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["text", "markdown", "concise", "html"])
 def test_harm_in_development_is_listed_with_the_assumption(check: Check, form: str) -> None:
     write(Path(), {"prod/compose.yml": COMPOSE})
@@ -167,6 +172,7 @@ def test_trailer_counts_in_a_squashed_message(check: Check) -> None:
     assert check("json")[0] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [("copied", ""), ("copied", "REASON"), ("orders", "billing"), ("deletes-data", "refused")],
@@ -203,6 +209,7 @@ def test_secret_of_the_base_is_hidden(check: Check) -> None:
     assert "x9Tq4LmZ27pw" not in check("json")[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", reporters.names())
 def test_every_format_says_how_to_accept(check: Check, form: str) -> None:
     status, text = check(form)
@@ -260,6 +267,7 @@ def removal(check: Check) -> Check:
     return check
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", reporters.names())
 def test_removed_cluster_is_reported_and_can_be_accepted(removal: Check, form: str) -> None:
     status, text = removal(form, "--full")
@@ -297,6 +305,7 @@ def test_removed_overlay_is_not_mistaken_for_its_sibling(
     assert [change.cluster.id for change in audit_example(example, [rule]).changes] == ["east#shop"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_removed", [False, True])
 @pytest.mark.parametrize("label", ["deletes-data cluster bus", "incomplete cluster bus", "typo"])
 def test_reason_hides_a_password_that_the_model_lacks(

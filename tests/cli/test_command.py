@@ -83,6 +83,7 @@ class TestEndings:
         assert run(["check"]) == 130
         assert capsys.readouterr().err.strip() == "kafkalint: interrupted"
 
+    @pytest.mark.slow
     def test_a_real_interrupt_ends_quietly_too(self, broker: Path, checkout: Path) -> None:
         command = [*PROGRAM, "check", "-", "--stdin-filename", "server.properties"]
         with subprocess.Popen(
@@ -102,6 +103,7 @@ class TestEndings:
         assert process.returncode == 130
         assert told.strip() == "kafkalint: interrupted"
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("command", ["check", "rules", "explain min-isr-blocks-writes"])
     def test_broken_pipe_is_not_an_error(self, command: str, broker: Path, checkout: Path) -> None:
         reading, writing = os.pipe()
@@ -118,6 +120,7 @@ class TestEndings:
         assert done.returncode == 141
         assert done.stderr == ""
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("command", ["check", "rules", "explain min-isr-blocks-writes"])
     def test_full_disk_is_reported(self, command: str, broker: Path, checkout: Path) -> None:
         with Path("/dev/full").open("w") as full:
@@ -135,6 +138,7 @@ class TestEndings:
 
 
 class TestEncodings:
+    @pytest.mark.slow
     def test_a_terminal_that_knows_no_symbols_gets_ascii(
         self, broker: Path, checkout: Path
     ) -> None:
@@ -147,6 +151,7 @@ class TestEncodings:
         assert done.returncode == 0
         assert b"\nx tls" in done.stdout
 
+    @pytest.mark.slow
     def test_programs_get_utf8_whatever_the_terminal_knows(
         self, broker: Path, checkout: Path
     ) -> None:
@@ -160,6 +165,7 @@ class TestEncodings:
         report = json.loads(done.stdout.decode("utf-8"))
         assert report["clusters"][0]["files"] == ["주문.properties"]
 
+    @pytest.mark.slow
     def test_undecodable_file_name_can_be_reported(self, broker: Path, checkout: Path) -> None:
         broker.rename(broker.with_name("\udcff.properties"))
         for form in ("json", "sarif", "text"):
@@ -202,6 +208,7 @@ def test_several_reports_are_of_one_audit(broker: Path, monkeypatch: pytest.Monk
     assert "\x1b" not in Path("c.txt").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", reporters.names())
 def test_no_report_of_the_example_holds_a_secret(
     form: str,

@@ -152,6 +152,7 @@ class TestKeys:
         (finding,) = (each for each in report()["findings"] if each["rule"] == rule)
         assert finding["message"].endswith("2 of 3 voters in zone b.")
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("place", ["ops/alerts", "ops/alerts/kafka.yml"])
     def test_alerts_watch_clusters_elsewhere(
         self, tree: Tree, report: Callable[..., Any], place: str
@@ -269,6 +270,7 @@ class TestRevision:
         commit()
         return directory
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("path", [".kafkalint.yaml", "kafka/.kafkalint.yaml"])
     def test_changed_or_new_file_silences_nothing(
         self, base: Path, report: Callable[..., Any], path: str
@@ -301,6 +303,7 @@ class TestRevision:
         assert notice["kind"] == "unreadable"
         assert "is now checked for development" in notice["message"]
 
+    @pytest.mark.slow
     def test_own_rule_cannot_be_weakened(
         self, base: Path, report: Callable[..., Any], checkout: Path
     ) -> None:

@@ -87,6 +87,7 @@ def _files(tree: Tree) -> None:
     tree(FILES)
 
 
+@pytest.mark.slow
 def test_a_crash_says_that_it_is_a_bug_where_it_is_and_how_to_report_it(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -104,6 +105,7 @@ def test_a_crash_says_that_it_is_a_bug_where_it_is_and_how_to_report_it(
     assert "hunter2" not in outcome.text + outcome.errors + str(outcome.report)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("error", [ValueError, RecursionError, MemoryError, KeyError])
 def test_a_fact_that_crashes_leaves_the_other_rules(
     error: type[Exception], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
@@ -132,6 +134,7 @@ class TestLimits:
 
         assert (outcome.status, outcome.report["clusters"]) == (70, [])
 
+    @pytest.mark.slow
     @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such limit")
     @pytest.mark.parametrize("command", ["check", "fix"])
     def test_a_command_ends_that_no_other_limit_stops(self, command: str) -> None:
@@ -149,6 +152,7 @@ class TestLimits:
         assert "too much processor time" in done.stderr
 
 
+@pytest.mark.slow
 def test_subjects_that_cannot_be_listed_leave_the_others(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -228,6 +232,7 @@ def test_a_cluster_that_cannot_be_assembled_leaves_the_others(
     assert outcome.paths("client-listener-plaintext") == {"orders/compose.yml"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "part", ["_losses.outcomes", "_locations._split", "_entries.distinct_fixes", "_state.rows"]
 )
@@ -256,6 +261,7 @@ def test_a_part_of_the_short_report_that_crashes_leaves_the_others(
     assert "high[client-listener-plaintext]" in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["json", "sarif"])
 def test_a_format_that_crashes_leaves_the_others(
     name: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]

@@ -252,6 +252,7 @@ class TestRules:
         assert "Related rules" not in page("zookeeper.connection", rules=("zk-connect-incomplete",))
 
 
+@pytest.mark.slow
 def test_every_setting_that_a_rule_is_about_is_explained() -> None:
     keys = {key for scope in ("broker", "topic") for key in settings.keys(scope)}
     keys = {key for key in keys if "." in key and any(rule.mentions(key) for rule in RULES)}
@@ -328,6 +329,7 @@ class TestCommand:
         assert "not a known Apache Kafka version" in told
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["", "2.8", "4.4"])
 @pytest.mark.parametrize("width", [60, 80, 120])
 def test_every_setting_has_a_page_that_fits(version: str, width: int) -> None:

@@ -53,6 +53,7 @@ def test_diff_masks_a_secret_below_an_edit_and_changes_nothing(
     assert broker.read_text() == content
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tool", ["git apply", "patch -p1"])
 @pytest.mark.parametrize(
     "content",
@@ -80,6 +81,7 @@ def test_diff_applies_without_the_secret_above_an_edit(
 WITHOUT_SECRET = BROKER.replace("ssl.key.password=hunter2-is-no-password", "# Zürich")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tool", ["git apply", "patch -p1 --binary"])
 @pytest.mark.parametrize(
     "content",

@@ -94,6 +94,7 @@ def command(
     return on_files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "kept", "creation"),
     [
@@ -152,6 +153,7 @@ def test_explain_shows_settings_that_need_more_brokers(command: Command) -> None
     assert 'KAFKA_MIN_INSYNC_REPLICAS: "2"' in page
 
 
+@pytest.mark.slow
 def test_explain_shows_edits_that_wait_for_a_client(command: Command) -> None:
     page, _ = command("explain acls .", {"kafka.yaml": f"{STRIMZI}---\n{CONSOLE}"})
     assert "+    authorization:" in page

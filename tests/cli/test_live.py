@@ -144,6 +144,7 @@ def test_unreachable_cluster_can_be_allowed(live: type[Told]) -> None:
     assert live("--bootstrap", "kafka.invalid:9092", "--allow-incomplete").status == 0
 
 
+@pytest.mark.slow
 def test_the_timeout_holds(live: type[Told]) -> None:
     import time
 

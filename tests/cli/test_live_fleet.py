@@ -104,6 +104,7 @@ def test_clusters_are_read_concurrently_and_crashes_are_contained(
     ]
 
 
+@pytest.mark.slow
 def test_deselected_violations_still_explain_their_requirement() -> None:
     status, merged = audit("--all", "--select", "health")
     _, alone = audit("orders", "--select", "health")
@@ -117,6 +118,7 @@ def test_baseline_of_one_cluster_applies_only_to_it() -> None:
     assert {x["cluster"] for x in report["findings"] if x["new"]} == {"staging"}
 
 
+@pytest.mark.slow
 def test_snapshots_are_compared_before_they_are_replaced() -> None:
     rolling = ("--all", "--since", ".", "--snapshot", ".")
     assert "since" not in audit(*rolling)[1]["clusters"][0]
@@ -175,6 +177,7 @@ def test_metrics_count_findings_like_the_text() -> None:
         assert f"{count} {severity}" in Path("text").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("timeouts", "expected"), [(0, "1021"), (1, "1-2-"), (2, "1-20")])
 def test_health_gauges_omit_unknown_values(timeouts: int, expected: str) -> None:
     partitions = [{"id": n, "leader": 1, "replicas": [1, 2], "isr": [1]} for n in (0, 1)]
@@ -227,6 +230,7 @@ def test_cluster_without_a_base_snapshot_is_audited() -> None:
     assert ("unreadable", "orders.json") in [(x["kind"], x["path"]) for x in report["notices"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("selection", ["orders", "--all"])
 def test_cluster_is_compared_with_its_declared_path(orders: FakeCluster, selection: str) -> None:
     entry = {"path": "server.properties", "live": {"bootstrap": orders.bootstrap[0]}}

@@ -82,6 +82,7 @@ def test_accepted_finding_that_is_not_looked_for_is_not_called_fixed(capsys: Cap
     assert report["notices"] == []
 
 
+@pytest.mark.slow
 def test_fix_follows_the_selection(capsys: Capture) -> None:
     edit = "+auto.create.topics.enable=false"
     assert edit not in output(capsys, "fix --new")

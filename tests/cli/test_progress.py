@@ -81,6 +81,7 @@ def test_step_that_began_in_the_quiet_time_appears_later(monkeypatch: pytest.Mon
         assert terminal.getvalue().endswith("\rkafkalint: reading files")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "fix"])
 def test_command_clears_its_progress_before_the_output(
     monkeypatch: pytest.MonkeyPatch, checkout: Path, command: str

@@ -123,6 +123,7 @@ class TestFormats:
         with pytest.raises(InputError, match=f"{problem}.*terraform show -json.*helm template"):
             readers.piped_files(content)
 
+    @pytest.mark.slow
     def test_inserted_secret_is_not_reported_as_stored(self) -> None:
         report = report_of("-", stdin=COMPOSE.replace("${PASSWORD}", SECRET))
         assert not addresses(report, "secret-in-plaintext")
@@ -131,6 +132,7 @@ class TestFormats:
     def test_utf16_is_recognised(self) -> None:
         assert readers.piped_files(KAFKA.encode("utf-16")) == readers.piped_files(KAFKA.encode())
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "data",
         [RESOURCES, {"kind": "List", "items": RESOURCES}, {"bank": {"all": RESOURCES}}],
@@ -139,6 +141,7 @@ class TestFormats:
     def test_json_manifests(self, data: object) -> None:
         assert addresses(report_of("-", stdin=json.dumps(data)), ONE_REPLICA) == [REPLICAS]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("form", ["plan", "state", "cloudformation"])
     def test_piped_output_equals_the_saved_file(self, form: str, checkout: Path) -> None:
         path = min(checkout.glob(f"tests/readers/cloud/deployments/*/{form}/*"))
@@ -146,6 +149,7 @@ class TestFormats:
 
 
 class TestLocations:
+    @pytest.mark.slow
     def test_every_format_shows_the_template(self) -> None:
         formats = ["text", "concise", "json", "sarif", "github", "junit", "markdown", "html"]
         options = [f"--format={name}={name}.out" for name in formats]
@@ -155,11 +159,13 @@ class TestLocations:
         assert Path("text.out").read_text().startswith("ledger ")
         assert "file=" not in Path("github.out").read_text()
 
+    @pytest.mark.slow
     def test_source_comment_ends_with_its_document(self) -> None:
         content = HELM_OUTPUT.replace("insync.replicas: 2", "insync.replicas: 1")
         (address,) = addresses(report_of("-", stdin=content), "min-isr-too-low")
         assert address == "Kafka/ledger spec.kafka.config.min.insync.replicas"
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("name", "content", "location"),
         [
@@ -172,6 +178,7 @@ class TestLocations:
         tree({name: content})
         assert location in " ".join(check(name, "--select", ONE_REPLICA).stdout.split())
 
+    @pytest.mark.slow
     def test_piped_input_has_no_edits(self, tree: Tree) -> None:
         content = KAFKA.replace("insync.replicas: 2", "insync.replicas: 1")
         tree({"kafka.yaml": content})
@@ -181,11 +188,13 @@ class TestLocations:
 
 
 class TestStrimziStatus:
+    @pytest.mark.slow
     @pytest.mark.parametrize(("spec", "version"), [("", "3.7"), ("    version: 3.8.0\n", "3.8")])
     def test_supplies_only_an_omitted_version(self, spec: str, version: str) -> None:
         content = KAFKA.replace("  kafka:\n", f"  kafka:\n{spec}") + "status: {kafkaVersion: 3.7.1}"
         assert report_of("-", stdin=content)["clusters"][0]["kafka_version"] == version
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("condition", "is_pinned"), [("Ready", True), ("NotReady", False)])
     def test_operator_version_is_exact_only_if_ready(self, condition: str, is_pinned: bool) -> None:
         status = {
@@ -196,6 +205,7 @@ class TestStrimziStatus:
         report = report_of("-", stdin=content + yaml.safe_dump({"status": status}))
         assert bool(addresses(report, "strimzi-api-removed")) is is_pinned
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("setting", [f'password="{SECRET}"', f"ssl.key.password={SECRET}"])
     def test_secret_in_the_message_is_redacted(self, setting: str) -> None:
         condition = {"type": "NotReady", "status": "True", "message": f"Bad value {setting} here"}
@@ -204,6 +214,7 @@ class TestStrimziStatus:
 
 
 class TestCommandsInNotices:
+    @pytest.mark.slow
     def test_each_file_gets_its_command_on_one_line(self, tree: Tree) -> None:
         tree(
             {

@@ -110,6 +110,7 @@ def test_timeout_governs_probes(
     assert probe.call_args.args[2] == step
 
 
+@pytest.mark.slow
 def test_timeout_ends_an_aws_call(monkeypatch: pytest.MonkeyPatch, capsys: Capture) -> None:
     monkeypatch.setenv("AWS_ACCESS_KEY_ID", "test")
     monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "test")

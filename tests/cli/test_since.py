@@ -86,6 +86,7 @@ def test_what_main_has_fixed_since_is_not_new(project: Path) -> None:
     assert check("--since", "main") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["infra", "infra/compose.yml", "."])
 def test_it_works_in_directories_with_a_configuration(
     project: Path, monkeypatch: pytest.MonkeyPatch, path: str

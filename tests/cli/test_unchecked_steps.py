@@ -27,6 +27,7 @@ def test_unchecked_step_passes_and_links_to_the_upgrade_notes(
     assert "<https://github.com/terraform-aws-modules/" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "is_rejected"),
     [

@@ -107,6 +107,7 @@ metadata: {name: t, labels: {strimzi.io/cluster: orders}}
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("head", ["$ ", "fix  ", "→", "\u0301$ ", " fix: "])
 @pytest.mark.parametrize("others", [[], ["other.yaml"]])
 def test_no_line_begins_with_a_cluster_or_a_file_that_is_named_like_advice(
@@ -203,6 +204,7 @@ def test_notice_cannot_inject_lines() -> None:
     assert not any(line.lstrip().startswith("$") for line in lines)
 
 
+@pytest.mark.slow
 def test_names_and_values_cannot_add_a_line_to_the_report(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -98,6 +98,7 @@ def uses() -> list[Use]:
     ]
 
 
+@pytest.mark.slow
 def test_no_key_is_missing_or_unused(uses: list[Use]) -> None:
     assert {key for keys, _ in uses for key in keys} == set(templates())
 

@@ -130,6 +130,7 @@ def test_every_code_of_kafka_is_explained_once() -> None:
     assert sorted(explained) == sorted(codes)
 
 
+@pytest.mark.slow
 def test_every_phrase_leads_to_its_error() -> None:
     """Otherwise an entry that stands before it explains such texts, and the phrase is of no use."""
     written = rule_file.parse_packaged(read_data("schemas", "data", "errors.yaml").decode())

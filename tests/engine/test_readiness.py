@@ -319,6 +319,7 @@ def test_suppression_that_cannot_work_gets_a_notice(
     assert [message in notice["message"] for notice in notices] == [True]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("directory", "status"), [("/var/lib", "met"), ("/tmp", "not-met")])
 def test_files_decide_the_storage_of_a_running_cluster(
     directory: str, status: str, check: Check, capsys: pytest.CaptureFixture[str]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -181,15 +182,19 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
 }
 """The cluster, its status and the platforms that can express it, by requirement and case."""
 
-CASES = [
-    (requirement, case, platform)
-    for requirement, cases in TABLE.items()
-    for case, (_, _, platforms) in cases.items()
-    for platform in sorted(platforms)
-]
+
+def all_cases() -> Iterator[object]:
+    """Yield the whole table. The quick tests have one case of each requirement and platform."""
+    for requirement, cases in TABLE.items():
+        covered = set()
+        for case, (_, _, platforms) in cases.items():
+            for platform in sorted(platforms):
+                marks = pytest.mark.slow if platform in covered else ()
+                covered.add(platform)
+                yield pytest.param(requirement, case, platform, marks=marks)
 
 
-@pytest.mark.parametrize(("requirement", "case", "platform"), CASES)
+@pytest.mark.parametrize(("requirement", "case", "platform"), list(all_cases()))
 def test_status(
     requirement: str,
     case: str,

@@ -169,6 +169,7 @@ resource "aws_msk_cluster" "{name}" {{
         )
     )
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("name", "content"), [("compose.yml", SERVICES), ("msk.tf", CONFIGURATIONS)]
     )
@@ -196,6 +197,7 @@ services:
     MODULE = 'module "{}" {{\n  source = "./kafka"\n}}\n'
     MSK = CONFIGURATIONS.partition('resource "aws_msk_configuration" "orders"')[0]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("name", "head", "broker", "others"),
         [

@@ -93,6 +93,7 @@ def test_every_violated_requirement_selects_the_finding(name: str) -> None:
     assert result.exit_status == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["option", "comment", "entry", "severity"])
 @pytest.mark.parametrize("name", [RF_RULE, "replication", "guide", "min-isr"])
 def test_only_the_first_requirement_hides_the_finding(name: str, way: str) -> None:

@@ -74,6 +74,7 @@ def _copies(default: int, offsets: int) -> str:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "path", "text"),
     [

@@ -142,6 +142,7 @@ def test_edit_that_leaves_its_finding_is_not_made(capsys: Capture) -> None:
     assert "The edit would not resolve this finding" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", ["true", "false"])
 @pytest.mark.parametrize("name", DUPLICATES)
 def test_duplicated_key_is_fixed_without_a_conflict(name: str, first: str) -> None:
@@ -151,6 +152,7 @@ def test_duplicated_key_is_fixed_without_a_conflict(name: str, first: str) -> No
     assert messages(UNCLEAN, "setting-outranked") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["--unsafe", "--new"])
 @pytest.mark.parametrize(
     "provisioning",

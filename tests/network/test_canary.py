@@ -108,11 +108,13 @@ def test_does_not_create_offsets_topic(settings: Settings) -> None:
     assert OFFSETS.name in skipped
 
 
+@pytest.mark.slow
 def test_other_payload_is_not_counted_as_read(settings: Settings) -> None:
     written = canary.Client(settings, TOPIC.name, 10).write([CanaryRecord(0, 1)], None)
     assert canary.Client(settings, TOPIC.name, 1).read(written)[0].cause == "not-read"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extensions", [{}, {"logicalCluster": "lkc-1"}])
 def test_librdkafka_accepts_token(extensions: dict[str, str]) -> None:
     sasl = Sasl("OAUTHBEARER", tokens=Tokens("unsecured", subject="a", extensions=extensions))
@@ -131,6 +133,7 @@ def test_explains_missing_kerberos(settings: Settings) -> None:
         pytest.skip("this librdkafka has Kerberos")
 
 
+@pytest.mark.slow
 def test_results_reach_snapshot_and_reports(
     settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

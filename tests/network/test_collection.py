@@ -90,6 +90,7 @@ class TestTopics:
         assert asked[0] == asked[1]
         assert asked[0]["DescribeConfigs"] == 2 + 3  # broker, all brokers, topics by the hundred
 
+    @pytest.mark.slow
     def test_unhealthy_partitions_are_rechecked(self, cluster: Make) -> None:
         looks: list[list[str]] = []
 

@@ -89,6 +89,7 @@ def test_web_server_is_not_a_broker(serve: Serve) -> None:
     assert "is not a Kafka broker" in why(Settings((serve(answer),))).message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["PLAINTEXT", "SSL"])
 def test_silent_server_is_reported(serve: Serve, protocol: str) -> None:
     def listen(connection: socket.socket) -> None:
@@ -201,6 +202,7 @@ def test_name_with_many_addresses_is_tried_at_a_few(
     assert len(tried) == MAX_PLACES
 
 
+@pytest.mark.slow
 def test_slow_broker_does_not_hold_up_the_others(
     broker: FakeCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -131,6 +131,7 @@ class TestProbes:
 
         assert len(contacted) <= address_policy.MAX_PORTS
 
+    @pytest.mark.slow
     def test_hosts_are_limited(self, contacted: set[Address]) -> None:
         brokers = [broker(f"10.0.{n // 250}.{n % 250}", n) for n in range(2000)]
 

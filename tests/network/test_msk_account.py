@@ -164,6 +164,7 @@ def serious(found: Report) -> set[str]:
     return {finding.rule.id for finding in found.active if finding.severity.word != "low"}
 
 
+@pytest.mark.slow
 def test_a_cluster_that_is_well_has_no_serious_findings() -> None:
     found = report(account(provisioned()))
     assert serious(found) == set()
@@ -177,6 +178,7 @@ def test_unreachable_brokers_are_reported_without_failing() -> None:
     assert "could not read its brokers" in notices[0].message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "rule"),
     [

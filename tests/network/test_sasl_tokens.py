@@ -132,6 +132,7 @@ class TestEndpoint:
         found = bearer_token(Tokens("endpoint", url, "me", PLANTED))
         assert found == "opaque"
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("status", "body", "says"),
         [
@@ -278,6 +279,7 @@ class TestStrimzi:
     def test_access_token_is_used_directly(self, tmp_path: Path, option: str) -> None:
         assert self.log_in(tmp_path, f"oauth.access.{option}") == PLANTED
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("options", "form"),
         [

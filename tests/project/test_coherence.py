@@ -36,6 +36,7 @@ def contradictions(audit: coherence.Command) -> list[str]:
     return [str(found) for found in coherence.contradictions(audit, coherence.audit(audit))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("environment", ["auto", "development"])
 @pytest.mark.parametrize("directory", DIRECTORIES)
 def test_deployment(directory: str, environment: str, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -46,7 +47,7 @@ def test_deployment(directory: str, environment: str, monkeypatch: pytest.Monkey
 def failing_examples() -> list[object]:
     """Return the examples of violations and of running clusters.
 
-    The fast tier has the first of each rule that decides a requirement or reports an outage.
+    A default run has the first of each rule that decides a requirement or reports an outage.
     """
     cases = []
     for rule in catalogue.built_in():
@@ -60,6 +61,7 @@ def failing_examples() -> list[object]:
     return cases
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("example", failing_examples())
 def test_rule_example(example: Example, tree: Tree, tmp_path: Path) -> None:
     files = {path: without_markers(text)[0] for path, text in example.files.items()}

@@ -37,6 +37,7 @@ def compare(root: Path, pinned: Path, *builds: str | Path) -> tuple[int, str]:
     return done.returncode, done.stdout + done.stderr
 
 
+@pytest.mark.slow
 def test_lost_findings_are_listed_by_rule(checkout: Path, pinned: Path, tmp_path: Path) -> None:
     copy = tmp_path / "copy"
     for name in ("kafkalint", "rules", "schemas", "maintenance"):
@@ -61,6 +62,7 @@ def test_unavailable_repository_fails_the_comparison(checkout: Path, pinned: Pat
     assert "0 of 1 repositories compared" in output
 
 
+@pytest.mark.slow
 def test_fixes_are_counted_on_a_copy(checkout: Path, pinned: Path, tmp_path: Path) -> None:
     status, output = compare(checkout, pinned, "--fix", checkout)
 

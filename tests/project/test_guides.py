@@ -18,6 +18,7 @@ DIFF = re.compile(r"^```diff\n(.*?)^```", re.M | re.S)
 pytestmark = pytest.mark.usefixtures("tree")
 
 
+@pytest.mark.slow
 def test_tutorial_reaches_ready(checkout: Path, update: bool) -> None:
     page = checkout / "docs/tutorial.md"
 

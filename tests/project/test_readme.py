@@ -62,6 +62,7 @@ def test_example_is_ready_and_has_no_problems(
     assert (cluster["environment"], cluster["verdict"]) == ("production", "ready")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", READMES)
 def test_first_command_audits_the_examples_and_succeeds(
     name: str, checkout: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch

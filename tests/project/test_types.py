@@ -100,6 +100,7 @@ def error_codes(tmp_path_factory) -> dict[str, set[str]]:
     return codes
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("misuse", MISUSES.values(), ids=MISUSES)
 def test_mypy_rejects_the_misuse_and_accepts_its_correction(misuse, error_codes):
     assert misuse.error_code in error_codes[misuse.wrong]

@@ -269,6 +269,7 @@ PROPERTY_NAMES = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=50)
 @given(
     st.dictionaries(COMPOSE_NAMES, compose_files(), min_size=1, max_size=2),

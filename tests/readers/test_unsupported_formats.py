@@ -128,6 +128,7 @@ TERRAGRUNT = 'terraform { source = "tfr:///acme/release/helm" }\ninputs = { char
 BICEP = "resource c 'Microsoft.HDInsight/clusters@2021-06-01' = {\n  kind: 'kafka'\n}\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "text", "line", "harmless"),
     [

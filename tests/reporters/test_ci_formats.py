@@ -73,6 +73,7 @@ class TestGithub:
         }
         assert data.startswith("listener PLAINTEXT of kafka1 takes clients without TLS\n")
 
+    @pytest.mark.slow
     @given(st.text(), st.text(alphabet="a%:,=\n\r#[]", min_size=1))
     def test_text_survives_the_escapes(self, message: str, path: str) -> None:
         origin = report().findings[0].locations[0]._replace(path=f"a/{path}")

@@ -161,6 +161,7 @@ def test_deployment_with_missing_inputs(name: str, tmp_path: Path) -> None:
     assert with_english(korean_texts(audit.audit_paths(["."], OPTIONS))) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", READINESS_RULES, ids=lambda rule: rule.id)
 def test_files_and_snapshots_that_violate_a_requirement_or_leave_it_unknown(
     rule: Rule, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch

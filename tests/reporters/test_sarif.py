@@ -134,6 +134,7 @@ class TestResults:
         assert location["physicalLocation"]["artifactLocation"]["uri"] == "infra/compose.yml"
         assert location["logicalLocations"][0]["fullyQualifiedName"] == "broker/3"
 
+    @pytest.mark.slow
     def test_the_most_severe_are_kept_where_there_are_too_many(self) -> None:
         run = run_of(many(MOST_RESULTS + 3000))
         assert len(run["results"]) == MOST_RESULTS
@@ -265,6 +266,7 @@ class TestNotifications:
         assert told["level"] == "note"
         assert invocation["executionSuccessful"] is True
 
+    @pytest.mark.slow
     def test_undecided_checks_are_truncated(self) -> None:
         one = report().undecided[0]
         undecided = tuple(

@@ -15,6 +15,7 @@ from kafkalint.engine.rules.rule import Rule
 RULES = catalogue.load(select=["guide"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", catalogue.built_in(), ids=lambda rule: rule.id)
 def test_requirement_is_not_met_exactly_if_it_is_violated(rule: Rule, tmp_path: Path) -> None:
     for number, example in enumerate(rule.examples, 1):

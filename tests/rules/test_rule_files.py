@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -14,11 +15,17 @@ from kafkalint.syntax import checked_yaml
 
 KEYS = list(checked_yaml.schema("rule")["properties"])
 RULES = catalogue.built_in()
-EXAMPLES = [
-    pytest.param(rule, example, id=f"{rule.group}/{rule.id}-{number}-{example.verdict}")
-    for rule in RULES
-    for number, example in enumerate(rule.examples, 1)
-]
+
+
+def all_examples() -> Iterator[object]:
+    """Yield the examples of all rules. The quick tests have a rule's first of each verdict."""
+    for rule in RULES:
+        verdicts = set()
+        for number, example in enumerate(rule.examples, 1):
+            marks = pytest.mark.slow if example.verdict in verdicts else ()
+            verdicts.add(example.verdict)
+            name = f"{rule.group}/{rule.id}-{number}-{example.verdict}"
+            yield pytest.param(rule, example, id=name, marks=marks)
 
 
 def each_rule() -> pytest.MarkDecorator:
@@ -27,7 +34,7 @@ def each_rule() -> pytest.MarkDecorator:
     )
 
 
-@pytest.mark.parametrize(("rule", "example"), EXAMPLES)
+@pytest.mark.parametrize(("rule", "example"), list(all_examples()))
 def test_rule_passes_its_example(rule: Rule, example: Example) -> None:
     assert examples.faults(rule, example) == []
 

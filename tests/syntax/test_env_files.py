@@ -112,6 +112,7 @@ def test_rejects_same_input_as_compose(content: str, message: str, line: int, co
     assert (caught.value.line, caught.value.column) == (line, column)
 
 
+@pytest.mark.slow
 def test_variable_count_is_limited() -> None:
     with pytest.raises(LimitExceeded, match="more than 50,000 entries"):
         read("A=1\n" * 50_001)

@@ -146,6 +146,7 @@ def test_a_bad_unicode_escape_is_refused_as_java_does(escape: str) -> None:
     assert "C:\\\\users" in caught.value.remedy
 
 
+@pytest.mark.slow
 def test_entry_count_is_limited() -> None:
     with pytest.raises(LimitExceeded, match="more than 50,000 entries"):
         read("a=b\n" * 50_001)

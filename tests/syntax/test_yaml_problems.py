@@ -84,6 +84,7 @@ def test_two_hundred_levels_are_read() -> None:
     assert yaml.read(Text("deep.yml", "[" * 200 + "]" * 200))
 
 
+@pytest.mark.slow
 def test_value_count_is_limited() -> None:
     with pytest.raises(LimitExceeded, match="more than 300,000 values"):
         yaml.read(Text("many.yml", "- a\n" * 300_000))

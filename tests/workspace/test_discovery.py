@@ -421,6 +421,7 @@ class TestUnreadableFiles:
             ("unreadable", "kafka/", "directory cannot be read: permission denied"),
         ]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("name", "content", "kinds"),
         [

@@ -30,6 +30,7 @@ def calls(path: Path) -> set[str]:
     return {ast.unparse(node.func) for node in ast.walk(tree) if isinstance(node, ast.Call)}
 
 
+@pytest.mark.slow
 def test_only_allowed_modules_access_the_file_system(checkout: Path) -> None:
     package = checkout / "kafkalint"
     found = {

@@ -48,6 +48,7 @@ def test_remote_branch_is_suggested_where_it_exists(upstream: Path, remote: str)
     assert is_available(f"{remote}/main")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option", ["--single-branch", "--depth=1"])
 @pytest.mark.parametrize(
     "pattern",

@@ -78,6 +78,7 @@ def test_few_subjects_are_spelled_out_with_the_name_in_the_report(check: Check) 
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("regions", "topics"), [(["east"], TOPICS), (REGIONS, ["carts"]), (["east"], [LONG_TOPIC])]
 )
@@ -91,6 +92,7 @@ def test_one_short_trailer_accepts_many_or_long_subjects(
     assert check()[0] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("region", "name"), [("east", "stock"), ("west", "carts")])
 def test_checksum_does_not_accept_a_later_deletion(check: Check, region: str, name: str) -> None:
     delete(["east"], TOPICS[:5])
@@ -102,6 +104,7 @@ def test_checksum_does_not_accept_a_later_deletion(check: Check, region: str, na
     assert "Accept ignored" in comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "status"), [("replication", 0), ("guide", 0), ("min-isr", 1)])
 def test_requirement_accepts_the_violations_printed_under_it(
     check: Check, kind: str, status: int
@@ -111,6 +114,7 @@ def test_requirement_accepts_the_violations_printed_under_it(
     assert check()[0] == status
 
 
+@pytest.mark.slow
 def test_comment_states_an_effect_once_with_all_that_its_trailer_accepts(check: Check) -> None:
     delete(REGIONS, TOPICS)
     comment = check()[1]
@@ -119,6 +123,7 @@ def test_comment_states_an_effect_once_with_all_that_its_trailer_accepts(check: 
     assert all(comment.count(f"{region}/kafka.yaml") == 1 for region in REGIONS)
 
 
+@pytest.mark.slow
 def test_comment_attributes_different_subjects_to_their_clusters(check: Check) -> None:
     delete(["east"], ["carts"])
     delete(["west"], ["stock"])
@@ -127,6 +132,7 @@ def test_comment_attributes_different_subjects_to_their_clusters(check: Check) -
     assert "deletes topic stock in west/kafka.yaml" in comment
 
 
+@pytest.mark.slow
 def test_comment_lists_the_subjects_of_new_findings(check: Check) -> None:
     for name in TOPICS:
         write(Path(), topic("east", f"new{name}", "replicas: 1, config: {min.insync.replicas: 1}"))
@@ -134,6 +140,7 @@ def test_comment_lists_the_subjects_of_new_findings(check: Check) -> None:
     assert all(f"- topic new{name}\n" in row for name in TOPICS)
 
 
+@pytest.mark.slow
 def test_guide_accepts_no_effect(check: Check) -> None:
     delete(["east"], ["carts"])
     accept("guide topic carts")

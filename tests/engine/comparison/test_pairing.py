@@ -169,6 +169,7 @@ REMOVALS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REMOVALS)
 def test_cluster_is_removed_although_its_files_stay(check: Check, name: str) -> None:
     result = check(*REMOVALS[name])
@@ -176,6 +177,7 @@ def test_cluster_is_removed_although_its_files_stay(check: Check, name: str) -> 
     assert "new cluster" not in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REMOVALS)
 def test_one_trailer_accepts_the_removal(check: Check, name: str) -> None:
     assert check(*REMOVALS[name], accept="deletes-data cluster bus").status == 0
@@ -203,6 +205,7 @@ def test_base_that_is_applied_directly_stays_deployed(check: Check, tool: str) -
     assert check(kustomized("messaging"), head).status == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tool", GITOPS)
 @pytest.mark.parametrize("deleted", [{}, {"prod/bus.yaml": ""}], ids=["unlisted", "deleted"])
 def test_losing_its_application_makes_the_check_incomplete(
@@ -245,6 +248,7 @@ def test_moved_block_and_renamed_directory_keep_the_cluster(check: Check) -> Non
     assert (result.status, result.effects) == (0, [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("before", "after"), [("", "lkc-7q2x"), ("lkc-7q2x", "")])
 @pytest.mark.parametrize("deleted", [(), ("returns",)])
 def test_stacks_that_one_revision_joins_are_compared_one_by_one(
@@ -316,6 +320,7 @@ def test_removing_production_does_not_renew_the_findings_of_compose(check: Check
     assert result.new_rules == {"cluster-removed"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cluster", [{"kafka.yaml": KAFKA}, CHART], ids=["manifest", "chart"])
 @pytest.mark.parametrize(("release", "status"), [("0.45.1", 0), ("0.46.0", 1)])
 def test_operator_upgrade_affects_the_cluster(

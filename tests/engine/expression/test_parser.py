@@ -95,6 +95,7 @@ def test_the_longest_allowed_chain_runs() -> None:
     assert value("+".join(["1"] * 199)) == 199
 
 
+@pytest.mark.slow
 def test_work_is_bounded() -> None:
     many = tuple(range(1000))
     nested = "l.all(a, l.all(b, l.all(c, a + b + c >= 0)))"

@@ -199,6 +199,7 @@ def test_rejects_binary_rule_file(tmp_path: Path) -> None:
         catalogue.load([str(tmp_path)])
 
 
+@pytest.mark.slow
 @settings(max_examples=150)
 @given(st.data())
 def test_a_mangled_rule_is_a_mistake_and_never_a_crash(data: st.DataObject) -> None:

@@ -46,6 +46,7 @@ def diff(tree: Callable[[Mapping[str, str]], Path], capsys: pytest.CaptureFixtur
     return print_diff
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "neighbour",
     [
@@ -69,6 +70,7 @@ def test_tfvars_value_is_masked(diff: Diff, neighbour: str, layout: str) -> None
     assert "4711" not in output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "neighbour",
     [
@@ -107,6 +109,7 @@ def test_declared_variable_file_of_any_name_is_masked(diff: Diff) -> None:
     assert "walnut" not in output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["kafka.env", "broker.conf"])
 @pytest.mark.parametrize(
     "neighbour",

@@ -64,6 +64,7 @@ def actions(label: str = "Run") -> list[str]:
     return [" ".join(filter(None, match)) for match in matches]
 
 
+@pytest.mark.slow
 def test_copies_match_brute_force() -> None:
     generator = random.Random(1)
     for _ in range(300):
@@ -93,6 +94,7 @@ def test_batches_balance_brokers_and_have_exact_rollbacks() -> None:
     assert actions()[1:-1] == ["reassign-001", "reassign-002", "reassign-003"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replicas", "own", "default", "forward", "back"),
     [
@@ -205,6 +207,7 @@ def test_unread_topics_make_the_plan_incomplete() -> None:
     assert not actions()
 
 
+@pytest.mark.slow
 def test_earlier_plan_is_moved_aside_unless_identical() -> None:
     topics = [topic("t", [1]), topic("u", [2])]
     assert plan(snapshot("abca", *topics)) == plan(snapshot("abca", *reversed(topics)))
@@ -214,6 +217,7 @@ def test_earlier_plan_is_moved_aside_unless_identical() -> None:
     assert plans.assignment(OUT / "previous-1", "rollback") == {("t", 0): [1], ("u", 0): [2]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["README.md", "my-reassignment.json"])
 def test_unrelated_files_are_not_replaced(name: str) -> None:
     plan(snapshot("abc"))

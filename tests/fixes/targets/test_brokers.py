@@ -71,6 +71,7 @@ def contents() -> str:
     return "".join(path.read_bytes().decode() for path in sorted(Path().iterdir()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", broker_attempts.ATTEMPTS)
 def test_first_attempt_meets_the_requirements(
     name: str, capsys: pytest.CaptureFixture[str]
@@ -155,6 +156,7 @@ def write_node(number: int, listener: str, more: str = "") -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("listener", ["SASL_PLAINTEXT", "APPS"])
 def test_listener_without_a_protocol_gets_a_secure_one(listener: str) -> None:
     for number in (1, 2):

@@ -115,6 +115,7 @@ def jobs(name: str = "prometheus.yml") -> dict[str, list[str]]:
     return {x["job_name"]: x["static_configs"][0]["targets"] for x in load(name)["scrape_configs"]}
 
 
+@pytest.mark.slow
 def test_new_vms_get_both_exporters() -> None:
     monitor(VMS, "--new")
     assert jobs() == {
@@ -124,18 +125,21 @@ def test_new_vms_get_both_exporters() -> None:
     assert "--kafka.server=mq1.lan:9092" in Path("kafka-exporter.service").read_text()
 
 
+@pytest.mark.slow
 def test_exporter_unit_does_not_hide_the_default_heap_of_the_brokers() -> None:
     unit = "[Service]\nExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/mq1.properties\n"
     monitor({**VMS, "kafka.service": unit})
     assert [option.data for option in check({}).clusters[0].nodes[0].jvm_options] == ["-Xmx1G"]
 
 
+@pytest.mark.slow
 def test_running_brokers_are_not_changed() -> None:
     monitor({"compose.yml": COMPOSE})
     assert Path("compose.yml").read_text().startswith(COMPOSE)
     assert jobs() == {"kafka-exporter": ["kafka-exporter:9308"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("compose", "argument"),
     [(SCRAM, "--sasl.mechanism=scram-sha256"), (MUTUAL_TLS, "--tls.key-file=")],
@@ -152,6 +156,7 @@ def test_exporter_and_its_snippet_follow_the_listener(compose: str, argument: st
     assert written["command"][:2] == ["--kafka.server=mq:9092", "--tls.enabled"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "compose", [COMPOSE, SCRAM.replace("SASL_SSL", "SASL_PLAINTEXT")], ids=["plaintext", "sasl"]
 )
@@ -166,6 +171,7 @@ def test_exporter_snippet_fits_the_secured_listener(compose: str) -> None:
     assert "mq:9096" in advice
 
 
+@pytest.mark.slow
 def test_existing_exporter_prometheus_and_rules_are_extended() -> None:
     compose = (COMPOSE + EXPORTER + PROMETHEUS).replace("\n", "\r\n")
     monitor({"compose.yml": compose, "ops/main.yml": JOBS, "ops/mq.rules.yml": RULES}, "--new")
@@ -176,6 +182,7 @@ def test_existing_exporter_prometheus_and_rules_are_extended() -> None:
     assert load("ops/main.yml")["rule_files"] == ["/config/*.rules.yml"]
 
 
+@pytest.mark.slow
 def test_exporter_that_only_an_alert_names_is_added() -> None:
     monitor({"compose.yml": COMPOSE, "rules.yml": RULES}, "--new")
     volumes = load("compose.yml")["services"]["prometheus"]["volumes"]

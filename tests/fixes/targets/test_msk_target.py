@@ -69,6 +69,7 @@ def advice(report: Report, rule: str) -> str:
     return next(finding.fix for finding in report.active if finding.rule.id == rule)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ATTEMPTS)
 def test_attempt_becomes_ready_in_one_run(name: str) -> None:
     fixed, again = fix(ATTEMPTS[name]), fix({})
@@ -85,6 +86,7 @@ def test_attempt_becomes_ready_in_one_run(name: str) -> None:
         assert [text for text in texts if Path(path).read_text().count(text) != 1] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("brokers", [2, 4])
 def test_third_zone_is_requested_and_not_invented(brokers: int) -> None:
     fixed = fix({"main.tf": cluster().replace(', "subnet-3"', "").replace("= 3", f"= {brokers}")})
@@ -166,6 +168,7 @@ def module_call(name: str) -> str:
     return f'module "{name}" {{\nsource = "./{name}"\n{inputs}}}\n'
 
 
+@pytest.mark.slow
 def test_new_port_is_not_opened_to_any_address() -> None:
     attempt = next(files for files in ATTEMPTS.values() if "10.0.0.0/16" in str(files))
     fixed = fix({path: text.replace("10.0.0.0/16", "0.0.0.0/0") for path, text in attempt.items()})

@@ -34,6 +34,7 @@ def problems(report: Report) -> set[str]:
     return {finding.name for finding in report.findings if finding.severity >= Severity.MEDIUM}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ATTEMPTS)
 def test_first_attempt_meets_all_requirements(name: str) -> None:
     write(Path(), ATTEMPTS[name])
@@ -54,6 +55,7 @@ def test_first_attempt_meets_all_requirements(name: str) -> None:
     assert fix({}) == fixed
 
 
+@pytest.mark.slow
 def test_pools_keep_their_inherited_template_and_are_spread_by_role() -> None:
     fixed = specs(fix(ATTEMPTS["shared pod template"])["kafka.yaml"])
     assert "template" not in fixed["voters"]
@@ -63,6 +65,7 @@ def test_pools_keep_their_inherited_template_and_are_spread_by_role() -> None:
         assert pod["topologySpreadConstraints"][0]["matchLabelKeys"]
 
 
+@pytest.mark.slow
 def test_listeners_offer_the_authentication_of_existing_users() -> None:
     user = resource("KafkaUser", "tracker", "authentication: {type: tls-external}")
     fixed = specs(fix({"kafka.yaml": kafka() + NODES + user})["kafka.yaml"])
@@ -117,6 +120,7 @@ spec:
     assert "restarts the nodes" in " ".join(errors.split())
 
 
+@pytest.mark.slow
 def test_shared_base_gets_replicas_in_the_run_that_adds_brokers_to_its_overlay() -> None:
     overlay = "resources: [../base]\npatches: [{path: nodes.yaml}]\n"
     files = {

@@ -104,6 +104,7 @@ def is_secured() -> bool:
     return all(checklist[name].status is Status.MET for name in ("tls", "authentication", "acls"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "referrers"),
     [
@@ -129,6 +130,7 @@ def test_other_clients_are_listed(kafkalint: Run, files: dict[str, str], referre
     assert f"referred to by: {referrers}." in printed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "options"),
     [
@@ -154,6 +156,7 @@ def test_compose_commands_select_the_files(
             assert command.startswith((f"{options}up", f"{options}exec"))
 
 
+@pytest.mark.slow
 def test_commands_return_to_the_working_directory(kafkalint: Run) -> None:
     printed = kafkalint({"bus/compose.yml": project()}, *FIX)
 
@@ -161,6 +164,7 @@ def test_commands_return_to_the_working_directory(kafkalint: Run) -> None:
     assert "-CA bus/tls/ca.crt" in printed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [
@@ -182,6 +186,7 @@ def test_listeners_are_repaired_and_secured(kafkalint: Run, old: str, new: str) 
     assert "<host>" not in printed
 
 
+@pytest.mark.slow
 def test_listeners_that_a_script_computes_are_left_to_it(kafkalint: Run) -> None:
     files = {"compose.yml": project(BROKER.replace(ADVERTISED_LINE, "") + START_SCRIPT)}
 
@@ -191,6 +196,7 @@ def test_listeners_that_a_script_computes_are_left_to_it(kafkalint: Run) -> None
     assert is_secured()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("source", "is_declined"), [("./conf", True), (".", False)])
 def test_mounted_property_files_are_not_secured(
     kafkalint: Run, source: str, is_declined: bool

@@ -75,6 +75,7 @@ def bitnamis(name: str) -> str:
     return re.sub(r"sasl\.plaintext", "sasl_plaintext", dotted)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("published", "ours"),
     [
@@ -92,6 +93,7 @@ def test_our_algorithms_are_the_published_ones(
     assert ours(name) == published(name)
 
 
+@pytest.mark.slow
 @given(name=names)
 def test_two_conventions_agree_on_up_to_three_underscores(name: str) -> None:
     inside = re.fullmatch("[^_]+(_{1,3}[^_]+)*", name)
@@ -178,6 +180,7 @@ def prefixed(draw: st.DrawFn) -> str:
     return f"{name}.{draw(st.sampled_from(['ssl.client.auth', 'ssl.keystore.location']))}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BROKERS)
 @given(key=prefixed())
 def test_prefixed_keys_round_trip(name: str, key: str) -> None:
@@ -196,6 +199,7 @@ def test_prefixed_keys_round_trip(name: str, key: str) -> None:
         assert bool(written) == (not re.search("[_-]", key))
 
 
+@pytest.mark.slow
 @given(name=names)
 @pytest.mark.parametrize("image", BROKERS)
 def test_every_variable_is_a_key_or_is_left_out(image: str, name: str) -> None:

@@ -192,6 +192,7 @@ class TestLosses:
 
         assert len(after(cluster(topics), "broker", "1").worst) == 10
 
+    @pytest.mark.slow
     @given(
         st.lists(
             st.tuples(st.integers(1, 4), st.permutations([1, 2, 3, 4, 5, 6]), st.integers(1, 6)),

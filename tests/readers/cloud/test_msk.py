@@ -389,6 +389,7 @@ class TestServerless:
         assert [said.rule.id for said in judgement.undecided] == ["alert-missing-consumer-lag"]
 
 
+@pytest.mark.slow
 def test_malformed_values_do_not_crash() -> None:
     odd: list[Any] = [None, "text", 7, True, [], {}, [[]], [{"client_broker": {}}], var("x")]
     for argument in good_msk()[2]:

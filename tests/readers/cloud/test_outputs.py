@@ -310,6 +310,7 @@ def test_hint_has_a_command_on_one_line(
     assert f"`kafkalint live {options}`" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("indent", [2, None])
 @pytest.mark.parametrize("sensitive", [True, False])
 def test_no_format_prints_sensitive_or_unrecognised_values(

@@ -403,6 +403,7 @@ class TestExtends:
             "kafka: service kafka extends itself"
         }
 
+    @pytest.mark.slow
     def test_a_chain_without_end_ends(self, read):
         chain = "".join(
             f"  k{n}: {{image: 'apache/kafka:4.1.0', extends: k{n + 1}}}\n" for n in range(500)

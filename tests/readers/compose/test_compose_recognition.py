@@ -161,6 +161,7 @@ class TestClaims:
         for path in used:
             assert compose.claims(path, contents[path].encode()), path
 
+    @pytest.mark.slow
     @settings(max_examples=100, suppress_health_check=SUPPRESSED)
     @given(
         name=st.sampled_from(["kafka", "broker", "k1", "zookeeper"]),
@@ -207,6 +208,7 @@ PIECES = st.sampled_from(
 )  # fmt: skip
 
 
+@pytest.mark.slow
 @settings(max_examples=300, suppress_health_check=SUPPRESSED)
 @given(st.lists(PIECES, max_size=40).map("".join))
 def test_nothing_makes_it_raise(tmp_path, text):
@@ -232,6 +234,7 @@ KEYS = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=300, suppress_health_check=SUPPRESSED)
 @given(st.dictionaries(KEYS, VALUES, max_size=6), st.dictionaries(KEYS, VALUES, max_size=6))
 def test_options_of_any_shape_make_no_trouble(tmp_path, base, over):
@@ -250,6 +253,7 @@ def test_options_of_any_shape_make_no_trouble(tmp_path, base, over):
     compose.read(files, workspace)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "piece", ["1@a:1,", "${", "{", "a:1/", "${A}:", "sed ", "test", "/a", ">>"]
 )
@@ -270,6 +274,7 @@ def test_long_texts_take_no_long_time(read, piece):
     assert spent.seconds < 5
 
 
+@pytest.mark.slow
 def test_services_that_share_a_long_file_take_no_long_time(read):
     services = "".join(f"  k{number}: {{build: .}}\n" for number in range(500))
     variables = "".join(f"ENV KAFKA_X{number}=1\n" for number in range(3_000))

@@ -95,6 +95,7 @@ def test_non_numeric_budget_does_not_stop_audit(
     assert check(tmp_path, {"Chart.yaml": SHOP, "values.yaml": values}).clusters
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "script",
     ["helm " * 15_000, f"helm install kafka bitnami/kafka --version $V\n{chr(10) * 40_000}"],

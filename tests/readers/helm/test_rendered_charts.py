@@ -32,6 +32,7 @@ def findings(report: Report) -> set[tuple[str, str, str]]:
     return {(each.rule.id, each.severity.value, each.subject) for each in report.findings}
 
 
+@pytest.mark.slow
 def test_findings_are_those_of_the_rendered_chart(report: Report) -> None:
     content = RENDERED.read_bytes()
     rendered = audit_paths(
@@ -42,6 +43,7 @@ def test_findings_are_those_of_the_rendered_chart(report: Report) -> None:
     assert findings(report) == findings(rendered)
 
 
+@pytest.mark.slow
 def test_findings_point_at_the_values_or_at_the_template(report: Report) -> None:
     lines = set()
     for finding in report.findings:
@@ -55,6 +57,7 @@ def test_findings_point_at_the_values_or_at_the_template(report: Report) -> None
     assert ("auto-create-topics-enabled", "values.yaml", VARIABLE) in lines
 
 
+@pytest.mark.slow
 def test_fixes_edit_the_values_and_add_only_text_to_a_config_map(report: Report) -> None:
     edits = [edit for finding in report.findings for edit in finding.solution.edits]
     lines = {(edit.path.removeprefix("orders/"), *edit.new) for edit in edits}

@@ -96,6 +96,7 @@ def replicas(path: str = ".", *values: str, software: str = "kafka") -> dict[str
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [
@@ -168,6 +169,7 @@ def test_invalid_helmfile_is_reported_if_it_installs_kafka(name: str, problem: s
     assert kinds == (["unreadable"] if name == "kafka" else [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("generator", "site"),
     [

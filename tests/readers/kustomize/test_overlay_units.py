@@ -190,6 +190,7 @@ FAILURES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reason", FAILURES)
 def test_overlay_that_does_not_build_is_reported(reason: str) -> None:
     report = check({**STRIMZI, PROD: BASE + FAILURES[reason]})

@@ -7,6 +7,8 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from kafkalint.cli import run
 
 
@@ -64,6 +66,7 @@ def calls(directory: Path, topics: int, brokers: int = 6) -> int:
     return count
 
 
+@pytest.mark.slow
 def test_work_grows_with_the_number_of_topics(tmp_path: Path) -> None:
     calls(tmp_path, 1)  # imports what is needed
 
@@ -72,6 +75,7 @@ def test_work_grows_with_the_number_of_topics(tmp_path: Path) -> None:
     assert (many - some) / 150 < 1.2 * (some - few) / 50
 
 
+@pytest.mark.slow
 def test_work_per_topic_does_not_grow_with_the_number_of_brokers(tmp_path: Path) -> None:
     calls(tmp_path, 2, 60)  # imports what is needed
 

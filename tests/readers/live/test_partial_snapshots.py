@@ -151,6 +151,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("snapshot", [pytest.param(SNAPSHOT, id="whole"), *CASES])
 def test_partial_snapshot_is_audited_and_reported(snapshot: Snapshot) -> None:
     options = audit.Options()

@@ -85,6 +85,7 @@ def test_snapshot_has_version_and_omits_defaults() -> None:
     assert json.loads(to_json(Snapshot())) == {"version": 1}
 
 
+@pytest.mark.slow
 def test_snapshot_matches_schema(checkout: Path) -> None:
     written = json.loads((checkout / "schemas/snapshot.schema.json").read_text())
 

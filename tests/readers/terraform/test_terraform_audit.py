@@ -186,6 +186,7 @@ def test_a_broken_file_makes_the_audit_incomplete_and_the_rest_is_judged(audit: 
     assert "broker-count-below-three" in rules(report)
 
 
+@pytest.mark.slow
 def test_directory_exceeding_limits_is_reported(audit: Audit) -> None:
     loops = "[for a in range(999) : [for b in range(999) : [for c in range(999) : a]]]"
     report = audit({"main.tf": f'resource "aws_msk_cluster" "x" {{\n  tags = {loops}\n}}\n'})

@@ -187,6 +187,7 @@ def test_colour_adds_only_escape_sequences() -> None:
     assert re.sub(r"\x1b\[[\d;]+m", "", coloured) == written({})
 
 
+@pytest.mark.slow
 def test_terminal_without_unicode_gets_ascii_symbols(checkout: Path) -> None:
     Path("compose.yml").write_text(SINGLE)
     environment = {**os.environ, "PYTHONIOENCODING": "ascii", "PYTHONPATH": str(checkout)}

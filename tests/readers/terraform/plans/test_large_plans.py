@@ -37,6 +37,7 @@ def large(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "plan.json"
 
 
+@pytest.mark.slow
 def test_large_plan_is_audited(large: Path) -> None:
     assert large.stat().st_size > 10_000_000
 
