@@ -207,8 +207,8 @@ def _settings(cluster: Cluster) -> Iterator[tuple[str, Value[object]]]:
         for key, value in configuration.items():
             if settings.readers(key):  # An image turns any KAFKA_* variable into a key.
                 yield key, value
-    for value in _platform_settings(cluster):
-        yield "", value
+    for setting in _platform_settings(cluster):
+        yield "", setting
 
 
 def _platform_settings(cluster: Cluster) -> Iterator[Value[object]]:
