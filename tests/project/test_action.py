@@ -419,6 +419,7 @@ class TestSuppressions:
     def test_shallow_checkout_is_told_how_to_fetch_the_base(
         self, runner: Runner, project: Path, base: str
     ) -> None:
+        git("remote", "add", "origin", "../unreachable", directory=project)
         job = self.run(runner, project, "0123456789" * 4)
         assert job.status == 1, job.log
         assert "fetch\\-depth: 0" in job.summary

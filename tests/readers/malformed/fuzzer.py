@@ -19,17 +19,14 @@ import tempfile
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from functools import cache
 from pathlib import Path
 from typing import NamedTuple
-from unittest import mock
 
 from solved_reports import audit_with_edits
 
 from kafkalint import reporters
 from kafkalint.audit import Options
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.engine.rules import catalogue
 
 Deployment = Mapping[str, str]
 """Paths to what the files hold."""
@@ -39,7 +36,6 @@ MOST_CHARACTERS = 200_000
 NUMBERS = ("0", "-1", "1", "2", "7", "2147483648", "9" * 30, "9" * 5000, "1e999", "1.5", "²", "")
 STYLE = reporters.Style(color=True, show=frozenset(reporters.SHOWABLE))
 
-_rules = cache(catalogue.load)  # reading their prose for SARIF takes longer than most checks
 _VALUE = re.compile(r"(?<=[:=])\s*\S.*$")
 _NUMBER = re.compile(r"\d+")
 
@@ -57,7 +53,6 @@ def check(deployment: Deployment) -> Outcome:
     with (
         tempfile.TemporaryDirectory() as directory,
         contextlib.chdir(directory),
-        mock.patch.object(catalogue, "load", _rules),
         gc_disabled(),  # as the command runs
     ):
         write(deployment)

@@ -83,7 +83,7 @@ def test_a_reader_that_takes_too_much_memory_leaves_the_other_files(tree: Tree) 
     directory = tree({"server.properties": BROKER, "main.tf": CLUSTER.format('"orders"')})
     program = (
         "from kafkalint import cli\n"
-        "from kafkalint.readers.cloud import terraform\n"
+        "from kafkalint.readers import terraform\n"
         "terraform.read = lambda files, workspace: bytearray(3 << 30)\n"
         "cli.main()\n"
     )
