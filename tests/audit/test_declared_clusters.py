@@ -142,6 +142,7 @@ def test_paths_are_relative_to_the_configuration(monkeypatch: pytest.MonkeyPatch
     assert statuses("quorum", audit()) == {"eu": "met"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "entry",
     [

@@ -147,6 +147,7 @@ def test_added_overlay_fails_only_in_production(check: Check, name: str, status:
     assert (report["status"], len(report["affected"])) == (status, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "is_new"), [("12.x", False), ("19.0.0", True)])
 def test_defects_of_an_old_release_are_only_new_after_a_downgrade(
     check: Check, version: str, is_new: bool
@@ -186,11 +187,13 @@ class TestDeclarations:
         report = check(self.BASE, head)
         assert (report["status"], report["new"]) == (0, set())
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("entry", ["typo}", "a, var-files: [typo.env]}"])
     def test_mistyped_entry_is_no_deletion(self, check: Check, entry: str) -> None:
         report = check(self.BASE, self.edited("a}", entry))
         assert (report["status"], report["new"]) == (3, set())
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("added", "status"), [({"b/kafka.yaml": KAFKA}, 3), ({}, 1)])
     def test_outdated_entry_is_a_deletion_unless_the_files_moved(
         self, check: Check, added: Mapping[str, str], status: int
@@ -214,6 +217,7 @@ class TestDeclarations:
         assert report["status"]
         assert any("no longer includes a/kafka.yaml" in x["message"] for x in report["notices"])
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("brokers", "status"), [(3, 0), (2, 3)])
     def test_entry_cannot_drop_an_edited_input(
         self, check: Check, brokers: int, status: int

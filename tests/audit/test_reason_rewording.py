@@ -133,6 +133,7 @@ def test_deployments_have_the_same_results(directory: Path) -> None:
     assert_independent_of_wording(partial(audit_directory, directory))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PROJECTS)
 def test_decisions_that_need_a_reason_have_the_same_results(name: str) -> None:
     assert_independent_of_wording(partial(audit_files, PROJECTS[name]))

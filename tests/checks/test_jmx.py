@@ -48,6 +48,7 @@ def in_container(variables: Files) -> Files:
     return {"compose.yml": f"services:\n  kafka: {{{service}}}\n"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("platform", [on_machine, in_container])
 @pytest.mark.parametrize(
     ("variables", "expected"),

@@ -35,6 +35,7 @@ def finding(directory: Path, images: list[str], bind: str, is_tiered: bool = Fal
     return only
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "bind", "is_tiered", "code", "severity", "target"),
     [

@@ -99,6 +99,7 @@ def test_fix_labels_new_resources_for_the_prometheus_in_the_files() -> None:
     assert statuses("monitoring") == ["met"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("service", "status"),
     [

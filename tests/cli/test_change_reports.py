@@ -106,6 +106,7 @@ def test_effect_accepts_only_its_own_lines_and_cluster(
     assert check("json")[0] == status
 
 
+@pytest.mark.slow
 def test_comment_lists_the_findings_that_an_effect_would_accept(check: Check) -> None:
     commit_edit("effect and finding")
     assert "also accepts the findings on its lines: log-dirs-in-tmp." in check("markdown")[1]
@@ -155,6 +156,7 @@ def test_old_and_deselected_findings_are_not_called_accepted(check: Check) -> No
     assert "<failure" not in check("junit")[1]
 
 
+@pytest.mark.slow
 def test_printed_command_accepts_the_effect(check: Check) -> None:
     status, text = check("text")
     assert status == 1
@@ -167,6 +169,7 @@ def test_printed_command_accepts_the_effect(check: Check) -> None:
     assert "billing" not in comment
 
 
+@pytest.mark.slow
 def test_trailer_counts_in_a_squashed_message(check: Check) -> None:
     commit_message(f"    {trailer(check, 'copied')}\n\n* Another commit")
     assert check("json")[0] == 0
@@ -184,12 +187,14 @@ def test_invalid_trailer_gives_a_notice(check: Check, old: str, new: str) -> Non
     assert "Kafkalint-Accept ignored" in text
 
 
+@pytest.mark.slow
 def test_trailer_of_the_base_does_not_count(check: Check) -> None:
     commit_message(trailer(check, "copied"))
     git("branch", "-f", "main")
     assert check("json")[0] == 1
 
 
+@pytest.mark.slow
 def test_trailer_cannot_accept_a_mandatory_rule(check: Check) -> None:
     commit_message(trailer(check, "copied"))
     Path(".kafkalint.yaml").write_text("mandatory: [changes]")
@@ -203,6 +208,7 @@ def test_configuration_accepts_an_effect(check: Check) -> None:
     assert "without effect" not in text
 
 
+@pytest.mark.slow
 def test_secret_of_the_base_is_hidden(check: Check) -> None:
     ORDERS.write_text(ORDERS.read_text().replace("x9Tq", "n3Vc"))
     commit_message(trailer(check, "was x9Tq4LmZ27pw") + "\nKafkalint-Accept: x9Tq4LmZ27pw")

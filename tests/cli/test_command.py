@@ -181,6 +181,7 @@ class TestEncodings:
                 json.loads(done.stdout.decode("utf-8"))
 
 
+@pytest.mark.slow
 def test_package_runs_as_a_module(checkout: Path) -> None:
     done = subprocess.run(
         [*PROGRAM, "--version"],

@@ -124,6 +124,7 @@ class TestKeys:
         assert [cluster["files"] for cluster in report()["clusters"]] == [[*FILE]]
         assert report("old/server.properties")["clusters"] == []
 
+    @pytest.mark.slow
     def test_listed_files_are_one_whole_cluster(
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:
@@ -164,6 +165,7 @@ class TestKeys:
         assert "alert-missing-consumer-lag" in severities(report("kafka"))
         assert "alert-missing-offline-partitions" not in severities(report("kafka"))
 
+    @pytest.mark.slow
     def test_alerts_elsewhere_are_fixed(self, tree: Tree) -> None:
         directory = tree({**FILE, "ops/a.yml": ALERTS, ".kafkalint.yaml": "alerts: [ops]\n"})
         git("init", "-q")
@@ -225,6 +227,7 @@ class TestKeys:
 class TestPrecedence:
     """The command line wins over the environment, and that over the file."""
 
+    @pytest.mark.slow
     def test_fail_on_precedence(self, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> None:
         tree({**FILE, ".kafkalint.yaml": f"fail-on: never\nselect: [{RULE}]\n"})
         assert run(["check"]) == 0
@@ -289,6 +292,7 @@ class TestRevision:
         (base / ".kafkalint.yaml").unlink()
         assert severities(report("--suppressions-from", "HEAD")) == {RULE: "high"}
 
+    @pytest.mark.slow
     def test_demoting_production_makes_the_check_incomplete(
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:

@@ -194,6 +194,7 @@ def test_files_that_a_source_crashes_at_together_lose_one(
     assert outcome.paths("client-listener-plaintext") == {"orders/compose.yml"}
 
 
+@pytest.mark.slow
 def test_a_parser_that_panics_leaves_the_other_files(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -132,6 +132,7 @@ def test_write_alone_makes_only_harmless_edits(
     assert "min-isr-too-low" in withheld
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "configured", "is_written"),
     [
@@ -293,6 +294,7 @@ def test_low_violation_outside_production_gets_no_edit(
     assert "min-isr-too-low" in summary.partition("Required only in production")[2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "option", ["--select=min-isr-too-low", "--select=min-isr", "--select=guide", "--new"]
 )

@@ -130,6 +130,7 @@ def test_withdrawn_image_moves_to_the_same_version(command: Command) -> None:
     assert "image-withdrawn" in errors.partition("Also fixed")[2]
 
 
+@pytest.mark.slow
 def test_medium_finding_is_edited_only_if_it_is_selected(command: Command) -> None:
     rule = "no-restart-or-healthcheck"
     assert f"medium[{rule}]" in command("fix --new", {"compose.yml": COMPOSE})[1]

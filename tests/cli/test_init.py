@@ -42,6 +42,7 @@ def written() -> Any:
     return checked_yaml.validate("", Path(".kafkalint.yaml").read_text(), "config")
 
 
+@pytest.mark.slow
 def test_written_configuration_changes_no_environment(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:

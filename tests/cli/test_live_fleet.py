@@ -69,6 +69,7 @@ def test_every_cluster_is_reported_in_every_format(capsys: pytest.CaptureFixture
     assert Path("concise").read_text().startswith("orders · ")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "status"),
     [
@@ -112,6 +113,7 @@ def test_deselected_violations_still_explain_their_requirement() -> None:
     assert merged["clusters"][0]["requirements"] == alone["clusters"][0]["requirements"]
 
 
+@pytest.mark.slow
 def test_baseline_of_one_cluster_applies_only_to_it() -> None:
     audit("orders", "--write-baseline", "baseline.json")
     _, report = audit("--all", "--env", "production", "--baseline", "baseline.json")

@@ -48,6 +48,7 @@ def test_findings_of_main_are_not_new(project: Path, capsys: pytest.CaptureFixtu
     assert "1 finding older than main" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_committed", [True, False])
 def test_finding_that_the_branch_adds_is_new(
     project: Path, capsys: pytest.CaptureFixture[str], is_committed: bool

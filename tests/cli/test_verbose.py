@@ -161,6 +161,7 @@ class TestAudit:
         assert "read server.properties" in head
         assert "read server.properties" in base
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("command", ["fix", "fix --new", "init", "check --full"])
     def test_verification_does_not_repeat_the_log(
         self, tree: Tree, verbose: Verbose, command: str

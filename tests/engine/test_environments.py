@@ -102,6 +102,7 @@ LOCAL = "services:\n" + BROKER.format(
 TOPIC = 'resource "kafka_topic" "orders" {\n  name = "orders"\n  replication_factor = 3\n}\n'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("others", "expected"),
     [

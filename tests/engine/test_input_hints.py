@@ -81,6 +81,7 @@ def test_hint_declares_the_missing_variables(hints, path, content, requirement, 
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "requirement", "value"),
     [

@@ -194,6 +194,7 @@ def first_title(text: str) -> str:
     return next(iter(known_errors.find(text))).title
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["Caused by: ", "Unable to parse "])
 def test_endless_line_takes_no_time(text: str) -> None:
     with effort() as spent:

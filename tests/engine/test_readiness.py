@@ -164,6 +164,7 @@ VIOLATIONS: dict[str, tuple[str, list[Edit], list[str]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", VIOLATIONS)
 def test_violation_is_not_met_and_has_a_serious_finding(name: str, check: Check) -> None:
     example, edits, violated = VIOLATIONS[name]
@@ -204,6 +205,7 @@ UNKNOWNS: dict[str, tuple[str, Edit, str]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", UNKNOWNS)
 def test_unproven_requirement_is_unknown_with_a_hint(name: str, check: Check) -> None:
     example, edit, requirement = UNKNOWNS[name]

@@ -320,6 +320,7 @@ class TestUnused:
         assert "without effect" in message
         assert messages(report(capsys, file.name)) == []  # files elsewhere may bring the finding
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("value", ["${MIN_ISR}", "3"])
     def test_possibly_needed_suppression_is_not_unused(
         self, file: Path, capsys: pytest.CaptureFixture[str], value: str

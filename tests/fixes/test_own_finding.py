@@ -178,6 +178,7 @@ def test_topic_resource_without_config_gets_replicas() -> None:
     assert messages(SINGLE_REPLICA) == []
 
 
+@pytest.mark.slow
 def test_topic_template_without_config_gets_replicas_from_its_values() -> None:
     Path("templates").mkdir()
     Path("Chart.yaml").write_text("apiVersion: v2\nname: ledger\nversion: 1.0.0\n")

@@ -37,6 +37,7 @@ def test_ignoring_change_rules_does_not_allow_deletion() -> None:
     assert UNCLEAN not in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("setting", "rule"),
     [
@@ -167,6 +168,7 @@ examples:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("resolved", "caused", "is_edited"),
     [

@@ -90,6 +90,7 @@ def test_words_too_far_apart_are_not_measured() -> None:
     assert unknown_keys.edit_distance("kafka", "zookeeper", 2) == 3
 
 
+@pytest.mark.slow
 @given(st.text(alphabet=st.characters(categories=("L", "N", "P", "Z")), max_size=60))
 def test_any_text_gives_a_key_or_none(text: str) -> None:
     near = unknown_keys.nearest(text)

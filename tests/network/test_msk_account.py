@@ -238,6 +238,7 @@ def test_aws_managed_key_is_not_a_customer_key() -> None:
     assert "data-at-rest-unencrypted" not in rules(report(account(provisioned())))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("operation", "action", "lost"),
     [

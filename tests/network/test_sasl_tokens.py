@@ -101,6 +101,7 @@ class TestEndpoint:
         )  # so that no error repeats it
         assert parse_qs(body) == {"grant_type": ["client_credentials"], "scope": ["kafka"]}
 
+    @pytest.mark.slow
     def test_request_is_logged_without_url_or_token(
         self, endpoint: Endpoint, caplog: pytest.LogCaptureFixture
     ) -> None:
@@ -112,6 +113,7 @@ class TestEndpoint:
         assert "request POST to the OAuth token endpoint" in caplog.text
         assert PLANTED not in caplog.text
 
+    @pytest.mark.slow
     def test_credentials_require_trusted_certificate(
         self, endpoint: Endpoint, asked: list[tuple[str, str]], tmp_path: Path
     ) -> None:
@@ -127,6 +129,7 @@ class TestEndpoint:
         assert not asked
         assert bearer_token(Tokens("endpoint", url, "me", PLANTED, authorities=trusted)) == "opaque"
 
+    @pytest.mark.slow
     def test_a_token_need_not_be_a_jwt(self, endpoint: Endpoint) -> None:
         url = endpoint(200, json.dumps({"access_token": "opaque"}))
         found = bearer_token(Tokens("endpoint", url, "me", PLANTED))
@@ -150,6 +153,7 @@ class TestEndpoint:
             bearer_token(Tokens("endpoint", endpoint(status, body), "me", PLANTED))
         assert PLANTED not in str(problem.value)
 
+    @pytest.mark.slow
     def test_other_hosts_are_not_contacted(
         self, endpoint: Endpoint, asked: list[tuple[str, str]]
     ) -> None:
@@ -160,6 +164,7 @@ class TestEndpoint:
 
         assert len(asked) == 1
 
+    @pytest.mark.slow
     def test_endless_answer_is_not_read_to_its_end(self, endpoint: Endpoint) -> None:
         endless = json.dumps({"access_token": "a" * 2_000_000})
 
@@ -250,6 +255,7 @@ class TestAmazon:
             bearer_token(Tokens("msk", region="eu-west-1", profile=profile))
 
 
+@pytest.mark.slow
 def test_connections_share_a_token(endpoint: Endpoint, asked: list[tuple[str, str]]) -> None:
     url = endpoint(200, json.dumps({"access_token": "opaque"}))
     for client in ("first", "first", "second"):

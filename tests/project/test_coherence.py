@@ -82,6 +82,7 @@ class TestPropertiesDetectContradictions:
     def broker(self, tree: Tree) -> None:
         tree({"server.properties": "broker.id=1\nzookeeper.connect=zk:2181\n"})
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("output", "old", "new", "broken"),
         [

@@ -89,6 +89,7 @@ def test_warning_about_data_loss_is_translated(
     assert re.search("[가-힣]", warning.partition(": ")[2])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [80, 100])
 def test_screen_fits_its_width(
     width: int, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
@@ -117,6 +118,7 @@ def test_rule_without_translation_is_reported_in_english(
     assert rules[0].title in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("environment", "options", "is_korean"),
     [

@@ -149,6 +149,7 @@ def test_english_prose_is_detected() -> None:
     assert with_english(texts) == texts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", DEPLOYMENTS, ids=lambda path: path.name)
 def test_deployment(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(path)

@@ -44,6 +44,7 @@ anything = st.recursive(
 )
 
 
+@pytest.mark.slow
 @given(anything, st.sampled_from([None, 0, 2]), st.booleans())
 def test_everything_is_read_as_python_reads_it(
     value: object, indent: int | None, ascii_only: bool

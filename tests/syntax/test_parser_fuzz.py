@@ -68,6 +68,7 @@ def read(reader: Callable[[Text], object], content: str) -> object:
         return None
 
 
+@pytest.mark.slow
 @given(texts)
 @settings(max_examples=400)
 @example("- &a\n  b: |\n\n   c\n\n")
@@ -127,6 +128,7 @@ def test_property_spans_are_in_bounds_and_match_source(content: str) -> None:
         assert "\\" in cut(content, entry.origin) or key == entry.key
 
 
+@pytest.mark.slow
 @given(texts)
 @settings(max_examples=300)
 def test_variables_of_env_files_lie_inside_the_text(content: str) -> None:

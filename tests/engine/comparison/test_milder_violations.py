@@ -49,6 +49,7 @@ def new_violations(base: Report, head: Report) -> set[str]:
     return {finding.rule.id for finding in violations if not is_old(finding)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("min_isr", [1, 2])
 @pytest.mark.parametrize("replicas", [2, 3])
 @pytest.mark.parametrize("topic", ["default", "offsets", "declared"])
@@ -59,6 +60,7 @@ def test_adding_replicas_to_a_single_one(topic: str, replicas: int, min_isr: int
     assert new_violations(replicated, single)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("topic", ["default", "offsets", "declared"])
 def test_third_replica_before_raising_min_isr(topic: str) -> None:
     assert not new_violations(audit(min_isr=1, **{topic: 2}), audit(min_isr=1, **{topic: 3}))

@@ -226,6 +226,7 @@ def test_first_variable_file_keeps_the_cluster(check: Check, name: str, rules: s
     assert check({"main.tf": MODULE}, {"prod.tfvars": f'name = "{name}"'}).new_rules == rules
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("other", "name"), [("dev", "orders"), ("prod-us", "billing")])
 def test_cluster_of_another_root_does_not_replace_it(check: Check, other: str, name: str) -> None:
     base = {
@@ -263,6 +264,7 @@ def test_stacks_that_one_revision_joins_are_compared_one_by_one(
     assert result.status == len(deleted)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("before", "after"), [("bus", "elsewhere"), ("elsewhere", "bus")])
 def test_dependency_that_one_revision_resolves_changes_nothing(
     check: Check, before: str, after: str
@@ -308,6 +310,7 @@ def test_added_calls_of_a_module_get_their_own_messages_and_trailers(check: Chec
         assert f"Kafkalint-Accept: broker-count-below-three cluster {name}: " in comment
 
 
+@pytest.mark.slow
 def test_compose_keeps_the_assumption_of_the_base(check: Check) -> None:
     head = {"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE.replace("/srv/kafka", "/srv/new")}
     result = check({"compose.yml": COMPOSE}, head)
@@ -315,6 +318,7 @@ def test_compose_keeps_the_assumption_of_the_base(check: Check) -> None:
     assert "After the merge it will be assumed to be for development" in result.comment
 
 
+@pytest.mark.slow
 def test_removing_production_does_not_renew_the_findings_of_compose(check: Check) -> None:
     result = check({"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE}, {"prod/kafka.yaml": ""})
     assert result.new_rules == {"cluster-removed"}

@@ -99,6 +99,7 @@ def test_patterns_that_are_refused(pattern: str) -> None:
         compile_bounded(pattern)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pattern", ["a*a*a*b", ".*.*x", "^(a*)b$", "a?a?a?a?a*a*b", "[ab]+c"])
 def test_admitted_patterns_are_fast_on_the_worst_text(pattern: str) -> None:
     admitted = compile_bounded(pattern)

@@ -164,6 +164,7 @@ class TestErrors:
 
         assert advice in str(error)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("key", checked_yaml.schema("rule")["properties"])
     def test_value_of_any_type_causes_no_crash(self, key: str) -> None:
         rule = checked_yaml.load_mapping(RULE_PATH, RULE)

@@ -182,6 +182,7 @@ spec: {{replicas: 3, roles: [{role}]}}
     assert changed["kafka.yaml"].splitlines()[1:] == ["      offsets.topic.replication.factor: 3"]
 
 
+@pytest.mark.slow
 def test_first_settings_of_a_kafka_resource_share_a_new_block(fix: Fix) -> None:
     text = """\
 apiVersion: kafka.strimzi.io/v1
@@ -203,6 +204,7 @@ spec: {replicas: 3, roles: [broker, controller]}
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("chart", "block"),
     [
@@ -240,6 +242,7 @@ spec:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("variable", "added"),
     [
@@ -395,6 +398,7 @@ def test_argument_is_added_with_parent_blocks_in_file_syntax(
     assert fix({path: text}, "cluster.managed.open_monitoring", change, "cluster") == {path: lines}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "text", "lines"),
     [
@@ -514,6 +518,7 @@ def test_data_does_not_move_without_its_volume(fix: Fix) -> None:
     )
 
 
+@pytest.mark.slow
 def test_brokers_with_one_list_of_volumes_get_none_of_their_own(fix: Fix) -> None:
     text = TWO_BROKERS.replace("image: confluentinc/cp-kafka:7.9.1", "<<: *service")
     shared = (
@@ -599,6 +604,7 @@ def test_large_report_names_the_command_that_shows_the_edits(
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("writes", [False, True])
 def test_only_fix_keeps_verifying_edits_beyond_the_budget(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, writes: bool
@@ -631,6 +637,7 @@ def test_one_edit_that_fails_among_many_is_found_without_halving(
     assert 1 < verdict.call_count <= 4
 
 
+@pytest.mark.slow
 def test_full_report_has_the_edits_of_all_brokers_as_one_set(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

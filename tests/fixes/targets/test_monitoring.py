@@ -197,6 +197,7 @@ def test_second_run_on_a_single_file_changes_nothing() -> None:
     assert fix("compose.yml", "--new") == written
 
 
+@pytest.mark.slow
 def test_exporter_acls_are_granted_from_a_broker(capsys: pytest.CaptureFixture[str]) -> None:
     Path("compose.yml").write_text(COMPOSE)
     run(["fix", "--new"])

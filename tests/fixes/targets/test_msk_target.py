@@ -96,6 +96,7 @@ def test_third_zone_is_requested_and_not_invented(brokers: int) -> None:
     assert not fix({}).contents
 
 
+@pytest.mark.slow
 def test_unknown_number_of_brokers_gets_its_alarms_once() -> None:
     fixed = fix({"main.tf": cluster().replace("= 3", "= var.size") + 'variable "size" {}\n'})
     assert "msk_main_alarms.tf" in fixed.contents

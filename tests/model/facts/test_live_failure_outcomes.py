@@ -292,6 +292,7 @@ class TestRemedies:
 
         assert (losses(bare), remedies(bare)) == ((), ())
 
+    @pytest.mark.slow
     @given(st.integers(1, 4), st.permutations([1, 2, 3, 4, 5, 6]), st.integers(1, 5))
     def test_proposed_change_has_its_predicted_effect(
         self, m: int, order: list[int], rf: int

@@ -198,6 +198,7 @@ def _subject(name: str) -> str:
     return name.replace("aws_security_group.sg-1", "the security group")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_aws_gives_the_same_findings_as_terraform(deployment: str) -> None:
     said = {

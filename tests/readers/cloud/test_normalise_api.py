@@ -111,6 +111,7 @@ def unlike(
                     yield from unlike(item.data, shape[name][0], f"{here}.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", sorted(CASES))
 def test_every_answer_becomes_the_arguments_that_the_provider_has(case: str) -> None:
     made = CASES[case]()

@@ -89,6 +89,7 @@ def with_status(report: Report, status: Status) -> set[str]:
     return {name for name, row in report.checklist_of(cluster).items() if row.status is status}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("write", [terraform, json.dumps])
 @pytest.mark.parametrize(
     ("values", "met", "not_met"),

@@ -88,6 +88,7 @@ def test_brokers_beside_controllers_are_a_node_of_their_own(check: Check) -> Non
     assert votes.size.data == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "values", "is_exposed"),
     [
@@ -291,6 +292,7 @@ def test_default_is_reported_with_its_key(check: Check, version: str, key: str) 
 SENTRY = "https://sentry-kubernetes.github.io/charts"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [

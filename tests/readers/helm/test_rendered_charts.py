@@ -85,6 +85,7 @@ def test_recorded_output_matches_helm() -> None:
     assert [*yaml.safe_load_all(done.stdout)] == [*yaml.safe_load_all(RENDERED.read_text())]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["orders/values-prod.yaml", "kafka.yaml"])
 def test_values_for_production_are_rendered(
     path: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -201,6 +201,7 @@ def rules(directory: Path, text: str) -> set[str]:
     return {name for finding in report.findings for name in (finding.rule.id, finding.name)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("condition", VERDICTS)
 def test_condition_that_the_operator_objects_to_is_found(condition: str, tmp_path: Path) -> None:
     *changes, rule = VERDICTS[condition]

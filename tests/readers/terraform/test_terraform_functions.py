@@ -124,6 +124,7 @@ def heredoc(choose: random.Random) -> str:
     return "\n".join([choose.choice(["<<EOT", "<<-EOT"]), *lines, "EOT", ""])
 
 
+@pytest.mark.slow
 @terraform_installed.needed
 @pytest.mark.parametrize("seed", range(8))
 def test_heredocs_match_terraform(seed: int, tmp_path: Path) -> None:

@@ -45,6 +45,7 @@ def rules() -> set[str]:
     return {finding.rule.id for finding in audit_paths(["."], Options(pedantic=True)).findings}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("directory", ["stacks/msk/env", "stacks/vars", "environments"])
 def test_each_variable_file_is_a_unit_that_can_be_checked_alone(tree: Tree, directory: str) -> None:
     east, west = (f"{directory}/{name}/terraform.tfvars" for name in ("east", "west"))

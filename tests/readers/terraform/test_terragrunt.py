@@ -184,6 +184,7 @@ ARGUMENTS = EXTRA % 'arguments = ["%s"]'
 REQUIRED = 'required_var_files = ["${get_terragrunt_dir()}/../safe.tfvars"]\n  }'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("own", "shared", "is_open"),
     [
@@ -412,6 +413,7 @@ def test_topics_belong_to_the_cluster_of_their_dependency(
     assert [cluster.name for cluster in report.clusters if cluster.declared_topics] == [owner]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("unit", "module"),
     [

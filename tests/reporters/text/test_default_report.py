@@ -170,6 +170,7 @@ def test_report_ends_with_the_total_and_the_verdict(cli: Cli) -> None:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("form", "name"),
     [

@@ -93,6 +93,7 @@ def test_development_cluster_is_never_called_ready() -> None:
     assert "READY" not in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["text", "github", "markdown"])
 def test_low_findings_are_shown_only_if_they_fail_the_check(form: str, checkout: Path) -> None:
     shutil.copytree(checkout / "examples/vms", "vms")
