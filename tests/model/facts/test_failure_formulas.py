@@ -24,11 +24,7 @@ from kafkalint.model.facts.availability import failure_formulas
 def test_one_broker(rf: int, m: int, writes: bool, reads: bool, durable: bool) -> None:
     assert failure_formulas.writes_continue(rf, m, 1) is writes
     assert failure_formulas.reads_continue(rf, 1) is reads
-    assert failure_formulas.is_durable(rf, m, unclean=False) is durable
-
-
-def test_unclean_election_is_never_durable() -> None:
-    assert not failure_formulas.is_durable(3, 2, unclean=True)
+    assert failure_formulas.is_durable(rf, m) is durable
 
 
 @pytest.mark.parametrize(

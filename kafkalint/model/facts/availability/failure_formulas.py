@@ -1,7 +1,7 @@
 """Formulas for the loss of replicas and votes, independent of the model.
 
 `replicas` is the replication factor and `min_isr` is min.insync.replicas. The formulas assume
-acks=all, no unclean leader election, and that all replicas are in sync before the failure.
+acks=all, and that all replicas are in sync before the failure.
 """
 
 from __future__ import annotations
@@ -47,9 +47,12 @@ def reads_continue(replicas: int, lost: int) -> bool:
     return state(replicas, min_isr=1, left=replicas - lost) != OFFLINE
 
 
-def is_durable(replicas: int, min_isr: int, unclean: bool) -> bool:
-    """Return whether acknowledged records survive the loss of any one disk."""
-    return min(min_isr, replicas) >= DURABLE_COPIES and not unclean
+def is_durable(replicas: int, min_isr: int) -> bool:
+    """Return whether acknowledged records survive the loss of any one disk.
+
+    Unclean leader election does not matter: Kafka uses it only if no in-sync replica is left.
+    """
+    return min(min_isr, replicas) >= DURABLE_COPIES
 
 
 class ZoneSpread(NamedTuple):

@@ -24,7 +24,8 @@ from kafkalint.model.facts.availability.racks import (
     zone,
     zone_of_host,
 )
-from kafkalint.model.facts.health.partition_state import rack_names, worst_rack
+from kafkalint.model.facts.health.partition_state import broker_id, rack_names, worst_rack
+from kafkalint.model.facts.health.running_cluster import voters
 from kafkalint.model.facts.nodes import (
     broker_count,
     brokers,
@@ -40,7 +41,6 @@ from kafkalint.model.facts.topics import (
     effective_min_isr,
     min_isr,
     replication_factor,
-    unclean_election,
     used_topics,
 )
 from kafkalint.syntax.placeholders import placeholder
@@ -84,24 +84,19 @@ def reads_survive_broker_loss(topic: Topic) -> Value[bool]:
 @fact
 def is_durable(topic: Topic) -> Value[bool]:
     """Return whether acknowledged records survive the loss of any one disk."""
-    return derive(
-        failure.is_durable, replication_factor(topic), min_isr(topic), unclean_election(topic)
-    )
+    return derive(failure.is_durable, replication_factor(topic), min_isr(topic))
 
 
 def _broker_loss_cause(topic: Topic) -> Reason:
     """Return why the topic does not survive the loss of one broker, if that is certain."""
     replicas = replication_factor(topic).or_else(None)
     required = min_isr(topic).or_else(None)
-    is_unclean = unclean_election(topic).or_else(None)
-    if replicas is None or required is None or is_unclean is None:
+    if replicas is None or required is None:
         return NO_REASON
     if replicas < failure.DURABLE_COPIES:
         return phrase("loss.one-replica", replicas=replicas)
     if required >= replicas:
         return phrase("loss.no-spare-replica", replicas=replicas, min_isr=required)
-    if is_unclean:
-        return phrase("loss.unclean-election")
     if required < failure.DURABLE_COPIES:
         return phrase("loss.low-min-isr", replicas=replicas, min_isr=required)
     return NO_REASON
@@ -243,6 +238,9 @@ def _voting_nodes(quorum: Quorum) -> tuple[Node, ...]:
     members = controllers(quorum.cluster)
     if quorum.kind == "zookeeper":
         members = zookeepers(quorum.cluster)
+    elif quorum.kind == "kraft-running":  # A controller may be only an observer.
+        voter_ids = {voter.id for voter in voters(quorum.cluster)}
+        members = tuple(node for node in members if broker_id(node) in voter_ids)
     if quorum.size.or_else(None) != described_process_count(members):
         return ()
     return members
