@@ -51,6 +51,8 @@ OPTIONS = {
     "baseline": "baseline",
     "bootstrap": "bootstrap",
     "command-config": "command_config",
+    "bootstrap-controller": "bootstrap_controller",
+    "controller-command-config": "controller_command_config",
     "connect-to": "connect_to",
     "msk": "msk",
     "region": "region",
@@ -406,6 +408,11 @@ class Configuration(Record):
             options["bootstrap"] = [live["bootstrap"]]
         if "command-config" in live:
             options["command_config"] = _relative_path(Path(self.directory, live["command-config"]))
+        if "bootstrap-controller" in live:
+            options["bootstrap_controller"] = [live["bootstrap-controller"]]
+        if "controller-command-config" in live:
+            path = Path(self.directory, live["controller-command-config"])
+            options["controller_command_config"] = _relative_path(path)
         if "connect-to" in live:
             options["connect_to"] = ["=".join(pair) for pair in live["connect-to"].items()]
         if "msk" in live:

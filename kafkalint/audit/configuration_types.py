@@ -14,6 +14,8 @@ LiveEntry = TypedDict(
     {
         "bootstrap": str,
         "command-config": str,
+        "bootstrap-controller": str,
+        "controller-command-config": str,
         "connect-to": Mapping[str, str],
         "msk": str,
         "region": str,
@@ -86,6 +88,8 @@ class OptionDefaults(TypedDict, total=False):
     baseline: str
     bootstrap: Sequence[str]
     command_config: str
+    bootstrap_controller: Sequence[str]
+    controller_command_config: str
     connect_to: Sequence[str]
     msk: str
     region: str

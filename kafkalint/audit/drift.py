@@ -8,6 +8,7 @@ from kafkalint.audit.evaluation import evaluate, load_rules
 from kafkalint.audit.options import Options
 from kafkalint.audit.pipeline import gc_disabled, read_clusters
 from kafkalint.core import crashes
+from kafkalint.core.enumerations import enumeration
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Effect
@@ -19,7 +20,7 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Transition
 from kafkalint.model.facts.drift import differences
-from kafkalint.readers.assembly import identity
+from kafkalint.readers.assembly import identity, supplements
 
 _MAX_LISTED_FILES = 10
 """The maximum number of files listed in the notice of a comparison."""
@@ -52,7 +53,7 @@ def audit_against(
         try:
             with crashes.contained(all_notices, "comparing the cluster with the files"):
                 described = identity.matching_cluster(linked.clusters, running)
-                running = replace(running, described=described)
+                running = supplements.with_files(running, described)
                 all_notices.append(_comparison_notice(running, described))
         except UsageError as problem:
             if not options.cluster:
@@ -81,9 +82,17 @@ def _comparison_notice(running: Cluster, described: Cluster) -> Notice:
         result = "1 difference"
     else:
         result = f"{count} differences"
+    if unread := _taken_from_files(running):
+        result += f"; not compared, but taken from the files: {enumeration(unread)}"
     if not identity.is_recognised(described, running):
         result += "; nothing in these files shows that they describe this cluster"
     return Notice("compared", "", 0, f"the cluster with {names}: {result}")
+
+
+def _taken_from_files(running: Cluster) -> list[str]:
+    names = [node.name for node in running.nodes if node.is_from_files]
+    keys = {visible(key) for node in running.nodes for key in node.keys_from_files}
+    return names + sorted(keys)
 
 
 def _with_deployment_effects(
@@ -94,7 +103,10 @@ def _with_deployment_effects(
         if running.described is not None:
             transition = Transition.between(running, running.described, clusters_in_files)
             transitions.append((transition, report.environment_of(running)))
-    return effects.with_effects(report, transitions, rules)
+    report = effects.with_effects(report, transitions, rules)
+    # A restart would only repeat a difference, whose fix already asks for it.
+    changes = [change for change in report.changes if change.effect is not Effect.RESTARTS]
+    return replace(report, changes=tuple(changes))
 
 
 def _without_explained_mismatches(report: Report) -> Report:

@@ -50,6 +50,7 @@ from kafkalint.model.facts.listeners.resolution import (
 )
 from kafkalint.model.facts.nodes import anchors_of, brokers, is_kraft, kafka_nodes, runs
 from kafkalint.model.facts.settings import is_set
+from kafkalint.model.facts.tool_options import admin_options
 
 # Our choice: super users bypass all ACLs, and five allow for three brokers and two administrators.
 _MAX_SUPER_USERS = 5
@@ -353,6 +354,8 @@ def shows_authorizer(node: Node) -> bool:
     """Return whether the node's settings show if it has an authorizer."""
     if node.software != "kafka" or node.cluster.managed is not None:
         return False
+    if node.is_from_files:
+        return authorizer(node).is_known
     return not node.partial or "authorizer.class.name" in node.settings
 
 
@@ -645,6 +648,13 @@ def removal(acl: Acl) -> Value[str]:
         if argument != visible(argument).strip():
             return absent(acl.anchor)
     return known(f"kafka-acls.sh {shell_words.join(arguments)}", acl.anchor)
+
+
+@fact
+def connected_removal(acl: Acl) -> Value[str]:
+    """Return `removal` with the connection options, for use in a text."""
+    options = admin_options(acl.cluster)
+    return removal(acl).map(lambda command: command.replace(" ", f" {options} ", 1))
 
 
 def _resource_option(resource_type: str) -> str:

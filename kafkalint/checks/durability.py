@@ -120,8 +120,11 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
     keys: list[str] = []
     values: list[Value[object]] = []
     for controller, broker in product(dedicated_controllers(cluster), brokers(cluster)):
+        if controller.is_from_files:
+            return unknown(controller.partial, controller.anchor)
         for key in CONTROLLER_KEYS:
-            if not is_set(broker, key) or key in keys:
+            # A dynamic value is either for one broker alone, or known to the controllers too.
+            if not is_set(broker, key) or key in broker.changed or key in keys:
                 continue
             on_broker = effective(broker, key)
             on_controller = effective(controller, key)

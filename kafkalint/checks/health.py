@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 
@@ -44,7 +45,7 @@ from kafkalint.model.facts.health.running_cluster import (
     replica_count,
     total_lag,
 )
-from kafkalint.model.facts.nodes import brokers, controllers
+from kafkalint.model.facts.nodes import brokers, controllers, is_controller
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.storage.data_directories import all_directories
@@ -195,7 +196,10 @@ def _lacks_only_new_replicas(topic: Topic, part: Partition) -> bool:
 
 @check
 def voter_state(member: Member) -> Problems:
-    """Yield a problem if the voter is disconnected or far behind."""
+    """Yield a problem if the voter is disconnected or far behind, or its node has a new disk."""
+    if _has_successor(member):
+        yield Problem("disk-replaced")
+        return
     if not is_lagging(member).need():
         return
     silent = member.silent
@@ -205,6 +209,22 @@ def voter_state(member: Member) -> Problems:
         yield Problem("lagging", records=member.lag)
     else:
         yield Problem("never-connected")
+
+
+def _has_successor(member: Member) -> bool:
+    """Return whether its node has fetched from another directory since it last did."""
+    if not member.directory_id or member.is_leader:
+        return False
+    for other in _other_disks(member):
+        if other.silent.or_else(math.inf) < member.silent.or_else(math.inf):
+            return True
+    return False
+
+
+def _other_disks(member: Member) -> list[Member]:
+    members = member.cluster.running.members if member.cluster.running else ()
+    with_same_id = [other for other in members if other.id == member.id]
+    return [other for other in with_same_id if other.directory_id != member.directory_id]
 
 
 @check
@@ -445,18 +465,27 @@ def has_canary(cluster: Cluster) -> bool:
 
 @subject("observer")
 def observers(cluster: Cluster) -> Iterable[Member]:
-    """Return the observers of the quorum: brokers, and controllers not yet added as voters."""
-    members = cluster.running.members if cluster.running else ()
-    return (member for member in members if not member.is_voter)
+    """Yield the observers of the quorum: brokers, and controllers not yet added as voters.
+
+    The leader keeps listing those that have left, and the former disk of a node. They are omitted,
+    as is the new disk of a node whose former one is still a voter.
+    """
+    if cluster.running is None:
+        return
+    for member in cluster.running.members:
+        has_left = member.silent.or_else(0) > SILENT_SECONDS or _has_successor(member)
+        has_voter = any(other.is_voter for other in _other_disks(member))
+        if not (member.is_voter or has_left or has_voter):
+            yield member
 
 
 @fact
-def is_also_broker(member: Member) -> Value[bool]:
-    """Return whether the member is a broker, as observers normally are."""
+def is_only_broker(member: Member) -> Value[bool]:
+    """Return whether the member is a broker without the controller role, as observers should be."""
     mine = [node for node in brokers(member.cluster) if broker_id(node) == member.id]
     if not mine and member.cluster.gaps.unknown_nodes_reason:
         return unknown(member.cluster.gaps.unknown_nodes_reason, member.anchor)
-    return known(bool(mine), member.anchor)
+    return known(bool(mine) and not is_controller(mine[0]).is_true, member.anchor)
 
 
 @fact

@@ -116,7 +116,7 @@ def _check(ctx: click.Context, targets: tuple[str, ...]) -> tuple[Cluster | None
     stop = stopping.evaluate(cluster, targets or [label], globs)
     if stop.unknown:
         causes = (notice.message.partition("; ")[0] for notice in notices)
-        stop = replace(stop, unknown=(*stop.unknown, *causes))
+        stop = replace(stop, unknown=tuple(dict.fromkeys((*stop.unknown, *causes))))
     return cluster, {label: stop}
 
 

@@ -20,7 +20,7 @@ _logger = logging.getLogger(__name__)
 _GROUPS = {
     "Connection": (
         "--bootstrap --msk --region --profile --command-config -X --timeout --from-snapshot "
-        "--connect-to --msk-policy"
+        "--connect-to --bootstrap-controller --controller-command-config --msk-policy"
     ),
     "Input": (
         "--cluster --config --no-config --kafka-version --var-file --values --tf-var-env "

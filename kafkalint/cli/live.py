@@ -52,6 +52,8 @@ _OF_ONE_CLUSTER = {
     "cluster": "NAME",
     "bootstrap": "--bootstrap",
     "command_config": "--command-config",
+    "bootstrap_controller": "--bootstrap-controller",
+    "controller_command_config": "--controller-command-config",
     "connect_to": "--connect-to",
     "extra": "-X",
     "msk": "--msk",
@@ -352,8 +354,10 @@ def _configured_clusters(args: Arguments, chosen: Options) -> Iterator[tuple[Arg
         file = f"{quote(name, safe='')}.json"
         own = {
             "cluster": name,
-            "bootstrap": tuple(configured.get("bootstrap", [""])[0].replace(",", " ").split()),
+            "bootstrap": options.split_names(configured.get("bootstrap", ())),
             "command_config": configured.get("command_config"),
+            "bootstrap_controller": options.split_names(configured.get("bootstrap_controller", ())),
+            "controller_command_config": configured.get("controller_command_config"),
             "connect_to": tuple(configured.get("connect_to", ())),
             "msk": configured.get("msk"),
             "region": configured.get("region", args.region),

@@ -58,6 +58,19 @@ client_options = options.combine_options(
         help="Client setting; overrides the file. Repeatable. Write secrets as ${env:NAME}.",
     ),
     click.option(
+        "--bootstrap-controller",
+        metavar="HOST:PORT[,…]",
+        multiple=True,
+        callback=options.names,
+        help="Also read the dedicated controllers, starting with these. Needs Kafka 3.7.",
+    ),
+    click.option(
+        "--controller-command-config",
+        metavar="FILE",
+        type=click.Path(),
+        help="Client settings for the controllers. Default: those for the brokers.",
+    ),
+    click.option(
         "--connect-to",
         metavar="ADVERTISED=LOCAL",
         multiple=True,
@@ -118,12 +131,23 @@ class ConnectionOptions(NamedTuple):
     probe: bool
     tasks: tuple[str, ...] = ()  # of cluster_reading; all if empty
     connect_to: tuple[str, ...] = ()
+    bootstrap_controller: tuple[str, ...] = ()
+    controller_command_config: str | None = None
 
     @staticmethod
     def of(args: SimpleNamespace, *, probe: bool, tasks: tuple[str, ...] = ()) -> ConnectionOptions:
-        """Return the values of a command's `client_options`."""
+        """Return the values of a command's `client_options`. Raises UsageError."""
+        if args.controller_command_config and not args.bootstrap_controller:
+            raise click.UsageError("--controller-command-config needs --bootstrap-controller.")
         return ConnectionOptions(
-            args.command_config, args.extra, args.timeout, probe, tasks, args.connect_to
+            command_config=args.command_config,
+            extra=args.extra,
+            seconds=args.timeout,
+            probe=probe,
+            tasks=tasks,
+            connect_to=args.connect_to,
+            bootstrap_controller=args.bootstrap_controller,
+            controller_command_config=args.controller_command_config,
         )
 
     @property
@@ -139,7 +163,15 @@ class ConnectionOptions(NamedTuple):
     def settings(self, bootstrap: tuple[str, ...]) -> Settings:
         """Load the client settings for these brokers. Raises UsageError."""
         properties = client_properties.load(self.command_config, self.extra)
-        return client_settings.settings(bootstrap, properties, self.connect_to)
+        settings = client_settings.settings(bootstrap, properties, self.connect_to)
+        if not self.bootstrap_controller:
+            return settings
+        if self.controller_command_config:
+            properties = client_properties.load(self.controller_command_config, ())
+        controllers = client_settings.settings(
+            self.bootstrap_controller, properties, self.connect_to
+        )
+        return replace(settings, controllers=controllers)
 
     def take(self, settings: Settings) -> Snapshot:
         """Read the cluster that `settings` lead to. Raises UnreachableCluster."""
@@ -190,10 +222,11 @@ def read_snapshot(args: SimpleNamespace, brokers: ConnectionOptions) -> Snapshot
     """Load the selected snapshot, or take one. Raises UsageError or InputError."""
     if not args.from_snapshot:
         return brokers.take(brokers.settings(args.bootstrap))
-    if args.bootstrap or args.command_config or args.extra or args.connect_to:
+    has_addresses = args.bootstrap or args.bootstrap_controller or args.connect_to
+    if has_addresses or args.command_config or args.extra:
         raise click.UsageError(
             "--from-snapshot does not connect to a cluster: remove --bootstrap, "
-            "--command-config, --connect-to and -X."
+            "--bootstrap-controller, --command-config, --connect-to and -X."
         )
     return load_snapshot(args.from_snapshot)
 
@@ -216,6 +249,8 @@ def read_msk(
     reads_metrics: bool,
 ) -> account.AuditedClusters:
     """Read the selected MSK clusters. Raises UsageError or AwsProblem."""
+    if brokers.bootstrap_controller:
+        raise click.UsageError("Amazon MSK hides its controllers: remove --bootstrap-controller.")
     has_client_settings = brokers.command_config or brokers.extra
     client = brokers.settings(_PLACEHOLDER_BOOTSTRAP)
     role = configuration.clusters[args.cluster].live.get("role", "") if args.cluster else ""

@@ -16,6 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.checks.authorization import lacks_working_authorizer
@@ -26,6 +27,7 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Undecided, Value, all_of, any_of, negate
 from kafkalint.engine.readiness_hints import general_hint, with_specific_hints
+from kafkalint.engine.readiness_sources import FROM_FILES, qualifiers
 from kafkalint.engine.requirements import Assessment, Checklist, EvidenceValue, Status
 from kafkalint.engine.violations import Violations, is_provided, lacks_brokers
 from kafkalint.knowledge.platforms import is_undocumented_default
@@ -117,9 +119,16 @@ def _assess(requirement_id: RequirementId, cluster: Cluster, violations: Violati
 def _prove(requirement_id: RequirementId, cluster: Cluster) -> Assessment:
     """Return the status met or unknown. Raises UnreportedViolationError."""
     assessment = _prove_from_values(requirement_id, cluster)
-    caveats = [caveat for caveat in cluster.gaps.caveats if requirement_id in caveat.requirements]
-    if assessment.status is not Status.MET or not caveats:
+    if assessment.status is not Status.MET:
         return assessment
+
+    limits = () if is_provided(requirement_id, cluster) else qualifiers(requirement_id, cluster)
+    all_caveats = cluster.gaps.caveats
+    if cluster.described is not None and FROM_FILES in limits:
+        all_caveats += cluster.described.gaps.caveats
+    caveats = [caveat for caveat in all_caveats if requirement_id in caveat.requirements]
+    if not caveats:
+        return replace(assessment, qualifiers=limits)
     caveat = max(caveats, key=lambda caveat: caveat.blocks_pull_request)
     return Assessment(Status.UNKNOWN, "unresolved", {"reason": caveat.reason}, "review", caveat)
 
@@ -401,7 +410,10 @@ def _prove_acls(cluster: Cluster) -> Assessment:
 
     serving = nodes.serving_brokers(cluster)
     has_authorizer = _all_have_authorizer(cluster, serving)
-    allows_everyone = any_of(map(authorization.allows_everyone, serving))
+    # The active controller authorizes the changes that brokers forward to it.
+    controllers = filter(authorization.sets_allow_everyone, nodes.dedicated_controllers(cluster))
+    deciding = (*serving, *controllers)
+    allows_everyone = any_of(map(authorization.allows_everyone, deciding))
     denies_by_default = any_of([negate(allows_everyone), is_iam_only])
     has_anonymous_super_user = any_of(map(authorization.serves_anonymous_super_user, serving))
     conditions = [has_authorizer, denies_by_default, negate(has_anonymous_super_user)]
@@ -413,7 +425,7 @@ def _prove_acls(cluster: Cluster) -> Assessment:
     for node in cluster.nodes:
         _assert_not(lacks_working_authorizer(node))
 
-    if cluster.running and any(map(authorization.hides_allow_everyone, serving)):
+    if cluster.running and any(map(authorization.hides_allow_everyone, deciding)):
         if cluster.managed:
             # The default of a platform may be true, so the setting must stay there.
             return _unknown("default-hidden", hint="not-reported")

@@ -17,7 +17,7 @@ from kafkalint.core.values import is_piped
 from kafkalint.engine.requirements import Assessment, Checklist
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.quorum import node_id
+from kafkalint.model.facts.quorum import node_id, quorum
 from kafkalint.model.facts.settings import text_of
 
 _MAX_VARIABLES = 10
@@ -65,11 +65,25 @@ def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) 
     variables = _missing_variables(checklist, cluster)
     result = {}
     for requirement_id, assessment in checklist.items():
-        hinted = _with_input_hint(assessment, cluster, variables, directory)
+        hinted = _with_running_cluster_hint(assessment, cluster)
+        if hinted is None:
+            hinted = _with_input_hint(assessment, cluster, variables, directory)
         if hinted is None:
             hinted = _with_tool_hint(requirement_id, assessment, cluster)
         result[requirement_id] = hinted
     return result
+
+
+def _with_running_cluster_hint(assessment: Assessment, cluster: Cluster) -> Assessment | None:
+    """Return the assessment with what to change in the cluster, or None if nothing is known."""
+    reason = assessment.values.get("reason")
+    if cluster.running is None or not assessment.hint or not isinstance(reason, Reason):
+        return None
+    if cluster.running.has_hidden_topics and reason == cluster.gaps.unknown_topics_reason:
+        return _with_hint(assessment, "describe-topics")
+    if reason.find("live.unapplied-setting"):
+        return _with_hint(assessment, "static-setting")
+    return None
 
 
 def _missing_variables(checklist: Checklist, cluster: Cluster) -> list[str]:
@@ -176,6 +190,9 @@ def _needs_rendered_templates(assessment: Assessment, cluster: Cluster) -> bool:
 
 def _files_can_show_quorum(cluster: Cluster) -> bool:
     """Return whether the files of all hosts would show the numbers of brokers and voters."""
+    voters = quorum(cluster)
+    if voters is not None and voters.kind == "kraft-dynamic":  # Its voters are in its own log.
+        return False
     for broker in brokers(cluster):
         if node_id(broker).is_absent:  # Files without IDs may be alternatives for one broker.
             return False

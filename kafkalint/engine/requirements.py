@@ -51,7 +51,7 @@ class Requirement:
 
 @cache
 def wording() -> Mapping[str, Any]:
-    """Return the English texts, by the sections `requirements`, `evidence` and `hints`."""
+    """Return the English texts, by the sections of `requirements.yaml`, such as `hints`."""
     return rule_file.parse_packaged(read_data("schemas", "data", "requirements.yaml").decode())
 
 
@@ -117,6 +117,7 @@ class Assessment:
         values: The values for the placeholders of that text and of the hint.
         hint: The key of the text that says how to decide an unknown status; otherwise "".
         caveat: The key or command without which an unknown status would be met.
+        qualifiers: The keys of the texts that limit the met status of a running cluster.
     """
 
     status: Status
@@ -124,6 +125,7 @@ class Assessment:
     values: Mapping[str, EvidenceValue] = field(default_factory=dict)
     hint: str = ""
     caveat: Caveat | None = None
+    qualifiers: tuple[str, ...] = ()
 
     @property
     def is_declared(self) -> bool:

@@ -10,20 +10,30 @@ from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes.changes import REPLICAS, Change, changes
 from kafkalint.knowledge.config_commands import alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model import Cluster, Running, Topic
+from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts import once_per_key
 from kafkalint.model.facts.health.partition_state import is_refusing
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
 from kafkalint.model.facts.settings import is_set
+from kafkalint.model.facts.tool_options import (
+    ALTER_BROKER_SETTINGS,
+    ALTER_CLUSTER,
+    Permission,
+    alter_topic_settings,
+    bootstrap_argument,
+    client_file,
+)
 from kafkalint.model.facts.topics import min_isr
 from kafkalint.syntax.scalar import whole_number
 
 _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "--admin.config"}
 """Tools that took --command-config only in Kafka 4.2, and their older name for it."""
 
+_DESCRIBES = regex(r"\S+ (?:--)?describe\b")
 _ALTERED = regex(
     r"--entity-type (\w+) --entity-(?:default|name (\S+)) .*?--(?:add|delete)-config '?(.*?)'?$"
 )
+_ALTERED_TOPIC = regex(r"--entity-type topics --entity-name (\S+)")
 _ASSIGNMENT = regex(r"([\w.-]+)(=\[.*?\]|=[^,]*)?")
 
 MAX_SUBJECTS = 500
@@ -32,8 +42,8 @@ MAX_SUBJECTS = 500
 
 def solution(finding: Finding) -> Solution:
     """Return the commands for a finding, and manual steps for changes that have none."""
-    running = finding.source_cluster.running
-    if running is None:
+    cluster = finding.source_cluster
+    if cluster.running is None:
         return Solution()
     left = len(finding.subjects[MAX_SUBJECTS:])
     finding = finding._replace(subjects=finding.subjects[:MAX_SUBJECTS])
@@ -54,7 +64,7 @@ def solution(finding: Finding) -> Solution:
             owners.setdefault((change.assignment, timing), []).append(change.name)
     manual = [f"{text} on {', '.join(names)}{timing}" for (text, timing), names in owners.items()]
     return Solution(
-        commands=tuple(with_connection(text, running) for text in dict.fromkeys(commands)),
+        commands=tuple(_connected(text, cluster) for text in dict.fromkeys(commands)),
         manual=(*manual, *([f"the same for {left:,} others"] if left else ())),
     )
 
@@ -100,22 +110,38 @@ def _rule_commands(finding: Finding) -> Iterator[str]:
         yield from finding.fix_template.commands_for(environment)
 
 
-def bootstrap_argument(running: Running) -> str:
-    """Return the audit's bootstrap servers as one shell word."""
-    return shell_words.quote(",".join(running.bootstrap) or "HOST:9092")
+def with_connection(command: str, servers: str, file: str) -> str:
+    """Add connection options to a Kafka CLI command.
 
-
-def with_connection(command: str, running: Running, servers: str = "") -> str:
-    """Add the audit's connection options to a Kafka CLI command; `servers` is a shell word."""
+    Args:
+        command: The program and its other arguments.
+        servers: The bootstrap servers, as one shell word.
+        file: The path of the client settings; "" for none.
+    """
     program, _, rest = command.partition(" ")
     if program == "kafka-cluster.sh":  # its options belong to the subcommand
         subcommand, _, rest = rest.partition(" ")
         program = f"{program} {subcommand}"
-    options = ["--bootstrap-server", servers or bootstrap_argument(running)]
-    if running.command_config:
+    options = ["--bootstrap-server", servers]
+    if file:
         option = _CONFIG_OPTIONS.get(program.partition(" ")[0], "--command-config")
-        options += [option, shell_words.quote(running.command_config)]
+        options += [option, shell_words.quote(file)]
     return f"{program} {' '.join(options)} {rest}"
+
+
+def _connected(command: str, cluster: Cluster) -> str:
+    file = client_file(cluster, _needed_permissions(command))
+    return with_connection(command, bootstrap_argument(cluster), file)
+
+
+def _needed_permissions(command: str) -> list[Permission]:
+    if _DESCRIBES.match(command):
+        return []
+    if not command.startswith("kafka-configs.sh "):
+        return [ALTER_CLUSTER]
+    if topic := _ALTERED_TOPIC.search(command):
+        return [alter_topic_settings(topic[1])]
+    return [ALTER_BROKER_SETTINGS]
 
 
 def _command(change: Change, cluster: Cluster, wanted: Sequence[Change]) -> Iterator[str]:
@@ -136,6 +162,8 @@ def _broker_commands(
     """Yield kafka-configs.sh commands for the cluster default or a per-broker override."""
     node = next(node for node in cluster.nodes if node.anchor == change.anchor)
     definition = kafka_settings.definition(change.key, node.version.or_else("") or "4.0")
+    if kafka_settings.is_read_once(change.key):
+        return
     mode = definition.update if definition else ""
     controllers_decide = change.key == "min.insync.replicas" and uses_eligible_replicas(cluster)
     if change.new is None and (controllers_decide or change.key not in node.changed):

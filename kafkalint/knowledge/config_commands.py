@@ -1,4 +1,4 @@
-"""Safely quoted arguments for kafka-configs.sh (ConfigCommand)."""
+"""File names for Kafka's tools, and safely quoted arguments for kafka-configs.sh."""
 
 from __future__ import annotations
 
@@ -6,6 +6,11 @@ import re
 
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
+
+ADMIN_FILE = "admin.properties"
+"""The name of an administrator's client settings in suggested commands."""
+CLIENT_FILE = "client.properties"
+"""The name of the auditing user's client settings, if they did not come from a file."""
 
 KEY = regex(r"\w[\w.-]*", re.ASCII)
 """A key that the tool reads as one: a comma or an equals sign would begin another."""

@@ -153,6 +153,8 @@ class Node(Part):
     overridden_settings: tuple[OverriddenSetting, ...] = ()
     changed: frozenset[str] = frozenset()  # dynamically configured keys
     explicit_directories: tuple[Directory, ...] | None = None  # live nodes only
+    is_from_files: bool = False  # a running node that was not read has the settings of its files
+    keys_from_files: frozenset[str] = frozenset()  # those whose values a running node hides
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -264,11 +266,15 @@ class ConsumerGroup(Part):
 class Member(Part):
     """A voter or observer of the metadata quorum; `name` is its ID.
 
+    In a dynamic quorum, a member is an ID and a `directory_id`, so a node with a new disk is listed
+    twice. The directory ID is in Kafka's notation, or "" if the quorum does not report one.
+
     `lag` counts records behind the leader. `silent` and `behind` are the seconds since it last
     fetched and last caught up: absent if it never did, unknown if Kafka does not report them.
     """
 
     id: int = -1
+    directory_id: str = ""
     is_voter: bool = True
     is_leader: bool = False
     lag: Value[int] = absent()
@@ -316,6 +322,7 @@ class Running(Record):
         authorizer: Whether an authorizer is configured.
         has_quorum: False, with no `members`, in ZooKeeper mode or if the query failed.
         quorum_error: Why the query failed; empty if it succeeded or the brokers do not offer it.
+        has_asked_controllers: Whether the audit tried to read the dedicated controllers.
         active_controller: The ID of the quorum leader, or of the controller in ZooKeeper mode.
         unreachable: The IDs of the brokers to which the connection failed.
         has_controller: False if no controller responds, or a majority of the voters is down.
@@ -324,6 +331,7 @@ class Running(Record):
         moving: The number of partitions being reassigned.
         unresponsive: "hung" or "unreachable" by ID, for the brokers that did not respond.
         unknown_groups_reason: Why more consumer groups may exist; "" if all were listed.
+        has_hidden_topics: Whether ACLs are seen to hide topics from the auditing user.
         failures: The kinds of the failed requests, such as "permission" or "timeout".
         operations: The cluster operations allowed to the auditing `principal` over `protocol`.
         bootstrap: The addresses used to connect.
@@ -335,6 +343,7 @@ class Running(Record):
     features: dict[str, Feature] = field(default_factory=dict)
     has_quorum: bool = False
     quorum_error: Reason = NO_REASON
+    has_asked_controllers: bool = False
     active_controller: int | None = None
     unreachable: frozenset[int] = frozenset()
     has_controller: Value[bool] = absent()
@@ -343,6 +352,7 @@ class Running(Record):
     moving: Value[int] = absent()
     unresponsive: dict[int, BrokerStatus] = field(default_factory=dict)
     unknown_groups_reason: Reason = NO_REASON
+    has_hidden_topics: bool = False
     failures: frozenset[str] = frozenset()
     members: tuple[Member, ...] = ()
     endpoints: tuple[Endpoint, ...] = ()

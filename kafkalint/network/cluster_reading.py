@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Collection, Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from datetime import UTC, datetime
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 from msgspec.structs import fields, replace
@@ -16,7 +16,13 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import limited_memory
 from kafkalint.network import connection, credential_redaction, probing
 from kafkalint.network.client.connection_settings import Settings
-from kafkalint.network.collection import cluster_state, group_lag, security, topic_metadata
+from kafkalint.network.collection import (
+    cluster_state,
+    controller_settings,
+    group_lag,
+    security,
+    topic_metadata,
+)
 from kafkalint.network.read_only_client import Reader, refusal
 from kafkalint.readers.live.permissions import with_incomplete_lists
 from kafkalint.readers.live.snapshot import Broker, Plain, Refusal, Snapshot, storable
@@ -188,10 +194,13 @@ class _Reading:
     def _submit_tasks(self, reader: Reader, cluster: Snapshot) -> dict[Future[Any], str]:
         """Submit all tasks and return their futures with their names."""
         tasks: dict[str, Future[Snapshot]] = {}
-        probing = (
-            (("listeners", "Probe", self._probed, ("brokers",)),) if self._probe_seconds else ()
-        )
-        for task, call, fetch, before in (*self._tasks, *probing):
+        selected = [*self._tasks]
+        if self._probe_seconds:
+            selected.append(("listeners", "Probe", self._probed, ("brokers",)))
+        if self._settings.controllers:
+            read = partial(self._read_controllers, self._settings.controllers)
+            selected.append(("controllers", "DescribeConfigs", read, ("brokers", "quorum")))
+        for task, call, fetch, before in selected:
             prerequisites = [tasks[name] for name in before]
             tasks[task] = self._pool.submit(
                 self._run_task, call, fetch, reader, cluster, prerequisites
@@ -220,6 +229,11 @@ class _Reading:
             piece = Snapshot(refusals=(refusal(call, "cluster", error),))
             self.pieces.append(piece)
         return piece
+
+    def _read_controllers(self, settings: Settings, reader: Reader, *known: Snapshot) -> Snapshot:
+        # The given controllers are asked first, and then the others.
+        seconds = min(self._call_seconds, reader.seconds_left / 2)
+        return controller_settings.fetch_controllers(settings, merge_snapshots(known), seconds)
 
     def _probed(self, reader: Reader, cluster: Snapshot, configured: Snapshot) -> Snapshot:
         """Probe the listeners found in the broker settings."""

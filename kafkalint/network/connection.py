@@ -7,8 +7,9 @@ failure has several possible causes, another connection distinguishes them.
 from __future__ import annotations
 
 import ssl
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
+from contextlib import contextmanager
 from itertools import islice
 from typing import NamedTuple
 
@@ -37,6 +38,7 @@ from kafkalint.network.probing import is_encrypted, offered_mechanisms
 SECONDS = 3.0
 AT_ONCE = 50  # brokers that are tested concurrently
 METADATA = 3
+DESCRIBE_CONFIGS = 32
 MAX_NAME = 253  # characters of a host in DNS
 UNSUPPORTED_MECHANISM = 33
 ILLEGAL_STATE = 34
@@ -50,7 +52,7 @@ _WANTS_CERTIFICATE = (
     "handshake failure",
 )
 
-__all__ = ["ConnectionProblem", "ReachableBrokers", "connect"]
+__all__ = ["ConnectionProblem", "ReachableBrokers", "connect", "to_controller"]
 
 
 class ReachableBrokers(NamedTuple):
@@ -161,12 +163,37 @@ def _discover_brokers(
     settings: Settings, address: Address, seconds: float
 ) -> Mapping[int, Address]:
     """Return the brokers that the one at `address` reports; raises ConnectionProblem."""
+    with _diagnosed(address, seconds):
+        return _Conversation(settings, address, seconds).discover_brokers()
+
+
+@contextmanager
+def to_controller(
+    settings: Settings, address: Address, seconds: float
+) -> Iterator[BrokerConnection]:
+    """Yield an authenticated connection to a controller listener.
+
+    Raises:
+        ConnectionProblem: Connecting fails, or a request in the body does.
+    """
+    conversation = _Conversation(settings, address, seconds)
+    with _diagnosed(address, seconds), conversation.open() as wire:
+        conversation.start_with_controller(wire)
+        try:
+            yield wire
+        except (ClosedError, ConnectionError):
+            raise conversation.closed_problem() from None
+
+
+@contextmanager
+def _diagnosed(address: Address, seconds: float) -> Iterator[None]:
+    """Convert every failure of a conversation with `address` to a ConnectionProblem."""
     try:
         open_socket(address, seconds).close()  # separates network errors from protocol errors
     except OSError as problem:
         raise socket_problem(address, problem) from None
     try:
-        return _Conversation(settings, address, seconds).hold()
+        yield
     except TimeoutError:
         raise no_response_problem(address) from None
     except OSError as problem:
@@ -195,7 +222,7 @@ def _advice_about(mechanism: str, offered: Sequence[str]) -> str:
 
 
 class _Conversation:
-    """The steps with one broker; each failure is reported with its own cause."""
+    """The steps with one node; each failure is reported with its own cause."""
 
     def __init__(self, settings: Settings, address: Address, seconds: float) -> None:
         self.settings = settings
@@ -203,14 +230,30 @@ class _Conversation:
         self.seconds = seconds
         self._briefly = min(1.0, seconds)
 
-    def hold(self) -> Mapping[int, Address]:
-        with self._open() as wire:
+    def discover_brokers(self) -> Mapping[int, Address]:
+        with self.open() as wire:
             self._learn_versions(wire)
+            if METADATA not in wire.versions:
+                raise ConnectionProblem(
+                    f"{self.address} is a controller listener, which does not serve topic metadata",
+                    "Use the address of a broker, and give this one to --bootstrap-controller.",
+                )
             if self.settings.sasl:
                 self._log_in(wire)
             return self._fetch_brokers(wire)
 
-    def _open(self) -> BrokerConnection:
+    def start_with_controller(self, wire: BrokerConnection) -> None:
+        self._learn_versions(wire)
+        if METADATA in wire.versions:
+            raise ConnectionProblem(f"{self.address} is a listener of a broker")
+        if DESCRIBE_CONFIGS not in wire.versions:
+            raise ConnectionProblem(
+                f"{self.address} does not report its settings, which needs Kafka 3.7"
+            )
+        if self.settings.sasl:
+            self._log_in(wire)
+
+    def open(self) -> BrokerConnection:
         if not self.settings.is_encrypted:
             return BrokerConnection(self.address, self.seconds)
         try:
@@ -251,7 +294,7 @@ class _Conversation:
 
     def _learn_versions(self, wire: BrokerConnection) -> None:
         try:
-            versions = wire.fetch_api_versions()
+            wire.fetch_api_versions()
         except ssl.SSLError as problem:  # TLS 1.3 rejects clients only after the handshake
             raise self._no_tls(problem) from None
         except (ClosedError, InvalidResponseError, ConnectionError, TimeoutError) as problem:
@@ -269,11 +312,6 @@ class _Conversation:
                 f"{self.address} is not a Kafka broker",
                 "Check the port: brokers often use 9092 or 9093.",
             ) from None
-        if METADATA not in versions:
-            raise ConnectionProblem(
-                f"{self.address} is a controller listener, which does not serve topic metadata",
-                "Use the address of a broker.",
-            )
 
     def _log_in(self, wire: BrokerConnection) -> None:
         sasl = self.settings.sasl
@@ -322,20 +360,22 @@ class _Conversation:
             "for this mechanism.",
         )
 
+    def closed_problem(self) -> ConnectionProblem:
+        """Return the reason why the node closed the connection on the first request."""
+        offered = offered_mechanisms(self.address, self.settings.is_encrypted, self.seconds)
+        if self.settings.sasl or not offered:
+            return ConnectionProblem(f"{self.address} closes the connection on the first request")
+        port = "" if self.settings.is_encrypted else ", and use the port of a TLS listener"
+        return ConnectionProblem(
+            f"{self.address} requires a login, by {', '.join(offered)}",
+            "Set security.protocol=SASL_SSL, sasl.mechanism and sasl.jaas.config" + port,
+        )
+
     def _fetch_brokers(self, wire: BrokerConnection) -> Mapping[int, Address]:
         try:
             answer = wire.describe()
         except (ClosedError, ConnectionError):
-            offered = offered_mechanisms(self.address, self.settings.is_encrypted, self.seconds)
-            if not self.settings.sasl and offered:
-                port = "" if self.settings.is_encrypted else ", and use the port of a TLS listener"
-                raise ConnectionProblem(
-                    f"{self.address} requires a login, by {', '.join(offered)}",
-                    "Set security.protocol=SASL_SSL, sasl.mechanism and sasl.jaas.config" + port,
-                ) from None
-            raise ConnectionProblem(
-                f"{self.address} closes the connection on the first request"
-            ) from None
+            raise self.closed_problem() from None
         brokers = {node.node_id: Address(node.host or "", node.port) for node in answer.brokers}
         return {
             number: address.mapped(self.settings)

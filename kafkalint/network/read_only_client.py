@@ -289,7 +289,7 @@ def refusal(call: str, scope: str, error: BaseException | None, count: int = 1) 
     need = NEEDS.get(call)
     if need and kind == "permission":
         needs = need.permission
-        if call == "DescribeConfigs" and not scope.startswith(("broker", "cluster")):
+        if call == "DescribeConfigs" and not scope.startswith(("broker", "controller", "cluster")):
             needs = needs.replace("the cluster", "the " + ("topics" if count > 1 else scope))
     elif need and kind == "version":
         needs = f"Kafka {need.version}"

@@ -41,6 +41,12 @@ class EffectGroup:
     entry: Entry | None
 
 
+def title(report: Report) -> str:
+    """Return the heading of the effects. A running cluster has files to deploy, but no change."""
+    is_running = any(cluster.described for cluster in report.clusters)
+    return say("change.deployment-title" if is_running else "change.title")
+
+
 def effect_groups(report: Report, names: Mapping[Cluster, str]) -> list[EffectGroup]:
     """Return each effect once, starting with harm that is not accepted."""
     counted = _by_state(finding for finding in report.active if finding.effect)

@@ -13,7 +13,7 @@ from kafkalint.core.phrases import Reason, as_reason
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Environment, Finding, Report
-from kafkalint.engine.requirements import Requirement, Status, Verdict
+from kafkalint.engine.requirements import Assessment, Requirement, Status, Verdict
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts import nodes as roles
@@ -95,11 +95,7 @@ def rows(report: Report, cluster: Cluster) -> list[Row]:
             Row(
                 requirement,
                 assessment.status,
-                violations[0].message
-                if is_violated
-                else _EvidenceFormatter().format(
-                    _text("evidence", assessment.evidence), **assessment.values
-                ),
+                violations[0].message if is_violated else _evidence(assessment),
                 _EvidenceFormatter().format(_text("hints", assessment.hint), **assessment.values)
                 if assessment.hint
                 else "",
@@ -111,6 +107,13 @@ def rows(report: Report, cluster: Cluster) -> list[Row]:
             )
         )
     return result
+
+
+def _evidence(assessment: Assessment) -> str:
+    template = _text("evidence", assessment.evidence)
+    parts = [_EvidenceFormatter().format(template, **assessment.values)]
+    parts += [_text("qualifiers", key) for key in assessment.qualifiers]
+    return "; ".join(parts)
 
 
 def _text(section: str, key: str) -> str:

@@ -15,7 +15,7 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import PLAIN, Style, _changes
 from kafkalint.reporters._entries import Entry, entries
-from kafkalint.reporters._language import listed, plural, say
+from kafkalint.reporters._language import listed, plural
 from kafkalint.reporters._locations import Repository, address, origins
 
 MOST = 10
@@ -47,9 +47,8 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         text = "\n".join(map(visible, (*causes, *_changes.acceptance_lines(report, gaps))))
         stream.write(_command("error", {"title": "The check is incomplete"}, text))
     if remarks := [f"{x.cluster.id}: {x.message}" for x in _changes.remarks(report)]:
-        stream.write(
-            _command("notice", {"title": say("change.title")}, "\n".join(map(visible, remarks)))
-        )
+        text = "\n".join(map(visible, remarks))
+        stream.write(_command("notice", {"title": _changes.title(report)}, text))
     repository = Repository()
     left = len(problems)
     for level, findings in by_level.items():

@@ -27,7 +27,8 @@ fix:
       `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
       users and ACLs, for the configuration files at PATH.
     - >-
-      If the listener already requires authentication, look for a proxy that authenticates on behalf
+      If ssl.client.auth was set dynamically, put it in the broker's file and restart the broker.
+      If the listener requires authentication there, look for a proxy that authenticates on behalf
       of its clients.
   platforms:
     msk:
@@ -63,7 +64,9 @@ ko:
       - >-
         `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
         파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
-      - 리스너가 이미 인증을 요구한다면 클라이언트 대신 인증하는 프록시가 있는지 확인하십시오.
+      - >-
+        ssl.client.auth를 동적으로 설정했다면 브로커의 설정 파일에 적고 브로커를 재시작하십시오. 파일에서 이미 인증을
+        요구한다면 클라이언트 대신 인증하는 프록시가 있는지 확인하십시오.
     platforms:
       msk:
         summary: 인증 없는 접근을 끄고 TLS만 허용합니다

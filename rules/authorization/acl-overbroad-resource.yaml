@@ -21,9 +21,9 @@ fix:
       common prefix.
     - when: has(acl.removal)
       text: |-
-        Remove this ACL, with --bootstrap-server added:
+        Remove this ACL:
 
-            {acl.removal}
+            {acl.connected_removal}
     - when: "!has(acl.removal)"
       text: Remove this ACL.
     - Watch the logs for clients that are denied.
@@ -66,9 +66,9 @@ ko:
     stages:
       - "{acl.principal}에 자신의 토픽과 그룹 또는 그 공통 접두사에서 실제로 쓰는 작업만 허용합니다."
       - |-
-        --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+        이 ACL을 제거합니다.
 
-            {acl.removal}
+            {acl.connected_removal}
       - 이 ACL을 제거합니다.
       - 거부되는 클라이언트가 있는지 로그를 확인합니다.
     platforms:

@@ -26,9 +26,9 @@ fix:
     - Give each service its own ACLs, limited to what it needs.
     - when: has(acl.removal)
       text: |-
-        Remove this ACL, with --bootstrap-server added:
+        Remove this ACL:
 
-            {acl.removal}
+            {acl.connected_removal}
     - when: "!has(acl.removal)"
       text: Remove this ACL.
     - Watch the logs for clients that are denied.
@@ -46,9 +46,9 @@ ko:
     stages:
       - 서비스마다 필요한 범위의 ACL을 따로 부여합니다.
       - |-
-        --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+        이 ACL을 제거합니다.
 
-            {acl.removal}
+            {acl.connected_removal}
       - 이 ACL을 제거합니다.
       - 거부되는 클라이언트가 있는지 로그를 확인합니다.
     platforms:

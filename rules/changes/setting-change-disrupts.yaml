@@ -124,16 +124,6 @@ problems:
     why: Clients that rely on automatic creation fail when they use a new topic.
     outcome: stops clients that rely on automatic topic creation
     fix: Create the topics that clients rely on first.
-  overridden:
-    impact: broken
-    severity: {production: high, test: medium, development: "off"}
-    effect: refused
-    subject: setting {item}
-    title: Dynamic setting overrides the file
-    message: The cluster stores another value of {item}, which overrides the file.
-    why: Dynamic settings take precedence over the file, even after a restart.
-    outcome: leaves {item} unchanged
-    fix: Change the stored value with `kafka-configs.sh --alter`.
   min-isr-stored:
     impact: broken
     severity: {production: high, test: medium, development: "off"}
@@ -233,12 +223,6 @@ ko:
       why: 자동 생성에 의존하는 클라이언트는 새 토픽을 사용할 때 실패합니다.
       outcome: 토픽 자동 생성에 의존하는 클라이언트 중단
       fix: 클라이언트가 사용하는 토픽을 먼저 생성합니다.
-    overridden:
-      title: 동적 설정이 파일보다 우선합니다
-      message: 클러스터에 저장된 다른 {item} 값이 파일보다 우선합니다.
-      why: 동적 설정은 재시작 후에도 파일보다 우선합니다.
-      outcome: "{item} 값이 바뀌지 않음"
-      fix: "`kafka-configs.sh --alter` 명령으로 저장된 값을 바꿉니다."
     min-isr-stored:
       title: 저장된 min ISR이 파일보다 우선합니다
       message: Kafka 4.1 이상으로 만든 클러스터에서는 {key} 값({before})이 바뀌지 않습니다.
@@ -493,13 +477,12 @@ examples:
         kind: KafkaTopic
         metadata: {name: orders, labels: {strimzi.io/cluster: main}}
         spec: {replicas: 3, config: {cleanup.policy: compact, retention.ms: 1000}}
-  - bad: snapshot.yaml
+  - good: snapshot.yaml
     name: a stored retention that overrides a shorter one in the file
     files:
       server.properties: |
         process.roles=broker,controller
         node.id=1
-        # finding: overridden
         log.retention.hours=1
       snapshot.yaml: |
         brokers:

@@ -16,9 +16,25 @@ fix:
   summary: Start the controller, or check its log for connection errors if it is running
   command: kafka-metadata-quorum.sh describe --replication
   note: >-
-    Replace a controller that is permanently lost. In a dynamic quorum, add the new controller
-    first, then remove the old one with `kafka-metadata-quorum.sh remove-controller`.
+    Replace a controller that is permanently lost. In a dynamic quorum, remove its voter with
+    `kafka-metadata-quorum.sh remove-controller` before you add one with the same node ID.
 problems:
+  disk-replaced:
+    title: Controller with a new disk is no longer a voter
+    message: Controller {voter.name} has a new disk, but the quorum still counts the old one as its voter.
+    why: >-
+      In a dynamic quorum, a voter is a node ID and a directory ID. With a new directory, the node
+      is only an observer. If a quorum of three then loses another voter, it has no majority.
+    fix:
+      summary: Remove the voter with the old directory ID, then add the controller again
+      stages:
+        - text: "Remove the old voter. Until then, Kafka rejects another voter with this node ID:"
+          code: >-
+            kafka-metadata-quorum.sh {cluster.admin_options} remove-controller
+            --controller-id {voter.name} --controller-directory-id={voter.directory_id}
+        - text: "Run this on the controller's host, where server.properties is its configuration:"
+          code: "{cluster.add_controller_command}"
+      note: Stop no other controller until both steps are done.
   disconnected:
     title: Voter has lost contact with the quorum leader
     message: Quorum voter {voter.name} has not contacted the leader for {seconds} seconds.
@@ -40,9 +56,21 @@ ko:
   fix:
     summary: 컨트롤러를 시작하고, 이미 실행 중이면 로그에서 연결 오류를 확인합니다
     note: >-
-      영구히 잃은 컨트롤러는 교체하십시오. 동적 쿼럼에서는 새 컨트롤러를 먼저 추가한 뒤 `kafka-metadata-quorum.sh remove-controller`로
-      이전 컨트롤러를 제거합니다.
+      영구히 잃은 컨트롤러는 교체하십시오. 동적 쿼럼에서 같은 노드 ID로 추가하려면 먼저 `kafka-metadata-quorum.sh remove-controller`로
+      이전 voter를 제거합니다.
   problems:
+    disk-replaced:
+      title: 디스크를 교체한 컨트롤러가 voter에서 빠졌습니다
+      message: "{voter.name}번 컨트롤러의 디스크가 교체되었지만 쿼럼에는 이전 디스크가 voter로 남아 있습니다."
+      why: >-
+        동적 쿼럼의 voter는 노드 ID와 디렉터리 ID로 식별합니다. 디렉터리가 바뀐 노드는 observer일 뿐이므로, voter가 세 대인 쿼럼에서 한 대를 더
+        잃으면 과반수가 깨집니다.
+      fix:
+        summary: 이전 디렉터리 ID의 voter를 제거한 뒤 컨트롤러를 다시 추가합니다
+        stages:
+          - "이전 voter를 제거합니다. 그 전에는 Kafka가 같은 노드 ID의 voter를 거부합니다:"
+          - "그 컨트롤러의 호스트에서 실행합니다. server.properties는 그 설정 파일입니다:"
+        note: 두 단계를 마칠 때까지 다른 컨트롤러를 중지하지 마십시오.
     disconnected:
       title: 투표자와 쿼럼 리더의 연결이 끊겼습니다
       message: "{voter.name} 투표자가 {seconds}초 동안 리더에 접속하지 않았습니다."
@@ -79,6 +107,21 @@ examples:
         voters:
           - {id: 101, log_end_offset: 90000, lag: 0}
           - {id: 102, log_end_offset: 40000, lag: 50000}
+  - bad: snapshot.yaml
+    name: a controller has a new disk
+    finds: ["voter 103 [disk-replaced]"]
+    text: |
+      brokers: [{id: 1, host: kafka-1}]
+      quorum:
+        leader: 101
+        epoch: 4
+        high_watermark: 900
+        voters:
+          - {id: 101, log_end_offset: 900, last_fetch_ms: 1700000060000}
+          - {id: 102, log_end_offset: 900, last_fetch_ms: 1700000060000}
+          - {id: 103, directory_id: d3b4796a-61e6-477d-950c-0ea31e419b4c}
+        observers:
+          - {id: 103, directory_id: 3cfc302e-aa24-8b37-4521-f2c19a8da0b0, log_end_offset: 900, last_fetch_ms: 1700000060000}
   - good: snapshot.yaml
     name: a short delay behind the leader is normal
     text: |

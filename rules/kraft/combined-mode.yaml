@@ -16,24 +16,32 @@ fix:
     Run three dedicated controllers with process.roles=controller, and brokers with
     process.roles=broker
   stages:
-    - >-
-      Look up kraft.version with `kafka-features.sh --bootstrap-server HOST:9092 describe`. If it is
-      0, upgrade Kafka to 4.1 or later and run `kafka-features.sh --bootstrap-server HOST:9092
-      upgrade --feature kraft.version=1`. Then replace controller.quorum.voters with
-      controller.quorum.bootstrap.servers on every node.
-    - >-
-      Format a new controller with `kafka-storage.sh format --cluster-id ID --no-initial-controllers
-      --config FILE` and start it. Wait until `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
-      describe --replication` shows no lag for it.
-    - >-
-      Make it a voter with `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 --command-config
-      FILE add-controller`, where FILE is its own configuration. Then add the next controller in the
-      same way.
-    - >-
-      Turn the combined nodes into brokers, one at a time. Remove each from the quorum with
-      `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 remove-controller --controller-id ID
-      --controller-directory-id DIRECTORY-ID`. Restart it with process.roles=broker, without its
-      controller listener, and with the new controllers in controller.quorum.bootstrap.servers.
+    - text: >-
+        Look up kraft.version:
+      code: >-
+        kafka-features.sh {cluster.describe_options} describe
+    - text: >-
+        If it is 0, upgrade Kafka to 4.1 or later and run this. Then replace
+        controller.quorum.voters with controller.quorum.bootstrap.servers on every node.
+      code: >-
+        kafka-features.sh {cluster.admin_options} upgrade --feature kraft.version=1
+    - text: >-
+        Format a new controller with `kafka-storage.sh format --cluster-id ID
+        --no-initial-controllers --config FILE` and start it. Wait until this shows no lag for it:
+      code: >-
+        kafka-metadata-quorum.sh {cluster.describe_options} describe --replication
+    - text: >-
+        Make it a voter before you start the next one. Run this on its host, where
+        server.properties is its configuration:
+      code: >-
+        {cluster.add_controller_command}
+    - text: >-
+        Turn the combined nodes into brokers, one at a time. Remove each from the quorum with this
+        command. Restart it with process.roles=broker, without its controller listener, and with
+        the new controllers in controller.quorum.bootstrap.servers.
+      code: >-
+        kafka-metadata-quorum.sh {cluster.admin_options} remove-controller --controller-id ID
+        --controller-directory-id DIRECTORY-ID
   platforms:
     strimzi:
       summary: In a new cluster, run three controllers in their own KafkaNodePool
@@ -67,25 +75,21 @@ ko:
     summary: 전용 컨트롤러 3대는 process.roles=controller로, 브로커는 process.roles=broker로 실행합니다
     stages:
       - >-
-        `kafka-features.sh --bootstrap-server HOST:9092 describe` 명령으로
-        kraft.version을 확인합니다. 0이면 Kafka를 4.1 이상으로 업그레이드하고 `kafka-features.sh
-        --bootstrap-server HOST:9092 upgrade --feature kraft.version=1` 명령을
-        실행합니다. 그런 다음 모든 노드에서 controller.quorum.voters를
+        kraft.version을 확인합니다:
+      - >-
+        0이면 Kafka를 4.1 이상으로 업그레이드하고 이 명령을 실행합니다. 그런 다음 모든 노드에서
+        controller.quorum.voters를
         controller.quorum.bootstrap.servers로 바꿉니다.
       - >-
-        `kafka-storage.sh format --cluster-id ID --no-initial-controllers
-        --config FILE` 명령으로 새 컨트롤러를 포맷하고 시작합니다. `kafka-metadata-quorum.sh
-        --bootstrap-server HOST:9092 describe --replication` 결과에서 지연이 없어질
-        때까지 기다립니다.
+        `kafka-storage.sh format --cluster-id ID
+        --no-initial-controllers --config FILE` 명령으로 새 컨트롤러를 포맷하고
+        시작합니다. 이 명령의 결과에서 지연이 없어질 때까지 기다립니다:
       - >-
-        `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
-        --command-config FILE add-controller` 명령으로 투표자에 추가합니다. FILE은 그 컨트롤러의
-        설정 파일입니다. 다음 컨트롤러도 같은 방법으로 추가합니다.
+        다음 컨트롤러를 시작하기 전에 투표자로 추가합니다. 그 컨트롤러의 호스트에서 실행하며,
+        server.properties는 그 설정 파일입니다:
       - >-
-        결합 노드를 한 대씩 브로커로 바꿉니다. `kafka-metadata-quorum.sh --bootstrap-server
-        HOST:9092 remove-controller --controller-id ID
-        --controller-directory-id DIRECTORY-ID` 명령으로 쿼럼에서 제거합니다. 컨트롤러 리스너를
-        빼고 controller.quorum.bootstrap.servers에 새 컨트롤러를 적은 뒤
+        결합 노드를 한 대씩 브로커로 바꿉니다. 이 명령으로 쿼럼에서 제거합니다. 컨트롤러 리스너를 빼고
+        controller.quorum.bootstrap.servers에 새 컨트롤러를 적은 뒤
         process.roles=broker로 재시작합니다.
     platforms:
       strimzi:

@@ -22,14 +22,21 @@ fix:
   stages:
     - when: quorum.kind != "zookeeper"
       text: >-
-        Look up kraft.version with `kafka-features.sh --bootstrap-server HOST:9092 describe`. If it
-        is 0, upgrade Kafka to 4.1 or later and run `kafka-features.sh --bootstrap-server HOST:9092
-        upgrade --feature kraft.version=1`. Then replace controller.quorum.voters with
-        controller.quorum.bootstrap.servers on every node.
+        Look up kraft.version:
+      code: >-
+        kafka-features.sh {cluster.describe_options} describe
     - when: quorum.kind != "zookeeper"
       text: >-
-        Remove one controller from the quorum with `kafka-metadata-quorum.sh --bootstrap-server
-        HOST:9092 remove-controller --controller-id ID --controller-directory-id DIRECTORY-ID`.
+        If it is 0, upgrade Kafka to 4.1 or later and run this. Then replace
+        controller.quorum.voters with controller.quorum.bootstrap.servers on every node.
+      code: >-
+        kafka-features.sh {cluster.admin_options} upgrade --feature kraft.version=1
+    - when: quorum.kind != "zookeeper"
+      text: >-
+        Remove one controller from the quorum:
+      code: >-
+        kafka-metadata-quorum.sh {cluster.admin_options} remove-controller --controller-id ID
+        --controller-directory-id DIRECTORY-ID
     - when: quorum.kind == "zookeeper"
       text: >-
         Remove one server from the lists of the others, and restart these one at a time, the leader
@@ -53,15 +60,13 @@ ko:
     summary: 투표자를 3개 또는 5개로 운영합니다
     stages:
       - >-
-        `kafka-features.sh --bootstrap-server HOST:9092 describe` 명령으로
-        kraft.version을 확인합니다. 0이면 Kafka를 4.1 이상으로 업그레이드하고 `kafka-features.sh
-        --bootstrap-server HOST:9092 upgrade --feature kraft.version=1` 명령을
-        실행합니다. 그런 다음 모든 노드에서 controller.quorum.voters를
+        kraft.version을 확인합니다:
+      - >-
+        0이면 Kafka를 4.1 이상으로 업그레이드하고 이 명령을 실행합니다. 그런 다음 모든 노드에서
+        controller.quorum.voters를
         controller.quorum.bootstrap.servers로 바꿉니다.
       - >-
-        `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
-        remove-controller --controller-id ID --controller-directory-id
-        DIRECTORY-ID` 명령으로 컨트롤러 한 대를 쿼럼에서 제거합니다.
+        컨트롤러 한 대를 쿼럼에서 제거합니다:
       - 다른 서버들의 목록에서 서버 한 대를 빼고, 리더를 마지막으로 하여 한 대씩 재시작합니다.
       - 제거한 노드를 중지합니다.
     platforms:

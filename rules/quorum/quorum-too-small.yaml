@@ -24,19 +24,26 @@ problems:
         # For a new cluster only, on every node
         controller.quorum.voters=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093
       stages:
-        - >-
-          Look up kraft.version with `kafka-features.sh --bootstrap-server HOST:9092 describe`. If
-          it is 0, upgrade Kafka to 4.1 or later and run `kafka-features.sh --bootstrap-server
-          HOST:9092 upgrade --feature kraft.version=1`. Then replace controller.quorum.voters with
-          controller.quorum.bootstrap.servers on every node.
-        - >-
-          Format a new controller with `kafka-storage.sh format --cluster-id ID
-          --no-initial-controllers --config FILE` and start it. Wait until `kafka-metadata-quorum.sh
-          --bootstrap-server HOST:9092 describe --replication` shows no lag for it.
-        - >-
-          Make it a voter with `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
-          --command-config FILE add-controller`, where FILE is its own configuration. Then add the
-          next controller in the same way.
+        - text: >-
+            Look up kraft.version:
+          code: >-
+            kafka-features.sh {cluster.describe_options} describe
+        - text: >-
+            If it is 0, upgrade Kafka to 4.1 or later and run this. Then replace
+            controller.quorum.voters with controller.quorum.bootstrap.servers on every node.
+          code: >-
+            kafka-features.sh {cluster.admin_options} upgrade --feature kraft.version=1
+        - text: >-
+            Format a new controller with `kafka-storage.sh format --cluster-id ID
+            --no-initial-controllers --config FILE` and start it. Wait until this shows no lag for
+            it:
+          code: >-
+            kafka-metadata-quorum.sh {cluster.describe_options} describe --replication
+        - text: >-
+            Make it a voter before you start the next one. Run this on its host, where
+            server.properties is its configuration:
+          code: >-
+            {cluster.add_controller_command}
       note: &controllers-note >-
         Add voters one at a time: two empty ones would be a majority, and could elect a leader
         without your topics.
@@ -135,21 +142,18 @@ ko:
         short: 컨트롤러 3대를 서로 다른 영역에서 실행합니다 (운영 중에 추가하려면 동적 쿼럼 필요)
         stages:
           - >-
-            `kafka-features.sh --bootstrap-server HOST:9092 describe` 명령으로
-            kraft.version을 확인합니다. 0이면 Kafka를 4.1 이상으로 업그레이드하고
-            `kafka-features.sh --bootstrap-server HOST:9092 upgrade
-            --feature kraft.version=1` 명령을 실행합니다. 그런 다음 모든 노드에서
-            controller.quorum.voters를 controller.quorum.bootstrap.servers로
-            바꿉니다.
+            kraft.version을 확인합니다:
+          - >-
+            0이면 Kafka를 4.1 이상으로 업그레이드하고 이 명령을 실행합니다. 그런 다음 모든 노드에서
+            controller.quorum.voters를
+            controller.quorum.bootstrap.servers로 바꿉니다.
           - >-
             `kafka-storage.sh format --cluster-id ID
-            --no-initial-controllers --config FILE` 명령으로 새 컨트롤러를 포맷하고 시작합니다.
-            `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe
-            --replication` 결과에서 지연이 없어질 때까지 기다립니다.
+            --no-initial-controllers --config FILE` 명령으로 새 컨트롤러를 포맷하고
+            시작합니다. 이 명령의 결과에서 지연이 없어질 때까지 기다립니다:
           - >-
-            `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
-            --command-config FILE add-controller` 명령으로 투표자에 추가합니다. FILE은 그
-            컨트롤러의 설정 파일입니다. 다음 컨트롤러도 같은 방법으로 추가합니다.
+            다음 컨트롤러를 시작하기 전에 투표자로 추가합니다. 그 컨트롤러의 호스트에서 실행하며,
+            server.properties는 그 설정 파일입니다:
         note: &ko-controllers-note 투표자는 한 번에 하나씩 추가하십시오. 비어 있는 투표자 둘이 과반수가 되어 토픽이 없는 리더를 선출할 수 있습니다.
         platforms:
           strimzi:

@@ -92,6 +92,11 @@ evidence:
   no-alerts: 이 파일들에 이 클러스터의 알림이 없음
   alerts-hidden: 실행 중인 클러스터에서는 알림을 알 수 없음
 
+qualifiers:
+  from-files: 파일 기준
+  brokers-only: 브로커만 확인
+  controllers-not-asked: 브로커만 확인 (--bootstrap-controller 추가)
+
 hints:
   variables: .kafkalint.yaml에 `{entry}` 설정
   more-variables: .kafkalint.yaml의 클러스터 {cluster}에 `{entry}` 추가
@@ -106,10 +111,12 @@ hints:
   files: "`kafkalint live`를 실행하거나 각 호스트의 server.properties를 한 디렉터리에 복사하여 검사"
   brokers: 브로커를 배포하는 저장소를 검사하거나 `kafkalint live` 실행
   permissions: 거부된 권한을 부여하고 `kafkalint live` 다시 실행
+  describe-topics: 이 사용자에게 모든 토픽의 Describe 권한을 허용하고 `kafkalint live` 다시 실행
+  static-setting: 브로커의 설정 파일에 지정하고 동적 값을 삭제한 뒤 브로커 재시작
   only-metrics: "`kafkalint live --msk` 실행"
   retry: 모든 노드가 응답할 때 `kafkalint live` 다시 실행
   not-reported: 설정을 확인하고 직접 선언 (`kafkalint explain REQUIREMENT`)
-  remove-setting: 값이 false이면 설정을 제거(Kafka 기본값이 false)하거나 `acls`를 직접 선언
+  remove-setting: --against PATH를 추가하거나, 값이 false이면 설정을 제거 (Kafka 기본값이 false)
   spread: 가용 영역 분산을 필수로 하거나 `kafkalint live` 실행
   alerts: ".kafkalint.yaml에 `alerts: [DIR]`이나 `declared: {{monitoring: REASON}}` 설정"
   alert-chain: "이를 수정하거나 .kafkalint.yaml에 `declared: {{monitoring: REASON}}` 설정"

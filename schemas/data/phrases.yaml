@@ -441,6 +441,9 @@ objection.image-version:
 change.title:
   en: What this change does
   ko: 이 변경의 영향
+change.deployment-title:
+  en: If these files are deployed
+  ko: 이 파일들을 배포할 때의 영향
 change.in:
   en: in {names}
   ko: "대상: {names}"
@@ -704,6 +707,9 @@ metrics.failed:
 metrics.some-brokers:
   en: data from only {count} of {total} brokers
   ko: 브로커 {total}대 중 {count}대의 데이터만 있음
+metrics.silent-brokers:
+  en: no data from {brokers}
+  ko: "{brokers}의 데이터 없음"
 metrics.some-groups:
   en: no recent data for some groups
   ko: 일부 그룹의 최근 데이터 없음
@@ -928,9 +934,6 @@ loss.no-spare-replica:
 loss.low-min-isr:
   en: replication factor {replicas} with min.insync.replicas {min_isr} can lose records that only one disk has
   ko: 복제 계수 {replicas}, min.insync.replicas {min_isr}이므로 디스크 하나에만 있던 메시지가 유실될 수 있습니다
-loss.unclean-election:
-  en: unclean leader election can lose acknowledged records
-  ko: 동기화되지 않은 복제본이 리더가 되면 성공으로 응답한 메시지가 유실될 수 있습니다
 loss.crowded-zone:
   en: replication factor {replicas} over {zones} zones loses {lost} of {replicas} replicas, which stops acks=all writes (min.insync.replicas is {min_isr})
   ko: 복제 계수 {replicas}, 가용 영역 {zones}곳이므로 복제본 {replicas}개 중 {lost}개를 잃어 acks=all 쓰기가 멈춥니다 (min.insync.replicas={min_isr})
@@ -2532,11 +2535,11 @@ live.down:
   en: the broker is down
   ko: 브로커가 다운됨
 live.controller-settings:
-  en: kafkalint does not ask controllers for their settings
-  ko: kafkalint는 컨트롤러의 설정을 조회하지 않음
+  en: the controller's settings were not read (--bootstrap-controller)
+  ko: 컨트롤러의 설정을 읽지 않음 (--bootstrap-controller)
 live.controller-version:
-  en: kafkalint does not ask controllers for their version
-  ko: kafkalint는 컨트롤러의 버전을 조회하지 않음
+  en: the controller's version was not read (--bootstrap-controller)
+  ko: 컨트롤러의 버전을 읽지 않음 (--bootstrap-controller)
 live.controller-protocol:
   en: the protocol of the controllers is unknown
   ko: 컨트롤러의 프로토콜을 알 수 없음
@@ -2552,6 +2555,21 @@ live.last-fetch:
 live.hidden-setting:
   en: Kafka does not show {key}
   ko: Kafka가 {key} 값을 숨김
+live.unapplied-setting:
+  en: "{key} was changed dynamically, which a running listener ignores"
+  ko: "{key} 값을 동적으로 바꾸었지만 실행 중인 리스너에는 적용되지 않음"
+live.weakest-partition:
+  en: only partition {id} of {topic}
+  ko: "{topic}의 파티션 {id}만 해당"
+live.weakest-partitions:
+  en: only {count} partitions of {topic}, such as partition {id}
+  ko: "{topic}의 파티션 {id} 등 {count}개만 해당"
+live.shared-zone:
+  en: brokers {ids} share {zone}
+  ko: 브로커 {ids}의 가용 영역이 모두 {zone}
+live.allow-describe:
+  en: "{evidence}; allow Describe and DescribeConfigs on all topics, and remove any Deny ACL for this user"
+  ko: "{evidence}. 모든 토픽에 Describe와 DescribeConfigs를 허용하고, 이 사용자의 Deny ACL이 있다면 제거하십시오"
 live.partitions:
   en: its partitions were not read
   ko: 파티션을 읽지 못함

@@ -228,6 +228,12 @@ evidence:
   no-alerts: no alerts for it in these files
   alerts-hidden: a running cluster does not show its alerts
 
+# What limits the met status of a running cluster. Each follows the evidence.
+qualifiers:
+  from-files: based on the files
+  brokers-only: brokers only
+  controllers-not-asked: brokers only (add --bootstrap-controller)
+
 # How to decide a requirement whose status is unknown.
 hints:
   variables: in .kafkalint.yaml, set `{entry}`
@@ -243,10 +249,12 @@ hints:
   files: run `kafkalint live`, or copy each host's server.properties to one directory and check it
   brokers: check the repository that deploys the brokers, or run `kafkalint live`
   permissions: grant the denied permissions, and run `kafkalint live` again
+  describe-topics: allow this user Describe on all topics, and run `kafkalint live` again
+  static-setting: set it in the broker's file, delete the dynamic value, and restart the broker
   only-metrics: run `kafkalint live --msk`
   retry: run `kafkalint live` again when all nodes respond
   not-reported: check the configuration, and declare it (`kafkalint explain REQUIREMENT`)
-  remove-setting: if it is false, remove it (false is Kafka's default) or declare `acls`
+  remove-setting: add --against PATH or, if it is false, remove it (false is Kafka's default)
   spread: require a spread over zones, or run `kafkalint live`
   alerts: "in .kafkalint.yaml, set `alerts: [DIR]` or `declared: {{monitoring: REASON}}`"
   alert-chain: "correct that or, in .kafkalint.yaml, set `declared: {{monitoring: REASON}}`"

@@ -1,4 +1,4 @@
-"""`--connect-to` and `--timeout`."""
+"""`--connect-to`, `--timeout` and `--bootstrap-controller`."""
 
 from __future__ import annotations
 
@@ -12,11 +12,12 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from fake_cluster import CLUSTER_ID, FakeCluster, Make, making, response
+from fake_cluster import CLUSTER_ID, FakeCluster, Make, making, response, settings
 
 from kafkalint.cli import run
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.network import probing
+from kafkalint.readers.live.snapshot import Controllers, from_json
 
 POD = "main-0.main-brokers.shop.svc"
 Capture = pytest.CaptureFixture[str]
@@ -133,3 +134,97 @@ def test_plan_passes_the_mapping_to_its_own_commands(make: Make) -> None:
     fake.asked.clear()
     run(commands[0].replace('"$BOOTSTRAP"', local).split())
     assert (1, "DescribeConfigs") in fake.asked
+
+
+def with_controllers(make: Make, *controllers: FakeCluster) -> FakeCluster:
+    """A broker whose static quorum has these controllers, with the IDs from 101 on."""
+    voters = ",".join(f"{101 + n}@{fake.bootstrap[0]}" for n, fake in enumerate(controllers))
+    handlers = {"DescribeConfigs": settings(voters, "controller.quorum.voters")}
+    return make(handlers=handlers, versions={"DescribeQuorum": None})
+
+
+def controller(make: Make) -> FakeCluster:
+    handlers = {"DescribeConfigs": settings("controller", "process.roles")}
+    return make(handlers=handlers, versions={"Metadata": None})
+
+
+def audit_controllers(broker: FakeCluster, address: str, *options: str) -> Controllers:
+    brokers = ["--bootstrap", broker.bootstrap[0], "--no-probe", "--snapshot=s.json"]
+    run(["live", *brokers, "--bootstrap-controller", address, *options])
+    controllers = from_json(Path("s.json").read_bytes()).controllers
+    assert controllers is not None
+    return controllers
+
+
+def test_one_controller_leads_to_the_others_with_read_requests_only(make: Make) -> None:
+    first, second = controller(make), controller(make)
+
+    read = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
+
+    assert (list(read.configs), read.refusals) == ([101, 102], ())
+    assert {name for _, name in first.asked + second.asked} == {"ApiVersions", "DescribeConfigs"}
+
+
+def test_controller_that_is_down_gets_a_notice(make: Make, capsys: Capture) -> None:
+    first, second = controller(make), controller(make)
+    broker = with_controllers(make, first, second)
+    first.close()
+
+    read = audit_controllers(broker, first.bootstrap[0])
+
+    assert list(read.configs) == [102]
+    assert "not checked: controller 101: refuses connections" in capsys.readouterr().out
+
+
+def test_controller_of_another_cluster_is_not_used(make: Make) -> None:
+    own, foreign = controller(make), controller(make)
+    broker = with_controllers(make, own)
+    own.close()
+
+    read = audit_controllers(broker, foreign.bootstrap[0])
+
+    assert read.configs == {}
+    assert "not the expected voter" in read.refusals[0].error
+
+
+def test_controller_is_never_asked_with_a_weaker_protocol(make: Make) -> None:
+    plain = controller(make)
+    Path("tls.properties").write_text("security.protocol=SSL\n")
+
+    read = audit_controllers(
+        with_controllers(make, plain),
+        plain.bootstrap[0],
+        "--controller-command-config=tls.properties",
+    )
+
+    assert read.configs == {}
+    assert (1, "DescribeConfigs") not in plain.asked
+
+
+@pytest.mark.parametrize("selection", ["orders", "--all"])
+def test_controllers_can_be_configured(make: Make, selection: str) -> None:
+    fake = controller(make)
+    Path("controllers.properties").write_text("security.protocol=PLAINTEXT\n")
+    live = {
+        "bootstrap": with_controllers(make, fake).bootstrap[0],
+        "bootstrap-controller": fake.bootstrap[0],
+        "controller-command-config": "controllers.properties",
+    }
+    Path(".kafkalint.yaml").write_text(json.dumps({"clusters": {"orders": {"live": live}}}))
+
+    run(["live", selection, "--no-probe"])
+
+    assert (1, "DescribeConfigs") in fake.asked
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        ["--bootstrap=kafka:9092", "--controller-command-config=c.properties"],
+        ["--msk=orders", "--bootstrap-controller=c:9093"],
+        ["--from-snapshot=s.json", "--bootstrap-controller=c:9093"],
+    ],
+)
+def test_controller_option_without_effect_is_rejected(options: list[str], capsys: Capture) -> None:
+    assert run(["live", "--no-config", *options]) == 2
+    assert "--bootstrap-controller" in capsys.readouterr().err

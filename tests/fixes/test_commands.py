@@ -67,14 +67,85 @@ def test_cluster_wide_dynamic_setting_needs_one_command() -> None:
     )
 
 
-def test_client_settings_of_the_audit_are_those_of_the_command() -> None:
-    brokers = [broker(1, **UNCLEAN)]
+AUDIT = {"config_file": "my audit.properties", "security_protocol": "SASL_SSL", "principal": "a"}
+READ_ONLY = {"authorizer": True, "authorized_operations": ["DESCRIBE", "DESCRIBE_CONFIGS"]}
+EVERYTHING = ["ALTER", "ALTER_CONFIGS", "CLUSTER_ACTION", "DESCRIBE", "DESCRIBE_CONFIGS"]
 
+
+def client_file(solution: Solution) -> str:
+    """The file that the first command passes as --command-config, or ""."""
+    words = shlex.split(solution.commands[0])
+    return words[words.index("--command-config") + 1] if "--command-config" in words else ""
+
+
+@pytest.mark.parametrize(
+    ("audit_", "expected"),
+    [
+        (AUDIT | READ_ONLY, "admin.properties"),
+        (AUDIT, "admin.properties"),
+        (AUDIT | {"authorizer": False}, "my audit.properties"),
+        (AUDIT | {"authorized_operations": ["ALTER_CONFIGS"]}, "my audit.properties"),
+        ({"security_protocol": "SSL", "authorizer": False}, "client.properties"),
+        ({"security_protocol": "PLAINTEXT"} | READ_ONLY, "admin.properties"),
+        ({"security_protocol": "PLAINTEXT", "authorizer": False}, ""),
+    ],
+    ids=["read-only", "unknown", "no authorizer", "allowed", "-X", "anonymous", "open"],
+)
+def test_command_has_the_audits_file_only_if_its_user_may_run_it(
+    audit_: dict[str, Any], expected: str
+) -> None:
     (solution,) = solved(
-        "unclean-leader-election-enabled", brokers=brokers, config_file="my client.properties"
+        "unclean-leader-election-enabled", brokers=[broker(1, **UNCLEAN)], **audit_
     )
 
-    assert "--command-config 'my client.properties' --entity-type" in solution.commands[0]
+    assert client_file(solution) == expected
+
+
+@pytest.mark.parametrize(
+    ("grant", "operations", "expected"),
+    [
+        (("orders", "TOPIC", "ALTER_CONFIGS"), ["DESCRIBE"], "my audit.properties"),
+        (("payments", "TOPIC", "ALTER_CONFIGS"), ["DESCRIBE"], "admin.properties"),
+        (("kafka-cluster", "CLUSTER", "ALL"), EVERYTHING, "admin.properties"),
+        (("kafka-cluster", "CLUSTER", "DESCRIBE"), EVERYTHING, "my audit.properties"),
+    ],
+    ids=["this topic", "another topic", "only the cluster", "super user"],
+)
+def test_topic_command_needs_a_permission_on_that_topic(
+    grant: tuple[str, str, str], operations: list[str], expected: str
+) -> None:
+    name, resource_type, operation = grant
+    override = {"value": "true", "source": "DYNAMIC_TOPIC_CONFIG"}
+
+    (solution,) = solved(
+        "unclean-leader-election-enabled",
+        brokers=[broker(1)],
+        topics=[{"name": "orders", "configs": {"unclean.leader.election.enable": override}}],
+        acls=[acl("User:a", name, resource_type=resource_type, operation=operation)],
+        authorized_operations=operations,
+        **AUDIT,
+    )
+
+    assert client_file(solution) == expected
+
+
+def test_command_that_only_describes_has_the_audits_file() -> None:
+    voters = [{"id": 1, "last_fetch_ms": 60_000}, {"id": 2, "last_fetch_ms": 1}]
+    quorum = {"leader": 1, "epoch": 1, "high_watermark": 9, "voters": voters}
+
+    (solution,) = solved("quorum-voter-behind", quorum=quorum, **AUDIT, **READ_ONLY)
+
+    assert client_file(solution) == "my audit.properties"
+
+
+def test_client_authentication_is_not_changed_dynamically() -> None:
+    listening = broker(1, listeners="SSL://kafka-1:9093", ssl__truststore__location="/ca.p12")
+    listening["configs"]["listener.security.protocol.map"] = {"value": "SSL:SSL"}
+    listening["configs"]["ssl.client.auth"] = {"value": "none"}
+
+    (solution,) = solved("tls-listener-without-client-auth", brokers=[listening])
+
+    assert solution == Solution(manual=("ssl.client.auth=required on broker 1, with a restart",))
 
 
 def test_setting_that_needs_a_restart_gets_a_manual_step() -> None:
@@ -145,9 +216,9 @@ def test_acl_that_matches_no_client_is_removed_and_no_other() -> None:
     (solution,) = solved("acl-ineffective-host", authorizer=True, acls=acls)
 
     assert solution.commands == (
-        "kafka-acls.sh --bootstrap-server b1:9092 --remove --force --allow-principal User:app "
-        "--allow-host 10.0.0.0/8 --operation Read --topic 'or ders' "
-        "--resource-pattern-type prefixed",
+        "kafka-acls.sh --bootstrap-server b1:9092 --command-config admin.properties --remove "
+        "--force --allow-principal User:app --allow-host 10.0.0.0/8 --operation Read "
+        "--topic 'or ders' --resource-pattern-type prefixed",
     )
 
 
@@ -271,6 +342,7 @@ def test_tools_get_the_client_settings_by_their_own_option() -> None:
     topics = [{"name": "orders", "partitions": [partition(number) for number in range(10)]}]
     brokers = [{"id": 1}, {"id": 2}, {"id": 3, "fenced": True}]
     reached = {"brokers": brokers, "topics": topics, "config_file": "client.properties"}
+    reached["authorized_operations"] = ["ALTER"]
 
     (elected,) = solved("leaders-not-preferred", **reached)
     (removed,) = solved("broker-down", **reached)

@@ -194,7 +194,12 @@ def test_broker_that_stopped_reporting_makes_zero_unknown(aws: Aws) -> None:
     aws.put("UnderReplicatedPartitions", 6, broker=1)
     audit = Audit(*MSK)
     assert audit.counts == [0, None, 6, 12]
-    assert audit.state["incomplete"]["disks"] == "data from only 2 of 3 brokers"
+    assert audit.state["incomplete"]["disks"] == "no data from broker 3"
+
+
+def test_silent_broker_is_not_named_if_it_may_have_been_removed(aws: Aws) -> None:
+    aws.put_healthy(brokers=(1, 5))
+    assert Audit(*MSK).state["incomplete"]["disks"] == "data from only 2 of 3 brokers"
 
 
 def test_full_disk_is_reported_after_its_broker_stopped(aws: Aws) -> None:

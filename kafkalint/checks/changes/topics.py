@@ -17,7 +17,7 @@ from kafkalint.core.values import Provenance, Value, known
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Topic, Transition, platform_of
-from kafkalint.model.facts import drift, once
+from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import broker_count, brokers, kafka_version
 from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.amounts import format_duration
@@ -286,7 +286,6 @@ def _setting_problems(transition: Transition) -> Iterator[Problem]:
         pairs = [(old, old) for old, _ in pairs]
     defaults: dict[object, list[_Change]] = {}
     for pair in pairs or [(None, None)]:
-        yield from _overridden(*pair)
         for key, row in _rows("broker").items():
             change = _broker_change(key, (key,), row["default"], pair)
             if change.direction == row["harmful"]:
@@ -330,13 +329,6 @@ def _broker_change(key: str, synonyms: tuple[str, ...], default: Any, pair: _Bro
 def _dynamic_keys(old: Node, new: Node) -> frozenset[str]:
     """Return the stored settings that override the files."""
     return frozenset() if platform_of(new.cluster).updates_dynamic_settings else old.changed
-
-
-def _overridden(old: Node | None, new: Node | None) -> Iterator[Problem]:
-    if old and new and _dynamic_keys(old, new):
-        for entry in drift.broker_setting_differences(new, old):
-            if entry.target and entry.written.is_known and not entry.written.is_default:
-                yield Problem("overridden", entry.written.origins, entry.key)
 
 
 def _topic_change(inherited: _Change, old: Topic, new: Topic) -> _Change:

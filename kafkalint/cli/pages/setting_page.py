@@ -490,6 +490,8 @@ def _values(definition: Definition) -> str:
 
 def _describe_update(definition: Definition) -> str:
     """Describe whether a change needs a restart; "" for non-broker settings."""
+    if definition.update and settings.is_read_once(definition.key):
+        return _UPDATES["read-only"]
     return _UPDATES.get(definition.update, "")
 
 

@@ -14,7 +14,7 @@ from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.engine import requirements, violations
 from kafkalint.engine.evaluation.doubts import Doubts
 from kafkalint.engine.evaluation.outcomes import Failure, UndecidedCheck
-from kafkalint.engine.evaluation.subjects import Subject
+from kafkalint.engine.evaluation.subjects import Subject, owning_node
 from kafkalint.engine.expression.expression import Evidence, Expression, reset_budget
 from kafkalint.engine.expression.expression import environment as new_scope
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
@@ -24,7 +24,7 @@ from kafkalint.engine.rules import rule_validation, vocabulary
 from kafkalint.engine.rules.problem_type import SEVERITIES, Impact, ProblemType, Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.violations import Violations
-from kafkalint.model import Cluster, Entity, Topic
+from kafkalint.model import Cluster, Entity, Node, Topic
 from kafkalint.model.facts.topics import broker_variants
 
 _Truth = bool | Value[object]
@@ -139,6 +139,9 @@ class ClusterEvaluator:
         scope[variable] = entity
         subject = Subject(rules[0].kind, entity, self.cluster, scope)
         variants = _variants(subject, variable)
+        if _is_from_files(entity):
+            # Its other problems are those of the files, which `check` reports in their context.
+            rules = [rule for rule in rules if requirements.of_rule(rule.id)]
 
         for rule in rules:
             reset_budget(scope)
@@ -313,6 +316,11 @@ class ClusterEvaluator:
     def _is_relevant(self, impact: Impact) -> bool:
         # A cluster that a CI job starts for a few minutes only has to work.
         return impact == "broken" or not self.cluster.source.is_job_service
+
+
+def _is_from_files(entity: Entity) -> bool:
+    node = owning_node(entity) or entity
+    return isinstance(node, Node) and node.is_from_files
 
 
 def _variants(subject: Subject, variable: str) -> list[Subject]:

@@ -11,11 +11,10 @@ from pathlib import Path
 
 from kafkalint.core import shell_words
 from kafkalint.core.errors import UsageError
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements
-from kafkalint.fixes.cluster_commands import bootstrap_argument, with_connection
+from kafkalint.fixes.cluster_commands import with_connection
 from kafkalint.fixes.plan.placement import RESERVED_DISK_PERCENT, Move
 from kafkalint.fixes.plan.procedure import Plan
 from kafkalint.model import Running
@@ -24,6 +23,13 @@ from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import broker_load, count_partitions, unneeded_id
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.amounts import format_bytes
+from kafkalint.model.facts.tool_options import (
+    ALTER_BROKER_SETTINGS,
+    ALTER_CLUSTER,
+    alter_topic_settings,
+    bootstrap_argument,
+    client_file,
+)
 from kafkalint.workspace import disk
 
 README = "README.md"
@@ -58,9 +64,15 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
     from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
     running = plan.cluster.running or Running()
-    lacks_config = not running.command_config and running.protocol not in ("", "PLAINTEXT")
-    config = running.command_config and str(Path(running.command_config).absolute())
-    running = replace(running, command_config="client.properties" if lacks_config else config)
+    needed = [ALTER_CLUSTER, ALTER_BROKER_SETTINGS]
+    needed += [alter_topic_settings(topic.name) for topic in plan.cluster.declared_topics]
+    admin_file = client_file(plan.cluster, needed)
+    missing_config = "" if admin_file == running.command_config else admin_file
+    audit_file = ""
+    if running.command_config:
+        audit_file = str(Path(running.command_config).absolute())  # The steps run elsewhere.
+    elif client_file(plan.cluster):
+        audit_file = missing_config
     environment = Environment(
         loader=FileSystemLoader(Path(__file__).parent),
         undefined=StrictUndefined,
@@ -70,7 +82,8 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
     environment.filters.update(
         bytes=format_bytes,
         code=lambda text: "`" + visible(text).replace("`", r"\x60").replace("|", r"\x7c") + "`",
-        connected=lambda command: visible(with_connection(command, running, '"$BOOTSTRAP"')),
+        connected=partial(_connected, missing_config or audit_file),
+        connected_as_auditor=partial(_connected, audit_file),
     )
     load = broker_load(plan.cluster)
     moves = plan.placement.moves
@@ -79,13 +92,13 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
     nodes = sorted(brokers(plan.cluster), key=broker_id)
     return environment.get_template("README.md.jinja").render(
         vars(plan),
-        bootstrap=visible(bootstrap_argument(running)),
+        bootstrap=visible(bootstrap_argument(plan.cluster)),
         mapping=" ".join(f"--connect-to {shell_words.quote(pair)}" for pair in connect_to),
         marker=_MARKER,
         next_step=partial(next, itertools.count(1)),
         throttle=throttle,
         elections=elections,
-        lacks_config=lacks_config,
+        missing_config=missing_config,
         reserved_percent=RESERVED_DISK_PERCENT,
         requirements=requirements.load(),
         racks={broker_id(node): zone(node).or_else("") for node in nodes},
@@ -95,6 +108,10 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
         replicas=replicas - Counter(n for move in moves for n in move.partition.replicas),
         leaders=leaders - Counter(move.partition.replicas[0] for move in moves),
     )
+
+
+def _connected(file: str, command: str) -> str:
+    return visible(with_connection(command, '"$BOOTSTRAP"', file))
 
 
 def write(files: Mapping[str, str], directory: Path) -> Path | None:

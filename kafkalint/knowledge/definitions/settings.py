@@ -356,3 +356,12 @@ def parse_as(text: str, type_name: str) -> Any:
     trimmed = text.strip()
     reader = _PARSERS.get(type_name)
     return reader(trimmed) if reader else trimmed
+
+
+def is_read_once(key: str) -> bool:
+    """Return whether Kafka accepts a dynamic value that its running listeners ignore.
+
+    DefaultSslEngineFactory reads ssl.client.auth when a listener is created, and the key is not
+    among SslConfigs.RECONFIGURABLE_CONFIGS. Kafka 4.4 reports the new value, but does not apply it.
+    """
+    return key.endswith("ssl.client.auth")

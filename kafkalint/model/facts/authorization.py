@@ -45,7 +45,7 @@ ANONYMOUS = "User:ANONYMOUS"
 PLATFORM_AUTHORIZER = "the platform's own"
 # Distinguished names contain commas too, so only a comma before a type such as "User:" separates.
 _PRINCIPAL_SEPARATOR = regex(r",\s*[A-Z][a-z]+:(?=\S)")
-_ALLOW_EVERYONE_KEY = "allow.everyone.if.no.acl.found"
+ALLOW_EVERYONE_KEY = "allow.everyone.if.no.acl.found"
 _FULL_ACCESS = {"topic": ("read", "write"), "cluster": ("alter",)}
 _IPV4 = regex(r"(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$")
 _JAVA_IPV6 = regex(r"(?:[0-9a-f]{1,4}:){7}[0-9a-f]{1,4}(?:%\w+)?$")
@@ -77,6 +77,8 @@ def has_authorizer(node: Node) -> Value[bool]:
 def is_authorizing(cluster: Cluster) -> Value[bool]:
     """Return whether at least one of its nodes has an authorizer."""
     nodes = kafka_nodes(cluster)
+    if cluster.running is not None and cluster.running.authorizer.is_false:
+        nodes = [node for node in nodes if not node.is_from_files]
     configured = any_of(map(has_authorizer, nodes))
     if nodes and configured.is_known:
         return configured
@@ -90,13 +92,13 @@ def is_authorizing(cluster: Cluster) -> Value[bool]:
 @fact
 def sets_allow_everyone(node: Node) -> bool:
     """Return whether allow.everyone.if.no.acl.found is set; by default, Kafka denies access."""
-    return is_set(node, _ALLOW_EVERYONE_KEY)
+    return is_set(node, ALLOW_EVERYONE_KEY)
 
 
 @fact
 def allows_everyone(node: Node) -> Value[bool]:
     """Return whether allow.everyone.if.no.acl.found opens resources without ACLs to all."""
-    setting = text_of(node, _ALLOW_EVERYONE_KEY)
+    setting = text_of(node, ALLOW_EVERYONE_KEY)
     text = setting.get() or ""
     return known(text.lower() == "true", *setting.origins)
 

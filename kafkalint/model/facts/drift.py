@@ -23,7 +23,14 @@ from kafkalint.model.cluster import OverriddenSetting
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.broker_differences import config_mismatches
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
-from kafkalint.model.facts.nodes import broker_count, brokers, is_broker, is_operated
+from kafkalint.model.facts.nodes import (
+    broker_count,
+    brokers,
+    dedicated_controllers,
+    is_broker,
+    is_operated,
+    kafka_nodes,
+)
 from kafkalint.model.facts.settings import effective, is_set
 from kafkalint.syntax.placeholders import placeholder
 
@@ -185,42 +192,66 @@ def numeric_node_id(node: Node) -> int | None:
     return next((value for value in values if isinstance(value, int) and value >= 0), None)
 
 
+def node_in_files(described: Cluster, node: Node) -> Node | None:
+    """Return the description of a running node: that with its ID, or one for all of its role."""
+    members = kafka_nodes(described)
+    if _is_described_by_pools(described):
+        pools = brokers(described) if is_broker(node).is_true else dedicated_controllers(described)
+        return next(iter(pools), None)
+    if _has_one_file_for_all(described, node.cluster):
+        return members[0] if node in brokers(node.cluster) else None
+    number = numeric_node_id(node)
+    matching = (member for member in members if numeric_node_id(member) == number)
+    return None if number is None else next(matching, None)
+
+
+def _is_described_by_pools(described: Cluster) -> bool:
+    has_ids = any(numeric_node_id(node) is not None for node in kafka_nodes(described))
+    return is_operated(described) and not has_ids
+
+
+def _has_one_file_for_all(described: Cluster, running: Cluster) -> bool:
+    members = kafka_nodes(described)
+    if len(members) != 1 or not described.gaps.unknown_nodes_reason:
+        return False
+    return numeric_node_id(members[0]) not in map(numeric_node_id, running.nodes)
+
+
 def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
-    there = {numeric_node_id(node): node for node in running.nodes}
-    members = [node for node in described.nodes if node.software == "kafka"]
-    is_whole = not described.gaps.unknown_nodes_reason
-    if len(members) == 1 and not is_whole and numeric_node_id(members[0]) not in there:
-        for node in brokers(running):  # one file for all brokers
-            yield from broker_setting_differences(members[0], node)
+    if not _has_one_file_for_all(described, running):
+        yield from _membership_differences(described, running)
+    for node in running.nodes:
+        # One that is down has a finding of its own.
+        if node.is_from_files or node.is_up.is_false:
+            continue
+        if in_files := node_in_files(described, node):
+            yield from _node_setting_differences(in_files, node)
+
+
+def _membership_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    """Yield the nodes that only one side has, or else a difference in their number."""
+    if _is_described_by_pools(described):
+        wanted = broker_count(described)
+        actual = broker_count(running)
+        if differs(wanted, actual):
+            name = "the number of brokers"
+            yield difference(name, UNAPPLIED, wanted, actual, kind="broker-count")
         return
-    if is_operated(described) and all(numeric_node_id(node) is None for node in members):
-        yield from _pod_differences(described, running)
-        return
+
+    in_files = {numeric_node_id(node): node for node in kafka_nodes(described)}
+    running_ids = {numeric_node_id(node) for node in running.nodes}
     has_quorum = running.running is not None and running.running.has_quorum
-    for node in members:
-        other = there.pop(numeric_node_id(node), None)
-        if numeric_node_id(node) is None:
-            is_whole = False
-        elif other is None:
-            would_be_seen = has_quorum or is_broker(node).or_else(False)
-            if would_be_seen and not running.gaps.unknown_nodes_reason:
-                yield only_written(f"node {numeric_node_id(node)}", node, "node")
-        elif other.is_up.or_else(True):  # one that is down has a finding of its own
-            yield from broker_setting_differences(node, other)
-    for left in there.values() if is_whole else ():
-        if left in brokers(running) and left.is_up.or_else(True):
-            yield only_running(left.name, left, "node")
+    for number, node in in_files.items():
+        would_be_seen = has_quorum or is_broker(node).is_true
+        is_missing = number is not None and number not in running_ids
+        if is_missing and would_be_seen and not running.gaps.unknown_nodes_reason:
+            yield only_written(f"node {number}", node, "node")
 
-
-def _pod_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
-    """Yield differences in the count and shared settings of operator-managed brokers."""
-    wanted = broker_count(described)
-    actual = broker_count(running)
-    if differs(wanted, actual):
-        yield difference("the number of brokers", UNAPPLIED, wanted, actual, kind="broker-count")
-    for node in brokers(running) if brokers(described) else ():
-        if node.is_up.or_else(True):
-            yield from broker_setting_differences(brokers(described)[0], node)
+    if described.gaps.unknown_nodes_reason or None in in_files:
+        return
+    for node in brokers(running):
+        if numeric_node_id(node) not in in_files and not node.is_up.is_false:
+            yield only_running(node.name, node, "node")
 
 
 def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
@@ -285,7 +316,7 @@ def _compared_keys(written: Node, running: Node) -> list[str]:
     return [*written.settings, *running.settings]
 
 
-def broker_setting_differences(written: Node, running: Node) -> Iterator[Difference]:
+def _node_setting_differences(written: Node, running: Node) -> Iterator[Difference]:
     """Yield the settings of one broker that differ, each once whatever its synonyms."""
     compared = set(_IDS)
     for key in _compared_keys(written, running):
@@ -353,8 +384,12 @@ def _differing(
 def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
     """Return the key and the kafka-configs.sh target needed to revert a dynamic setting."""
     is_shared = any(origin.logical.startswith(f"{_ALL} ") for origin in actual.value.origins)
-    own = f"--entity-type brokers --entity-name {running.name.removeprefix('broker ')}"
-    return {"key": actual.key, "target": _ALL_BROKERS_TARGET if is_shared else own}
+    if is_shared:
+        return {"key": actual.key, "target": _ALL_BROKERS_TARGET}
+    if is_broker(running).is_false:
+        return {"key": actual.key}  # Brokers cannot change the settings of one controller.
+    target = f"--entity-type brokers --entity-name {numeric_node_id(running)}"
+    return {"key": actual.key, "target": target}
 
 
 def _is_stored_from(written: Node, actual: _EffectiveSetting) -> bool:

@@ -312,9 +312,15 @@ def topic_setting(topic: Topic, key: str) -> Value[Any]:
             return unknown(topic.partial, topic.anchor)
         return unknown(phrase("unknown.not-set-here", key=key, reason=topic.partial), topic.anchor)
     inherited = _inherited_setting(topic.cluster, key)
-    if not inherited.is_known and topic.defaults is not None and key in topic.defaults:
+    is_observed = inherited.is_known and not _has_brokers_from_files(topic.cluster)
+    if not is_observed and topic.defaults is not None and key in topic.defaults:
         return kafka_settings.parse(key, topic.defaults[key], "topic")
     return inherited
+
+
+@once
+def _has_brokers_from_files(cluster: Cluster) -> bool:
+    return any(broker.is_from_files for broker in serving_brokers(cluster))
 
 
 @once_per_key

@@ -82,6 +82,7 @@ class Settings(SecretSettings, frozen=True):
 
     `hidden` are all secrets that were given, of use here or not. `connect_to` maps advertised
     addresses to those that are contacted instead, both as "host:port" in lower case.
+    `controllers` are the settings for the dedicated controllers, if those are to be read too.
     """
 
     bootstrap: tuple[str, ...]
@@ -92,6 +93,7 @@ class Settings(SecretSettings, frozen=True):
     file: str = ""
     hidden: tuple[str, ...] = ()
     connect_to: dict[str, str] = {}
+    controllers: Settings | None = None
 
     @property
     def is_encrypted(self) -> bool:
@@ -104,6 +106,8 @@ class Settings(SecretSettings, frozen=True):
         if self.sasl:
             texts.append(self.sasl.password)
             texts += [self.sasl.tokens.client_secret] if self.sasl.tokens else []
+        if self.controllers:
+            texts += self.controllers.secrets()
         return (text for text in texts if text and len(text) >= SHORTEST_SECRET)
 
     @property

@@ -10,13 +10,13 @@ from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
+from kafkalint.knowledge.config_commands import ADMIN_FILE
 from kafkalint.readers.live import model
-from kafkalint.readers.live.permissions import NEEDS, missing_rights
+from kafkalint.readers.live.model.topics import TOPIC_CALLS
+from kafkalint.readers.live.permissions import NEEDS, hidden_topics_reason, missing_rights
 from kafkalint.readers.live.snapshot import Refusal, Snapshot
 
 NAMED = 6  # subjects of one notice
-ADMIN = "admin.properties"
-"""The placeholder for an administrator's properties file in suggested commands."""
 _KINDS: dict[str, NoticeKind] = {"version": "skipped", "limit": "skipped"}
 _ADDRESS = regex(r"(?<!\S)\S+:\d+(:)?(?!\S) ?")
 
@@ -37,10 +37,40 @@ def snapshot_notices(snapshot: Snapshot) -> tuple[Notice, ...]:
     for (kind, words), subjects in others.items():
         message = visible(_named([*dict.fromkeys(subjects)]) + words)  # brokers' own, on one line
         result.append(Notice(kind, "", 0, message))
+    result += _hidden_topic_notices(snapshot)
+    result += _controller_notices(snapshot)
     if snapshot.cloudwatch:
         result.append(Notice("skipped", "", 0, phrase("metrics.only-in-snapshot")))
         result += metric_notices(snapshot)
     return (*result, *_unfinished(snapshot))
+
+
+def _hidden_topic_notices(snapshot: Snapshot) -> list[Notice]:
+    is_reported = any(refusal.call in TOPIC_CALLS for refusal in snapshot.refusals)
+    if snapshot.topics is None or is_reported:
+        return []
+    evidence = hidden_topics_reason(snapshot)
+    if not evidence:
+        return []
+    text = phrase("live.allow-describe", evidence=evidence.sanitized(visible))
+    return [Notice("permission", "", 0, text)]
+
+
+def _controller_notices(snapshot: Snapshot) -> list[Notice]:
+    """Return the failures of controllers. Their user may be another than that of the brokers."""
+    if snapshot.controllers is None:
+        return []
+    scopes: dict[tuple[NoticeKind, str], list[str]] = {}
+    for refusal in snapshot.controllers.refusals:
+        kind: NoticeKind = "permission" if refusal.kind == "permission" else "unreadable"
+        words = _words(refusal)
+        if refusal.call == "Connect" and refusal.kind == "error":
+            words += "; check --bootstrap-controller and --controller-command-config"
+        scopes.setdefault((kind, words), []).append(refusal.scope)
+    return [
+        Notice(kind, "", 0, visible(_named(names) + words))
+        for (kind, words), names in scopes.items()
+    ]
 
 
 def metric_notices(snapshot: Snapshot) -> list[Notice]:
@@ -107,12 +137,12 @@ def _forbidden(refusals: Sequence[Refusal], snapshot: Snapshot) -> str:
     commands = "\n".join(f"$ {visible(command)}" for command in _grants(user, snapshot))
     if not commands:
         return f"{text}; if any exist, check for a Deny ACL"
-    return f"{text}; an administrator, with settings in {ADMIN}, allows it by\n{commands}"
+    return f"{text}; an administrator, with settings in {ADMIN_FILE}, allows it by\n{commands}"
 
 
 def _grants(user: str, snapshot: Snapshot) -> Iterator[str]:
     """Yield a kafka-acls.sh command for each operation that the user lacks."""
-    reach = ["--bootstrap-server", ",".join(snapshot.bootstrap), "--command-config", ADMIN]
+    reach = ["--bootstrap-server", ",".join(snapshot.bootstrap), "--command-config", ADMIN_FILE]
     program = shell_words.join(["kafka-acls.sh", *reach, "--add", "--allow-principal", user])
     for operation, rights in groupby(missing_rights(snapshot), lambda right: right[0]):
         resources = ("--cluster" if kind == "cluster" else f"--{kind} '*'" for _, kind in rights)

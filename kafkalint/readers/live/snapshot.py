@@ -376,6 +376,16 @@ class Refusal(Plain, frozen=True):
         return phrase("request.failed")
 
 
+class Controllers(Plain, frozen=True):
+    """The settings of the dedicated controllers by ID, and the requests for them that failed.
+
+    The `scope` of a refusal is "controller 101", "controller at HOST:PORT" or "controllers".
+    """
+
+    configs: dict[int, dict[Text, Config]] = {}
+    refusals: tuple[Refusal, ...] = ()
+
+
 class MetricSeries(Plain, frozen=True):
     """A metric of the cluster, of a `broker`, or of a consumer `group` on a `topic`.
 
@@ -412,7 +422,8 @@ class Snapshot(Plain, frozen=True):
     `bootstrap` has the addresses given by the user. `config_file` is the location of findings:
     the client properties file, else the snapshot file, else "". `complete` is false if collection
     stopped early. `authorized_operations` are the principal's cluster permissions.
-    `broker_defaults` are the dynamic cluster-wide settings.
+    `broker_defaults` are the dynamic cluster-wide settings. `controllers` is None unless they were
+    asked.
     """
 
     version: int = VERSION
@@ -430,6 +441,7 @@ class Snapshot(Plain, frozen=True):
     brokers: tuple[Broker, ...] | None = None
     broker_defaults: dict[Text, Config] | None = None
     quorum: Quorum | None = None
+    controllers: Controllers | None = None
     topics: tuple[Topic, ...] | None = None
     second_look: HealthRecheck | None = None
     groups: tuple[Group, ...] | None = None

@@ -66,6 +66,9 @@ class _Contents:
             for acl in snapshot.acls or ()
         }
         self.settings = topics | brokers
+        if snapshot.controllers:
+            for number, configs in snapshot.controllers.configs.items():
+                self.settings[f"controller {number}"] = _explicit(configs)
         self.subjects = {"topics": set(topics), "brokers": set(brokers), "ACLs": acls}
         missing = {
             "topics": unknown_topics_reason(snapshot),

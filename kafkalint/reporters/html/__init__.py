@@ -106,6 +106,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         requirements=_readiness.all_requirements(),
         report=report,
         acceptance=_changes.acceptance_steps(report, _changes.failing_results(report)),
+        effects_title=_changes.title(report),
         effects=_changes.effect_groups(report, outline.names),
         clusters=clusters,
         unread=report.unread,

@@ -80,7 +80,7 @@ def effects(report: Report, outline: Outline) -> Iterator[str]:
     first = statements[0].clusters
     has_one_cluster = len(first) == 1 and all(item.clusters == first for item in statements)
     suffix = f" to {escaped(first[0])}" if has_one_cluster else ""
-    yield f"\n#### {say('change.title')}{suffix}\n"
+    yield f"\n#### {_changes.title(report)}{suffix}\n"
     for statement in statements:
         clusters = "" if has_one_cluster else _clusters(statement.clusters)
         yield f"- {statement.markdown}{clusters}{sublist(statement.outcomes, 'change')}"

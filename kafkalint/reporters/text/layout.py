@@ -77,7 +77,7 @@ class Layout:
                 lines += chain.from_iterable(self._entries(outline, [group.entry]))
             for outcome in self._shortened(group.outcomes):
                 lines += paint.wrap(f"· {outcome}", 2, 4)
-        yield lines and [paint(say("change.title"), "bold"), *lines]
+        yield lines and [paint(_changes.title(self._report), "bold"), *lines]
 
     def _shortened(self, outcomes: Sequence[str]) -> Sequence[str]:
         hidden = len(outcomes) - _MAX_OUTCOMES

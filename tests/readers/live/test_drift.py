@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import json
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ from kafkalint.core.errors import UsageError
 from kafkalint.core.values import known
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, snapshot
+from kafkalint.reporters import text as text_report
 
 STATIC = "STATIC_BROKER_CONFIG"
 FOR_ONE = "DYNAMIC_BROKER_CONFIG"
@@ -258,30 +260,37 @@ def test_harmful_difference_is_reported_as_an_effect_only() -> None:
 
     report = compare({"server.properties": text}, "changes", brokers=brokers, topics=[topic()])
 
-    assert effects(report) == [("deletes-data", False), ("restarts", False)]
+    assert effects(report) == [("deletes-data", False)]
     assert [finding.subject for finding in report.active if finding.rule.group == "drift"] == [
         "difference num.io.threads of broker 1"
     ]
 
 
-@pytest.mark.parametrize(("threads", "expected"), [("8", []), ("16", [("restarts", False)])])
-def test_setting_removed_from_the_file_needs_a_restart_unless_it_is_the_default(
-    threads: str, expected: list[tuple[str, bool]]
+@pytest.mark.parametrize(
+    ("setting", "rule"),
+    [
+        (("num.io.threads", "16", STATIC), "only-in-the-cluster"),
+        (("log.retention.ms", "3600000", FOR_ALL), "changed-while-running"),
+    ],
+)
+def test_difference_without_harm_is_not_repeated_as_an_effect(
+    setting: tuple[str, str, str], rule: str
 ) -> None:
-    brokers = [broker(1, ("num.io.threads", threads, STATIC))]
+    files = {"server.properties": PLAIN.format(1)}
 
-    report = compare({"server.properties": PLAIN.format(1)}, "changes", brokers=brokers)
+    report = compare(files, "changes", brokers=[broker(1, setting)])
 
-    assert effects(report) == expected
+    assert effects(report) == []
+    assert [finding.rule.id for finding in report.active] == [rule]
 
 
-def test_running_brokers_restart_for_the_shared_settings_of_several_pools() -> None:
-    second_pool = STRIMZI[STRIMZI.index("---") :].replace("name: nodes", "name: more")
-    files = {"kafka.yaml": STRIMZI.replace("hours: 24", "hours: 96") + second_pool}
+def test_effects_are_about_deploying_the_files() -> None:
+    files = {"server.properties": PLAIN.format(1).replace("=72", "=24")}
+    stream = io.StringIO()
 
-    report = compare(files, "changes", brokers=[broker(number) for number in range(6)])
+    text_report.write(compare(files, "changes", brokers=[broker(1)], topics=[topic()]), stream)
 
-    assert [change.outcome for change in report.changes] == ["restarts 6 brokers"]
+    assert stream.getvalue().startswith("If these files are deployed\n")
 
 
 def test_changed_container_without_a_volume_may_lose_the_running_brokers_data() -> None:
@@ -303,7 +312,7 @@ services:
 
 @pytest.mark.parametrize(
     ("release", "expected"),
-    [("3.7", {"deletes-data"}), ("3.8", set()), ("3.9", {"irreversible", "restarts"})],
+    [("3.7", {"deletes-data"}), ("3.8", set()), ("3.9", {"irreversible"})],
 )
 def test_msk_release_is_compared_with_the_version_of_the_running_brokers(
     release: str, expected: set[str], monkeypatch: pytest.MonkeyPatch

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from fnmatch import fnmatchcase
 
 from kafkalint.core.hosts import is_zone_label
@@ -169,11 +169,29 @@ def zone_count(cluster: Cluster) -> Value[int]:
     if all(zone(node).is_known for node in nodes):
         racks = _count_distinct(map(rack, nodes))
         if racks.is_known and racks.data < zones.data:
-            return racks
-        return zones
+            return _pointing_at_shared_zone(racks, cluster, rack)
+        return _pointing_at_shared_zone(zones, cluster, zone)
     if zones.is_known and zones.data < REQUIRED_ZONES:
         return zones  # An upper bound, because the scheduler chooses among these zones.
     return zone_sizes(cluster).map(len)
+
+
+def _pointing_at_shared_zone(
+    count: Value[int], cluster: Cluster, zone_of: Callable[[Node], Value[str]]
+) -> Value[int]:
+    """Return a running cluster's count of two zones, with the brokers that share the fuller one."""
+    if cluster.running is None or count.data != REQUIRED_ZONES - 1:
+        return count
+    by_zone: dict[str, list[Node]] = {}
+    for node in brokers(cluster):
+        by_zone.setdefault(zone_of(node).data, []).append(node)
+    smaller, fuller = sorted(by_zone.values(), key=len)
+    if len(smaller) == len(fuller):
+        return count
+    ids = ", ".join(str(effective(node, "node.id").data) for node in fuller)
+    reason = phrase("live.shared-zone", ids=ids, zone=zone_of(fuller[0]).data)
+    origins = all_origins(map(zone_of, (*reversed(fuller), *smaller)))
+    return known(count.data, *origins, reason=reason)
 
 
 def _count_distinct(values: Iterable[Value[str]]) -> Value[int]:

@@ -80,12 +80,18 @@ def _fenced_brokers(snapshot: Snapshot) -> set[int]:
 
 def _silent_members(quorum: Quorum) -> set[int]:
     """Return the members without a recent fetch; none if Kafka reports no fetch times."""
-    last_fetch_ms: dict[int, int] = {}
-    for member in (*quorum.voters, *quorum.observers):  # A node with a new disk is listed twice.
-        last_fetch_ms[member.id] = max(member.last_fetch_ms or 0, last_fetch_ms.get(member.id, 0))
+    last_fetch_ms = last_fetch_times(quorum)
     oldest_recent_ms = max(last_fetch_ms.values(), default=0) - FETCH_TIMEOUT_SECONDS * 1000
     silent = {number for number, time in last_fetch_ms.items() if time < oldest_recent_ms}
     return silent - {quorum.leader}
+
+
+def last_fetch_times(quorum: Quorum) -> dict[int, int]:
+    """Return when each node last fetched, in milliseconds since 1970; 0 if that is not reported."""
+    times: dict[int, int] = {}
+    for member in (*quorum.voters, *quorum.observers):  # A node with a new disk is listed twice.
+        times[member.id] = max(member.last_fetch_ms or 0, times.get(member.id, 0))
+    return times
 
 
 def replica_broker_ids(snapshot: Snapshot) -> set[int]:

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from msgspec import structs
 
-from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge import msk_metrics, platforms
@@ -158,12 +158,18 @@ class _RecentData:
         return {series.broker: value for series, value in latest if series.broker is not None}
 
     def _broker_gap(self, metric: str) -> Reason:
-        count = len(self._by_broker(metric))
-        if not count:
+        reporting = self._by_broker(metric).keys()
+        total = self._cloudwatch.brokers
+        if not reporting:
             return self._missing_reason(metric)
-        if count < self._cloudwatch.brokers:
-            return phrase("metrics.some-brokers", count=count, total=self._cloudwatch.brokers)
-        return NO_REASON
+        if len(reporting) >= total:
+            return NO_REASON
+        requested = {series.broker for series in self._series[metric] if series.broker is not None}
+        ids = requested.union(range(1, total + 1))
+        if len(ids) > total:  # Some of these IDs belong to removed brokers.
+            return phrase("metrics.some-brokers", count=len(reporting), total=total)
+        silent = [phrase("subject.broker", id=number) for number in sorted(ids - reporting)]
+        return phrase("metrics.silent-brokers", brokers=joined(", ", silent))
 
     def _lag_gap(self) -> Reason:
         metric = msk_metrics.LAG

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -22,6 +22,7 @@ from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import (
     Broker,
     Config,
+    Controllers,
     LogDir,
     QuorumMember,
     Snapshot,
@@ -51,10 +52,17 @@ def nodes(snapshot: Snapshot, liveness: Liveness, partial: Reason = NO_REASON) -
     }
     for number in sorted(replica_broker_ids(snapshot) - brokers.keys()):
         brokers[number] = _lost_broker(number, snapshot)
-    for member in snapshot.quorum.voters if snapshot.quorum else ():
+    for member in _known_voters(snapshot):
         if member.id not in brokers:
             brokers[member.id] = _controller(member, snapshot)
     return tuple(brokers.values())
+
+
+def _known_voters(snapshot: Snapshot) -> Sequence[QuorumMember]:
+    if snapshot.quorum:
+        return snapshot.quorum.voters
+    controllers = snapshot.controllers or Controllers()
+    return [QuorumMember(number) for number in controllers.configs]
 
 
 def _broker(broker: Broker, snapshot: Snapshot, liveness: Liveness, partial: Reason) -> Node:
@@ -68,25 +76,32 @@ def _broker(broker: Broker, snapshot: Snapshot, liveness: Liveness, partial: Rea
     if broker.configs is None or partial:
         settings = live_settings.values(name, broker.configs or {}) | settings
         return _broker_without_configs(broker, snapshot, settings, up, partial)
-    configs = _without_twin(broker.configs)
+    node = _configured_node(name, broker.configs, snapshot, _host(broker, snapshot), up)
+    if "broker.rack" not in broker.configs and broker.rack:
+        node.settings["broker.rack"] = settings["broker.rack"]
+    if not any(key in broker.configs for key in _TWINS):
+        node.settings["node.id"] = settings["node.id"]
+    return _with_directories(node, broker)
+
+
+def _configured_node(
+    name: str, configs: dict[str, Config], snapshot: Snapshot, host: Value[str], is_up: Value[bool]
+) -> Node:
+    """Build a broker or controller from the settings that it reports."""
+    configs = _without_twin(configs)
     version = inferred_release(name, configs, _newest_level(snapshot))
     speaker = f"Kafka {version.data}" if version.is_known else "Kafka"
-    node = Node(
+    return Node(
         name,
-        anchor,
+        logical_origin(name),
         settings=live_settings.written(name, configs),
         version=version,
-        host=_host(broker, snapshot),
-        is_up=up,
+        host=host,
+        is_up=is_up,
         defaults=live_settings.Defaults(name, speaker, configs),
         overridden_settings=live_settings.overridden_settings(name, configs),
         changed=live_settings.changed(configs),
     )
-    if "broker.rack" not in configs and broker.rack:
-        node.settings["broker.rack"] = settings["broker.rack"]
-    if not any(key in configs for key in _TWINS):
-        node.settings["node.id"] = settings["node.id"]
-    return _with_directories(node, broker)
 
 
 def _newest_level(snapshot: Snapshot) -> int:
@@ -266,14 +281,19 @@ def _came_back(number: int, snapshot: Snapshot) -> bool:
 
 
 def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
-    """Build the node of a dedicated controller, from what the brokers report about it."""
+    """Build the node of a dedicated controller, from its settings or what the brokers report."""
     name = f"controller {member.id}"
     anchor = logical_origin(name)
+    host = _controller_host(member, snapshot, name)
+    if snapshot.controllers and member.id in snapshot.controllers.configs:
+        configs = snapshot.controllers.configs[member.id]
+        return _configured_node(name, configs, snapshot, host, known(True, anchor))
+
     node = Node(
         name,
         anchor,
         partial=phrase("live.controller-settings"),
-        host=_controller_host(member, snapshot, name),
+        host=host,
         is_up=running_state.is_up(member, snapshot, anchor),
         version=unknown(phrase("live.controller-version"), anchor),
     )

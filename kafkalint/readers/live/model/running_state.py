@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from base64 import urlsafe_b64encode
 from collections.abc import Iterator
 from datetime import datetime
 from typing import TypeVar
+from uuid import UUID
 
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
@@ -14,8 +16,9 @@ from kafkalint.model import Certificate, Endpoint, Feature, Member, OpenPort, Ru
 from kafkalint.model.facts.health.running_cluster import SILENT_SECONDS
 from kafkalint.model.kinds import BrokerStatus
 from kafkalint.model.running import Canary, CanaryBroker
-from kafkalint.readers.live.model.liveness import Liveness, listed_voters
+from kafkalint.readers.live.model.liveness import Liveness, last_fetch_times, listed_voters
 from kafkalint.readers.live.model.settings import logical_origin
+from kafkalint.readers.live.permissions import hidden_topics_reason
 from kafkalint.readers.live.snapshot import (
     CONNECTION_TIMEOUT,
     Probe,
@@ -107,6 +110,7 @@ def running(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Running:
         },
         has_quorum=snapshot.quorum is not None,
         quorum_error=quorum_error,
+        has_asked_controllers=snapshot.controllers is not None,
         active_controller=snapshot.quorum.leader if snapshot.quorum else zookeeper_controller,
         unreachable=frozenset(unreachable_brokers(snapshot)),
         has_controller=_has_controller(snapshot, liveness, here),
@@ -120,6 +124,7 @@ def running(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Running:
         ),
         unresponsive=_unresponsive(snapshot),
         unknown_groups_reason=_unknown_groups_reason(snapshot),
+        has_hidden_topics=bool(hidden_topics_reason(snapshot)),
         members=_members(snapshot),
         endpoints=tuple(_endpoint(probe) for probe in snapshot.probes or ()),
         ports=tuple(_port(port) for port in snapshot.open_ports or ()),
@@ -173,21 +178,22 @@ def _members(snapshot: Snapshot) -> tuple[Member, ...]:
     quorum = snapshot.quorum
     if quorum is None:
         return ()
-    seen = (*quorum.voters, *quorum.observers)
     now = _leaders_clock(snapshot)
-    voters = {member.id for member in quorum.voters}
-    return tuple(_member(m, snapshot, m.id in voters, now) for m in seen)
+    voters = [_member(voter, snapshot, now, votes=True) for voter in quorum.voters]
+    observers = [_member(observer, snapshot, now, votes=False) for observer in quorum.observers]
+    return (*voters, *observers)
 
 
-def _member(seen: QuorumMember, snapshot: Snapshot, votes: bool, now: int) -> Member:
+def _member(seen: QuorumMember, snapshot: Snapshot, now: int, *, votes: bool) -> Member:
     """Convert a quorum member; `now` is the leader's clock in milliseconds, or 0."""
-    leads = snapshot.quorum is not None and seen.id == snapshot.quorum.leader
+    leads = votes and snapshot.quorum is not None and seen.id == snapshot.quorum.leader
     anchor = logical_origin(f"{'voter' if votes else 'observer'} {seen.id}")
     listens_at = address(seen, snapshot)
     return Member(
         str(seen.id),
         anchor,
         id=seen.id,
+        directory_id=_directory_id(seen),
         is_voter=votes,
         is_leader=leads,
         lag=_records_behind(seen, snapshot, anchor),
@@ -202,6 +208,17 @@ def _member(seen: QuorumMember, snapshot: Snapshot, votes: bool, now: int) -> Me
     )
 
 
+def _directory_id(member: QuorumMember) -> str:
+    """Return the ID as Kafka's tools take it (Uuid.toString), or "" if there is none."""
+    try:
+        identifier = UUID(member.directory_id)
+    except ValueError:
+        return ""
+    if identifier.int == 0:
+        return ""
+    return urlsafe_b64encode(identifier.bytes).decode().rstrip("=")
+
+
 def _records_behind(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[int]:
     if member.lag is not None:
         return known(member.lag, anchor)
@@ -212,9 +229,11 @@ def _records_behind(member: QuorumMember, snapshot: Snapshot, anchor: Origin) ->
 
 
 def is_up(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[bool]:
-    """Return whether a voter fetched recently; unknown if Kafka does not report it."""
-    leads = snapshot.quorum is not None and member.id == snapshot.quorum.leader
-    silent = _seconds_since(member.last_fetch_ms, _leaders_clock(snapshot), leads, anchor)
+    """Return whether a voter's node fetched recently; unknown if Kafka does not report it."""
+    quorum = snapshot.quorum
+    leads = quorum is not None and member.id == quorum.leader
+    last_fetch_ms = last_fetch_times(quorum)[member.id] if quorum else 0
+    silent = _seconds_since(last_fetch_ms, _leaders_clock(snapshot), leads, anchor)
     if silent.is_absent:
         return known(False, anchor)
     return silent.map(lambda seconds: seconds <= SILENT_SECONDS)

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
-from kafkalint.knowledge.definitions.settings import default_reason
+from kafkalint.knowledge.definitions.settings import default_reason, is_read_once
 from kafkalint.model import OverriddenSetting
 from kafkalint.readers.live.snapshot import Config
 
@@ -51,7 +51,19 @@ def _value(owner: str, key: str, config: Config) -> Value[str]:
     origin = logical_origin(ALL if config.source == FOR_ALL else owner, key)
     if config.value is None:
         return Value("", (origin,), Provenance.UNKNOWN, _hidden(key), sensitive=True)
+    if _is_unapplied(key, config):
+        return unknown(phrase("live.unapplied-setting", key=key), origin)
     return Value(config.value, (origin,))
+
+
+def _is_unapplied(key: str, config: Config) -> bool:
+    """Return whether a dynamic value differs from the one that a listener may still be using."""
+    if not is_read_once(key) or config.source not in DYNAMIC:
+        return False
+    for synonym in config.synonyms:
+        if synonym.source not in DYNAMIC:
+            return synonym.value != config.value
+    return True
 
 
 def _hidden(key: str) -> Reason:
@@ -94,7 +106,9 @@ def overridden_settings(owner: str, configs: Mapping[str, Config]) -> tuple[Over
         static = next((s for s in config.synonyms if s.source == STATIC and s.name == key), None)
         if static is not None and static.value is not None and static.value != config.value:
             below = Value(static.value, (logical_origin(owner, key, "server.properties"),))
-            result.append(OverriddenSetting(key, below, _value(owner, key, config)))
+            dynamic = _value(owner, key, config)
+            if dynamic.is_known:
+                result.append(OverriddenSetting(key, below, dynamic))
     return tuple(result)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import partial
 from typing import Never, TypeVar
 
@@ -85,19 +85,33 @@ def _topic(
             for part in seen.partitions
         ]
     )
-    rf = min([part.replication_factor for part in parts], default=0)
     configs = seen.configs
     return Topic(
         seen.name,
         anchor,
         partitions=known(len(parts), anchor) if parts else _unseen(snapshot, owner),
-        replicas=known(rf, anchor) if parts else _unseen(snapshot, owner),
+        replicas=_replication_factor(owner, parts) if parts else _unseen(snapshot, owner),
         settings=live_settings.values(owner, live_settings.topic_overrides(configs or {})),
         kind="internal" if seen.name in INTERNAL else "declared",
         placement=Value(parts, (anchor,)) if parts else _unseen(snapshot, owner),
         defaults=live_settings.Defaults(owner, "Kafka", configs) if configs is not None else None,
         partial=_unread_settings_reason(snapshot, owner) if configs is None else NO_REASON,
     )
+
+
+def _replication_factor(owner: str, parts: Sequence[Partition]) -> Value[int]:
+    """Return the lowest replication factor, at the partitions that have it if others have more."""
+    lowest = min([part.replication_factor for part in parts])
+    weakest = [part.id for part in parts if part.replication_factor == lowest]
+    if len(weakest) == len(parts):
+        return known(lowest, logical_origin(owner))
+    origin = logical_origin(owner, f"partition {weakest[0]}")
+    topic = owner.removeprefix("topic ")
+    if len(weakest) == 1:
+        reason = phrase("live.weakest-partition", topic=topic, id=weakest[0])
+    else:
+        reason = phrase("live.weakest-partitions", topic=topic, id=weakest[0], count=len(weakest))
+    return known(lowest, origin, reason=reason)
 
 
 def _unread_settings_reason(snapshot: Snapshot, owner: str) -> Reason:

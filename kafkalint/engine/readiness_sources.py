@@ -1,0 +1,107 @@
+"""What a met requirement of a running cluster rests on, besides the responses of all its nodes.
+
+Qualifiers are keys of `qualifiers` in requirements.yaml.
+"""
+
+from __future__ import annotations
+
+from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.model import Cluster, Node
+from kafkalint.model.facts.authentication import HANDLER
+from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY, serves_anonymous_clients
+from kafkalint.model.facts.availability.racks import zone
+from kafkalint.model.facts.nodes import (
+    brokers,
+    controllers,
+    dedicated_controllers,
+    is_zookeeper_mode,
+)
+from kafkalint.model.facts.quorum import quorum
+
+FROM_FILES = "from-files"
+
+_DEPEND_ON_CONTROLLERS: tuple[RequirementId, ...] = ("zones", "tls", "acls")
+_DEPEND_ON_BROKER_SETTINGS: tuple[RequirementId, ...] = (
+    "replication",
+    "min-isr",
+    "tls",
+    "authentication",
+    "acls",
+)
+
+
+def qualifiers(requirement_id: RequirementId, cluster: Cluster) -> tuple[str, ...]:
+    """Return whether a met status rests on the files, and whether it covers only the brokers."""
+    if cluster.running is None:
+        return ()
+    result = []
+    if _rests_on_files(requirement_id, cluster):
+        result.append(FROM_FILES)
+    if requirement_id == "storage" and _files_lack_controllers(cluster):
+        result.append("brokers-only")
+    elif _has_unread_controllers(requirement_id, cluster):
+        were_asked = cluster.running.has_asked_controllers
+        result.append("brokers-only" if were_asked else "controllers-not-asked")
+    return tuple(result)
+
+
+def _rests_on_files(requirement_id: RequirementId, cluster: Cluster) -> bool:
+    if cluster.described is None:
+        return False
+    if requirement_id == "storage":
+        return True
+    if requirement_id == "monitoring":
+        return not cluster.monitoring.alerts
+    return any(_has_input_from_files(requirement_id, node) for node in cluster.nodes)
+
+
+def _has_input_from_files(requirement_id: RequirementId, node: Node) -> bool:
+    if not node.is_from_files:
+        return _has_hidden_input(requirement_id, node)
+    if node.software == "zookeeper":
+        return requirement_id == "quorum"
+    if requirement_id == "zones":
+        return any(origin.path for origin in zone(node).origins) and zone(node).is_known
+    if node in brokers(node.cluster):
+        return requirement_id in _DEPEND_ON_BROKER_SETTINGS
+    return requirement_id in _DEPEND_ON_CONTROLLERS
+
+
+def _has_hidden_input(requirement_id: RequirementId, node: Node) -> bool:
+    keys = node.keys_from_files
+    if requirement_id == "authentication":
+        return any(key.endswith(HANDLER) for key in keys)
+    if requirement_id != "acls":
+        return False
+    if "super.users" in keys and not serves_anonymous_clients(node).is_false:
+        return True
+    return ALLOW_EVERYONE_KEY in keys
+
+
+def _files_lack_controllers(cluster: Cluster) -> bool:
+    if cluster.managed or cluster.described is None or not dedicated_controllers(cluster):
+        return False
+    return not dedicated_controllers(cluster.described)
+
+
+def _has_unread_controllers(requirement_id: RequirementId, cluster: Cluster) -> bool:
+    if cluster.managed or requirement_id not in _DEPEND_ON_CONTROLLERS:
+        return False
+    if _has_unlisted_voters(cluster):
+        return True
+    for controller in dedicated_controllers(cluster):
+        if requirement_id == "zones" and zone(controller).is_known:
+            continue
+        if controller.partial and controller.open_keys is None:
+            return True
+    return False
+
+
+def _has_unlisted_voters(cluster: Cluster) -> bool:
+    """Return whether there are voters that no node stands for, because the quorum was not read."""
+    if not is_zookeeper_mode(cluster).is_false:
+        return False
+    voters = quorum(cluster)
+    if voters is not None and voters.size.is_known:
+        return voters.size.data > len(controllers(cluster))
+    return not controllers(cluster)

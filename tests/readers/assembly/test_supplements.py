@@ -1,0 +1,235 @@
+"""The files supply what a running cluster does not show, and nothing that it does show."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from kafkalint import audit
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import model, snapshot
+from kafkalint.reporters import _readiness
+
+STATIC = "STATIC_BROKER_CONFIG"
+ALLOW_EVERYONE = "allow.everyone.if.no.acl.found"
+AUTHORIZER = "authorizer.class.name"
+BROKERS = (1, 2, 3)
+CONTROLLERS = (101, 102, 103)
+COMMON = {
+    "controller.quorum.voters": ",".join(f"{n}@controller-{n}:9093" for n in CONTROLLERS),
+    "controller.listener.names": "CONTROLLER",
+    "listener.security.protocol.map": "CLIENTS:SASL_SSL,CONTROLLER:SSL",
+    AUTHORIZER: "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "listener.name.controller.ssl.client.auth": "required",
+    "log.dirs": "/var/lib/kafka",
+    "default.replication.factor": "3",
+    "offsets.topic.replication.factor": "3",
+    "min.insync.replicas": "2",
+}
+
+Settings = dict[str, str]
+
+
+@pytest.fixture(autouse=True)
+def _in_an_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def settings(number: int) -> Settings:
+    if number in CONTROLLERS:
+        own = {"process.roles": "controller", "listeners": "CONTROLLER://:9093"}
+    else:
+        own = {
+            "process.roles": "broker",
+            "listeners": f"CLIENTS://kafka-{number}:9092",
+            "inter.broker.listener.name": "CLIENTS",
+            "sasl.enabled.mechanisms": "SCRAM-SHA-512",
+            "broker.rack": f"zone-{number}",
+        }
+    return {"node.id": str(number), **COMMON, **own}
+
+
+def write_files(changes: Settings | None = None, only: int | None = None) -> None:
+    """Write the file of every node, with changes on all of them or `only` on one."""
+    for number in (*BROKERS, *CONTROLLERS):
+        own = settings(number)
+        if only in (None, number):
+            own |= changes or {}
+        lines = [f"{key}={value}\n" for key, value in own.items() if value]
+        Path(f"kafka-{number}.properties").write_text("".join(lines))
+
+
+def broker(number: int, *, hidden: str = "", is_read: bool = True) -> dict[str, Any]:
+    described = {"id": number, "host": f"kafka-{number}", "port": 9092, "rack": f"zone-{number}"}
+    configs: dict[str, Any] = {
+        key: {"value": value, "source": STATIC} for key, value in settings(number).items()
+    }
+    if hidden:
+        configs[hidden] = {"value": None, "source": STATIC, "sensitive": True}
+    return described | {"configs": configs} if is_read else described
+
+
+def compare(**changes: Any) -> Report:
+    voters = [{"id": number, "log_end_offset": 9, "lag": 0} for number in CONTROLLERS]
+    plain = {
+        "version": snapshot.VERSION,
+        "complete": True,
+        "security_protocol": "SASL_SSL",
+        "brokers": [broker(number) for number in BROKERS],
+        "quorum": {"leader": 101, "epoch": 1, "high_watermark": 9, "voters": voters},
+        "topics": [],
+        "acls": [],
+        "authorizer": True,
+    }
+    running = model.cluster(snapshot.from_json(json.dumps(plain | changes).encode()))
+    if not any(Path().iterdir()):
+        return audit.audit_clusters([running], [], audit.Options())
+    return audit.audit_against(running, [], ["."], audit.Options())
+
+
+def rows(report: Report) -> dict[str, _readiness.Row]:
+    assert not report.crashes
+    return {row.requirement.id: row for row in _readiness.rows(report, report.clusters[0])}
+
+
+def rows_with(text: str, report: Report) -> set[str]:
+    return {name for name, row in rows(report).items() if text in row.evidence}
+
+
+def test_rows_that_depend_on_unread_controllers_name_the_option() -> None:
+    limited = rows_with("brokers only (add --bootstrap-controller)", compare())
+
+    assert limited == {"zones", "tls", "acls"}
+
+
+def test_controllers_are_unread_if_the_quorum_is_too() -> None:
+    assert "acls" in rows_with("brokers only", compare(quorum=None))
+
+
+def test_files_of_the_controllers_replace_the_limit() -> None:
+    write_files()
+
+    report = compare()
+
+    assert rows_with("brokers only", report) == set()
+    assert rows_with("based on the files", report) == {"tls", "acls", "storage"}
+    assert "taken from the files: controller" in report.notices[0].message
+
+
+def test_files_without_the_controllers_keep_the_limit() -> None:
+    write_files()
+    for number in CONTROLLERS:
+        Path(f"kafka-{number}.properties").unlink()
+
+    assert rows_with("brokers only", compare()) == {"zones", "tls", "acls", "storage"}
+
+
+@pytest.mark.parametrize("quorum", [{}, {"quorum": None}], ids=["listed", "not listed"])
+def test_file_of_an_unread_controller_can_violate_a_requirement(quorum: dict[str, None]) -> None:
+    write_files({AUTHORIZER: ""}, only=102)
+
+    assert rows(compare(**quorum))["acls"].status == "not-met"
+
+
+@pytest.mark.parametrize(
+    ("in_files", "status"), [("true", "not-met"), ("false", "met"), ("", "unknown")]
+)
+def test_hidden_value_is_that_of_the_files(in_files: str, status: str) -> None:
+    write_files({ALLOW_EVERYONE: in_files})
+
+    report = compare(brokers=[broker(number, hidden=ALLOW_EVERYONE) for number in BROKERS])
+
+    assert rows(report)["acls"].status == status
+
+
+def test_files_stand_in_for_brokers_that_deny_their_settings() -> None:
+    write_files()
+
+    report = compare(brokers=[broker(number, is_read=False) for number in BROKERS])
+
+    expected = {"replication", "min-isr", "tls", "authentication", "acls", "storage"}
+    assert rows_with("based on the files", report) == expected
+    assert not report.active
+
+
+def test_files_do_not_replace_the_settings_that_a_topic_reports() -> None:
+    write_files()
+    orders = {
+        "name": "orders",
+        "partitions": [{"id": 0, "leader": 1, "replicas": BROKERS, "isr": BROKERS}],
+        "configs": {"min.insync.replicas": {"value": "1", "source": STATIC}},
+    }
+
+    report = compare(brokers=[broker(n, is_read=False) for n in BROKERS], topics=[orders])
+
+    assert rows(report)["min-isr"].status == "not-met"
+
+
+@pytest.mark.parametrize(
+    ("observed", "requirement"),
+    [({"security_protocol": "PLAINTEXT"}, "tls"), ({"authorizer": False, "acls": None}, "acls")],
+)
+def test_files_do_not_replace_what_the_connection_shows(
+    observed: dict[str, Any], requirement: str
+) -> None:
+    write_files()
+
+    report = compare(brokers=[broker(number, is_read=False) for number in BROKERS], **observed)
+
+    assert rows(report)[requirement].status == "not-met"
+
+
+def test_secret_in_the_file_of_an_unread_node_is_not_in_the_model() -> None:
+    write_files({"ssl.key.password": "correct-horse-battery"})
+
+    [cluster] = compare().clusters
+
+    values = [value.data for node in cluster.nodes for value in node.settings.values()]
+    assert "correct-horse-battery" not in values
+
+
+STRIMZI = """\
+apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata: {name: orders}
+spec:
+  kafka:
+    listeners:
+      - {name: tls, port: 9092, type: internal, tls: true, authentication: {type: scram-sha-512}}
+    authorization: {type: simple}
+    config: {default.replication.factor: 3, min.insync.replicas: 2}
+"""
+POOL = """\
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata: {name: ROLE, labels: {strimzi.io/cluster: orders}}
+spec: {replicas: 3, roles: [ROLE], storage: {type: persistent-claim, size: 1Gi}}
+"""
+
+
+@pytest.mark.parametrize("is_read", [True, False])
+def test_node_pool_stands_for_each_node_of_its_role(is_read: bool) -> None:
+    pools = [POOL.replace("ROLE", role) for role in ("broker", "controller")]
+    Path("kafka.yaml").write_text("".join([STRIMZI, *pools]))
+
+    report = compare(brokers=[broker(number, is_read=is_read) for number in BROKERS])
+
+    assert rows_with("brokers only", report) == set()
+    assert {rows(report)[name].status for name in ("tls", "authentication", "acls")} == {"met"}
+
+
+def test_files_supply_the_ensemble_behind_one_address() -> None:
+    in_file = {"broker.id": "1", "zookeeper.connect": "zk-1:2181", "log.dirs": "/var/lib/kafka"}
+    Path("server.properties").write_text("".join(f"{k}={v}\n" for k, v in in_file.items()))
+    servers = "".join(f"server.{n}=zk-{n}:2888:3888\n" for n in BROKERS)
+    Path("zoo.cfg").write_text(f"dataDir=/var/lib/zookeeper\nclientPort=2181\n{servers}")
+    configs = {"zookeeper.connect": {"value": "zk-1:2181", "source": STATIC}}
+    brokers = [{"id": n, "host": f"kafka-{n}", "configs": configs} for n in BROKERS]
+
+    evidence = rows(compare(brokers=brokers, quorum=None))["quorum"].evidence
+
+    assert evidence == "3 brokers, 3 ZooKeeper servers; based on the files"
