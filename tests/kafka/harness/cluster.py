@@ -57,6 +57,7 @@ class Node:
     port: int = 0  # of the listener for clients; 0 for a controller
     scram: tuple[str, ...] = ()  # users to make when its storage is formatted
     release: str = ""  # whose metadata it is formatted for; "" for its own
+    format_options: tuple[str, ...] = ()  # further arguments of kafka-storage.sh format
     java_options: tuple[str, ...] = ()
     host: Host | None = field(default=None, repr=False)
 
@@ -259,7 +260,7 @@ class Cluster:
             users = [part for user in node.scram for part in ("--add-scram", user)]
             older = ["--release-version", node.release] if node.release else []
             command = ["-t", CLUSTER_ID, "-c", node.file, "--ignore-formatted", *users, *older]
-            host.publish("format", *command)
+            host.publish("format", *command, *node.format_options)
         host.publish("start", node.file, START_SECONDS)
         return ["format", "start"] if node.is_kraft else ["start"]
 

@@ -23,7 +23,7 @@ from harness.ports import LOOPBACK, free_port
 from harness.shapes import NOTHING, Settings, running
 
 PASSWORD = "kept-out-of-every-report"
-USERS = ("admin", "shop", "billing")
+USERS = ("admin", "auditor", "shop", "billing")
 TOPICS = ("orders", "payments")
 
 
@@ -46,6 +46,8 @@ def hardened(
     kafka: Kafka,
     directory: Path,
     own_settings: Mapping[int, Settings] = MappingProxyType({}),
+    *,
+    has_dynamic_quorum: bool = False,
 ) -> Iterator[Hardened]:
     """The cluster with its topics and ACLs; clients log in by SCRAM, nodes by certificates."""
     directory.mkdir(parents=True, exist_ok=True)
@@ -55,6 +57,8 @@ def hardened(
     nodes = [node_of(number, directory, authority, controllers) for number in numbers]
     for node in nodes:
         node.properties |= own_settings.get(node.id, NOTHING)
+        if has_dynamic_quorum:
+            _use_dynamic_quorum(node, controllers)
     client = {
         "security.protocol": "SASL_SSL",
         "sasl.mechanism": "SCRAM-SHA-512",
@@ -86,6 +90,22 @@ def node_of(
     }
     users = tuple(f"SCRAM-SHA-512=[name={name},password={PASSWORD}]" for name in USERS)
     return Node(number, settings, directory / f"node-{number}", port, users)
+
+
+def _use_dynamic_quorum(node: Node, controllers: Mapping[int, int]) -> None:
+    addresses = {number: f"{LOOPBACK}:{port}" for number, port in controllers.items()}
+    del node.properties["controller.quorum.voters"]
+    node.properties["controller.quorum.bootstrap.servers"] = ",".join(addresses.values())
+    if not node.is_controller:
+        node.format_options = ("--no-initial-controllers",)
+        return
+    voters = [f"{number}@{addresses[number]}:{directory_id(number)}" for number in addresses]
+    node.format_options = ("--initial-controllers", ",".join(voters))
+
+
+def directory_id(number: int) -> str:
+    """Return the directory ID with which a controller of a dynamic quorum is first formatted."""
+    return f"initial-disk-of-{number}--A"
 
 
 _REPLICATION = {

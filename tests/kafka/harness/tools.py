@@ -17,6 +17,7 @@ _PROGRAMS = {
     "kafka-console-producer.sh": "ConsoleProducer",
     "kafka-features.sh": "FeatureCommand",
     "kafka-leader-election.sh": "LeaderElectionCommand",
+    "kafka-metadata-quorum.sh": "MetadataQuorumCommand",
     "kafka-reassign-partitions.sh": "reassign.ReassignPartitionsCommand",
     "kafka-topics.sh": "TopicCommand",
 }
