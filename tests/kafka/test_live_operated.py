@@ -260,6 +260,18 @@ def test_client_authentication_takes_a_restart(operator: Operator) -> None:
     assert restarted.rows["authentication"]["status"] == "met"
 
 
+def test_controller_that_has_just_crashed_has_no_vote(operator: Operator) -> None:
+    active = operator.audit("--no-probe").cluster["state"]["controllers"]["active"]
+    crashed, other = sorted({101, 102, 103} - {active})
+
+    operator.cluster.kill(crashed)
+    _, prediction = operator.kafkalint("can-stop", str(other))
+    operator.cluster.start_nodes([crashed])
+    operator.wait_for_voters()
+
+    assert not prediction["safe"]
+
+
 def test_controller_with_a_new_disk_becomes_a_voter_as_printed(operator: Operator) -> None:
     node = operator.cluster.nodes[103]
     with operator.cluster.stopped(103):

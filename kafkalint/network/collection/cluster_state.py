@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Set
 from heapq import nlargest
 from typing import Any
 
@@ -37,7 +38,10 @@ from kafkalint.readers.live.snapshot import (
     Snapshot,
 )
 
-QUORUM_RECHECK_SECONDS = FETCH_TIMEOUT_SECONDS + 0.5
+FETCH_WAIT_MS = 500
+"""How long the leader holds a fetch, and may still count it (KafkaRaftClient.MAX_FETCH_WAIT_MS)."""
+QUORUM_RECHECK_SECONDS = FETCH_TIMEOUT_SECONDS + 2 * FETCH_WAIT_MS / 1000
+QUORUM_POLL_SECONDS = 0.25
 METADATA_TOPIC = "__cluster_metadata"
 
 LARGEST_REPLICAS = (
@@ -131,13 +135,34 @@ def fetch_quorum(reader: Reader, cluster: Snapshot) -> Snapshot:
     if not reader.speaks("DescribeQuorum"):
         return Snapshot()
     quorum = _describe_quorum(reader)
-    unreached = {failure.scope for failure in cluster.refusals}
-    has_unreached_voter = any(f"broker {voter.id}" in unreached for voter in quorum.voters)
-    if has_unreached_voter and reader.seconds_left > 2 * QUORUM_RECHECK_SECONDS:
-        # The last fetch of a voter that has just crashed is still recent. Wait until it is not.
-        time.sleep(QUORUM_RECHECK_SECONDS)
-        quorum = _describe_quorum(reader)
+    if reader.seconds_left > 2 * QUORUM_RECHECK_SECONDS:
+        reached = {broker.id for broker in cluster.brokers or ()}
+        quorum = _with_confirmed_voters(reader, quorum, reached)
     return Snapshot(quorum=quorum)
+
+
+def _with_confirmed_voters(reader: Reader, quorum: Quorum, reached: Set[int]) -> Quorum:
+    """Describe the quorum until each voter that was not reached has fetched again, or is overdue.
+
+    The last fetch of a voter that has just crashed is still recent, and nothing else shows the
+    crash of a dedicated controller.
+    """
+    start_ms = max((voter.last_fetch_ms or 0 for voter in quorum.voters), default=0)
+    oldest_recent_ms = start_ms - FETCH_TIMEOUT_SECONDS * 1000
+    unconfirmed = set()
+    for voter in quorum.voters:
+        if voter.last_fetch_ms and voter.last_fetch_ms >= oldest_recent_ms:
+            unconfirmed.add(voter.id)
+    unconfirmed -= {quorum.leader, *reached}
+
+    deadline = time.monotonic() + QUORUM_RECHECK_SECONDS
+    while unconfirmed and time.monotonic() < deadline:
+        time.sleep(QUORUM_POLL_SECONDS)
+        quorum = _describe_quorum(reader)
+        for voter in quorum.voters:
+            if (voter.last_fetch_ms or 0) > start_ms + FETCH_WAIT_MS:
+                unconfirmed.discard(voter.id)
+    return quorum
 
 
 def _describe_quorum(reader: Reader) -> Quorum:

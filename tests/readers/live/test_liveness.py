@@ -102,14 +102,33 @@ def test_connections_that_time_out_prove_no_outage() -> None:
     assert status(replace(CLUSTER, refusals=(*dropped, failure("timeout")))) is Status.UNKNOWN
 
 
-@pytest.mark.parametrize(("refusals", "used"), [((), 0), (REFUSED, 1)])
-def test_quorum_is_read_again_only_if_a_voter_is_unreachable(
-    monkeypatch: pytest.MonkeyPatch, refusals: tuple[seen.Refusal, ...], used: int
-) -> None:
-    responses = [quorum(0, 0, 0), quorum(0, 3, 3)]
-    monkeypatch.setattr(cluster_state, "QUORUM_RECHECK_SECONDS", 0)
+def later(described: seen.Quorum, seconds: int) -> seen.Quorum:
+    """The quorum as its leader would describe it if every fetch had been that much later."""
+    voters = [
+        replace(voter, last_fetch_ms=(voter.last_fetch_ms or 0) + seconds * 1000)
+        for voter in described.voters
+    ]
+    return replace(described, voters=tuple(voters))
+
+
+def fetch_quorum(
+    monkeypatch: pytest.MonkeyPatch, responses: list[seen.Quorum], reached: tuple[int, ...]
+) -> seen.Quorum | None:
+    monkeypatch.setattr(cluster_state, "QUORUM_POLL_SECONDS", 0)
     monkeypatch.setattr(cluster_state, "_describe_quorum", Mock(side_effect=responses))
+    cluster = seen.Snapshot(brokers=tuple(map(seen.Broker, reached)))
+    return cluster_state.fetch_quorum(Mock(seconds_left=60), cluster).quorum
 
-    fetched = cluster_state.fetch_quorum(Mock(seconds_left=60), seen.Snapshot(refusals=refusals))
 
-    assert fetched.quorum == responses[used]
+def test_quorum_is_read_once_if_every_voter_was_reached(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert fetch_quorum(monkeypatch, [quorum(0, 0, 0)], reached=(1, 2, 3)) == quorum(0, 0, 0)
+
+
+def test_quorum_is_read_until_the_other_voters_fetch_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    responses = [quorum(0, 0, 0), later(quorum(0, 0, 1), 1), later(quorum(0, 0, 0), 2)]
+
+    assert fetch_quorum(monkeypatch, responses, reached=(1,)) == responses[-1]
+
+
+def test_voter_that_is_long_silent_is_not_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert fetch_quorum(monkeypatch, [quorum(0, 0, 9)], reached=(1, 2)) == quorum(0, 0, 9)
