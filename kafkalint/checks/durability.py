@@ -16,6 +16,7 @@ from kafkalint.model.facts.nodes import (
     broker_count,
     brokers,
     dedicated_controllers,
+    is_operated,
 )
 from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.model.facts.topics import (
@@ -120,8 +121,8 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
     keys: list[str] = []
     values: list[Value[object]] = []
     for controller, broker in product(dedicated_controllers(cluster), brokers(cluster)):
-        if controller.is_from_files:
-            return unknown(controller.partial, controller.anchor)
+        if controller.is_from_files and cluster.described and is_operated(cluster.described):
+            return unknown(controller.partial, controller.anchor)  # The operator adds settings.
         for key in CONTROLLER_KEYS:
             # A dynamic value is either for one broker alone, or known to the controllers too.
             if not is_set(broker, key) or key in broker.changed or key in keys:

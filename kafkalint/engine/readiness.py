@@ -426,14 +426,19 @@ def _prove_acls(cluster: Cluster) -> Assessment:
         _assert_not(lacks_working_authorizer(node))
 
     if cluster.running and any(map(authorization.hides_allow_everyone, deciding)):
-        if cluster.managed:
-            # The default of a platform may be true, so the setting must stay there.
-            return _unknown("default-hidden", hint="not-reported")
-        return _unknown("default-hidden", hint="remove-setting")
+        return _unknown("default-hidden", hint=_hidden_default_hint(cluster))
     _need_all(conditions)
     if cluster.running and cluster.gaps.unknown_acls_reason:
         raise Undecided(cluster.gaps.unknown_acls_reason)
     return _met("authorizer")
+
+
+def _hidden_default_hint(cluster: Cluster) -> str:
+    has_files = cluster.described is not None
+    if cluster.managed:
+        # The default of a platform may be true, so the setting must stay there.
+        return "not-reported" if has_files else "against"
+    return "remove-setting" if has_files else "against-or-remove"
 
 
 def _all_have_authorizer(cluster: Cluster, serving: Sequence[Node]) -> Value[bool]:

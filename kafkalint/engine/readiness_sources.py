@@ -8,7 +8,11 @@ from __future__ import annotations
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.authentication import HANDLER
-from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY, serves_anonymous_clients
+from kafkalint.model.facts.authorization import (
+    ALLOW_EVERYONE_KEY,
+    has_authorizer,
+    serves_anonymous_clients,
+)
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.nodes import (
     brokers,
@@ -90,16 +94,24 @@ def _has_unread_controllers(requirement_id: RequirementId, cluster: Cluster) -> 
     if _has_unlisted_voters(cluster):
         return True
     for controller in dedicated_controllers(cluster):
-        if requirement_id == "zones" and zone(controller).is_known:
-            continue
-        if controller.partial and controller.open_keys is None:
+        if not _is_accounted_for(requirement_id, controller):
             return True
     return False
 
 
+def _is_accounted_for(requirement_id: RequirementId, controller: Node) -> bool:
+    if requirement_id == "acls":
+        return has_authorizer(controller).is_known
+    if requirement_id == "zones" and zone(controller).is_known:
+        return True
+    return controller.is_from_files or not controller.partial
+
+
 def _has_unlisted_voters(cluster: Cluster) -> bool:
     """Return whether there are voters that no node stands for, because the quorum was not read."""
-    if not is_zookeeper_mode(cluster).is_false:
+    # Only brokers in KRaft mode offer DescribeQuorum.
+    has_failed = cluster.running is not None and bool(cluster.running.quorum_error)
+    if is_zookeeper_mode(cluster).or_else(not has_failed):
         return False
     voters = quorum(cluster)
     if voters is not None and voters.size.is_known:

@@ -323,6 +323,7 @@ class Running(Record):
         has_quorum: False, with no `members`, in ZooKeeper mode or if the query failed.
         quorum_error: Why the query failed; empty if it succeeded or the brokers do not offer it.
         has_asked_controllers: Whether the audit tried to read the dedicated controllers.
+        dynamic_defaults: The settings that are stored for all brokers, as far as they were seen.
         active_controller: The ID of the quorum leader, or of the controller in ZooKeeper mode.
         unreachable: The IDs of the brokers to which the connection failed.
         has_controller: False if no controller responds, or a majority of the voters is down.
@@ -344,6 +345,7 @@ class Running(Record):
     has_quorum: bool = False
     quorum_error: Reason = NO_REASON
     has_asked_controllers: bool = False
+    dynamic_defaults: dict[str, Value[str]] = field(default_factory=dict)
     active_controller: int | None = None
     unreachable: frozenset[int] = frozenset()
     has_controller: Value[bool] = absent()

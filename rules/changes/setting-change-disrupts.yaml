@@ -489,4 +489,5 @@ examples:
           - id: 1
             configs:
               node.id: {value: "1", source: STATIC_BROKER_CONFIG}
+              process.roles: {value: "broker,controller", source: STATIC_BROKER_CONFIG}
               log.retention.ms: {value: "86400000", source: DYNAMIC_DEFAULT_BROKER_CONFIG}

@@ -138,7 +138,7 @@ examples:
       controller.listener.names=CONTROLLER
   - bad: snapshot.yaml
     name: the partition with the fewest replicas counts
-    finds: [topic orders]
+    finds: [topic orders · partition 1]
     text: |
       brokers:
         - {id: 1, host: kafka-1, configs: &configs {default.replication.factor: {value: "3", source: STATIC_BROKER_CONFIG}}}

@@ -116,7 +116,8 @@ hints:
   only-metrics: "`kafkalint live --msk` 실행"
   retry: 모든 노드가 응답할 때 `kafkalint live` 다시 실행
   not-reported: 설정을 확인하고 직접 선언 (`kafkalint explain REQUIREMENT`)
-  remove-setting: --against PATH를 추가하거나, 값이 false이면 설정을 제거 (Kafka 기본값이 false)
+  remove-setting: 값이 false이면 설정을 제거(Kafka 기본값이 false)하거나 `acls`를 직접 선언
+  against-or-remove: --against PATH를 추가하거나, 값이 false이면 설정을 제거 (Kafka 기본값이 false)
   spread: 가용 영역 분산을 필수로 하거나 `kafkalint live` 실행
   alerts: ".kafkalint.yaml에 `alerts: [DIR]`이나 `declared: {{monitoring: REASON}}` 설정"
   alert-chain: "이를 수정하거나 .kafkalint.yaml에 `declared: {{monitoring: REASON}}` 설정"

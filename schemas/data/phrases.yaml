@@ -2558,6 +2558,9 @@ live.hidden-setting:
 live.unapplied-setting:
   en: "{key} was changed dynamically, which a running listener ignores"
   ko: "{key} 값을 동적으로 바꾸었지만 실행 중인 리스너에는 적용되지 않음"
+live.files-differ:
+  en: the files have several values of {key} that this node may use
+  ko: 이 노드에 적용될 수 있는 {key} 값이 파일에 여러 개 있음
 live.weakest-partition:
   en: only partition {id} of {topic}
   ko: "{topic}의 파티션 {id}만 해당"

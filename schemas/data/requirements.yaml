@@ -254,7 +254,8 @@ hints:
   only-metrics: run `kafkalint live --msk`
   retry: run `kafkalint live` again when all nodes respond
   not-reported: check the configuration, and declare it (`kafkalint explain REQUIREMENT`)
-  remove-setting: add --against PATH or, if it is false, remove it (false is Kafka's default)
+  remove-setting: if it is false, remove it (false is Kafka's default) or declare `acls`
+  against-or-remove: add --against PATH or, if it is false, remove it (false is Kafka's default)
   spread: require a spread over zones, or run `kafkalint live`
   alerts: "in .kafkalint.yaml, set `alerts: [DIR]` or `declared: {{monitoring: REASON}}`"
   alert-chain: "correct that or, in .kafkalint.yaml, set `declared: {{monitoring: REASON}}`"

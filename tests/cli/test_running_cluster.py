@@ -228,3 +228,14 @@ def test_controllers_can_be_configured(make: Make, selection: str) -> None:
 def test_controller_option_without_effect_is_rejected(options: list[str], capsys: Capture) -> None:
     assert run(["live", "--no-config", *options]) == 2
     assert "--bootstrap-controller" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("key", ["log.dirs", "x" * 100_000], ids=["no role", "oversized"])
+def test_invalid_response_of_one_controller_leaves_the_others(make: Make, key: str) -> None:
+    first, second = controller(make), controller(make)
+    second.handlers["DescribeConfigs"] = settings("controller", key)
+
+    read = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
+
+    assert list(read.configs) == [101]
+    assert [refusal.scope for refusal in read.refusals] == ["controller 102"]

@@ -24,7 +24,7 @@ from kafkalint.engine.rules import rule_validation, vocabulary
 from kafkalint.engine.rules.problem_type import SEVERITIES, Impact, ProblemType, Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.violations import Violations
-from kafkalint.model import Cluster, Entity, Node, Topic
+from kafkalint.model import Cluster, Directory, Entity, Node, Topic
 from kafkalint.model.facts.topics import broker_variants
 
 _Truth = bool | Value[object]
@@ -141,7 +141,7 @@ class ClusterEvaluator:
         variants = _variants(subject, variable)
         if _is_from_files(entity):
             # Its other problems are those of the files, which `check` reports in their context.
-            rules = [rule for rule in rules if requirements.of_rule(rule.id)]
+            rules = list(filter(_checks_state_or_requirement, rules))
 
         for rule in rules:
             reset_budget(scope)
@@ -319,8 +319,14 @@ class ClusterEvaluator:
 
 
 def _is_from_files(entity: Entity) -> bool:
+    if isinstance(entity, Directory):
+        return False  # A running node has only those that it reports.
     node = owning_node(entity) or entity
     return isinstance(node, Node) and node.is_from_files
+
+
+def _checks_state_or_requirement(rule: Rule) -> bool:
+    return rule.group == "health" or bool(requirements.of_rule(rule.id))
 
 
 def _variants(subject: Subject, variable: str) -> list[Subject]:

@@ -192,7 +192,7 @@ def numeric_node_id(node: Node) -> int | None:
     return next((value for value in values if isinstance(value, int) and value >= 0), None)
 
 
-def node_in_files(described: Cluster, node: Node) -> Node | None:
+def _node_in_files(described: Cluster, node: Node) -> Node | None:
     """Return the description of a running node: that with its ID, or one for all of its role."""
     members = kafka_nodes(described)
     if _is_described_by_pools(described):
@@ -224,7 +224,7 @@ def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Differ
         # One that is down has a finding of its own.
         if node.is_from_files or node.is_up.is_false:
             continue
-        if in_files := node_in_files(described, node):
+        if in_files := _node_in_files(described, node):
             yield from _node_setting_differences(in_files, node)
 
 

@@ -72,7 +72,7 @@ def describe_options(cluster: Cluster) -> str:
 
 @fact
 def add_controller_command(cluster: Cluster) -> str:
-    """Return the command that makes a controller a voter, in the directory of its properties.
+    """Return the commands that make a controller a voter, in the directory of its properties.
 
     The tool reads the node's ID, directories and listeners from the same file as its own client
     settings (MetadataQuorumCommand.handleAddController).
@@ -84,7 +84,8 @@ def add_controller_command(cluster: Cluster) -> str:
     sources = visible(shell_words.join(["server.properties", file]))
     # Unlike cat, awk ends the last line of the first file. The result has passwords.
     merge = f"(umask 077; awk 1 {sources} > {merged})"
-    return f"{merge}\nkafka-metadata-quorum.sh {_options(cluster, merged)} add-controller"
+    add = f"kafka-metadata-quorum.sh {_options(cluster, merged)} add-controller"
+    return f"{merge}\n{add}\nrm {merged}"
 
 
 def _options(cluster: Cluster, file: str) -> str:
@@ -103,7 +104,10 @@ def _is_allowed(cluster: Cluster, running: Running, permission: Permission) -> b
         return False
     if _is_super_user(cluster):
         return True
-    by_host = operations_by_host(cluster, _principal(running), permission.resource)
+    user = _principal(running)
+    if user == EVERY_CLIENT:
+        return False  # Any Deny ACL may be for this user.
+    by_host = operations_by_host(cluster, user, permission.resource)
     return all(permission.operation in operations for operations in by_host.values())
 
 

@@ -25,7 +25,14 @@ from kafkalint.network.connection_problems import ConnectionProblem
 from kafkalint.network.credential_redaction import redact_error
 from kafkalint.network.read_only_client import check, refusal
 from kafkalint.readers.live.model.liveness import listed_voters, voter_ids
-from kafkalint.readers.live.snapshot import Config, Controllers, QuorumMember, Refusal, Snapshot
+from kafkalint.readers.live.snapshot import (
+    Config,
+    Controllers,
+    QuorumMember,
+    Refusal,
+    Snapshot,
+    storable,
+)
 
 _Configs = Mapping[str, Config]
 
@@ -57,7 +64,7 @@ def fetch_controllers(settings: Settings, cluster: Snapshot, seconds: float) -> 
     ids = list(islice(sorted(voter_ids(cluster)), MAX_UNCONFIRMED))
     if not ids:
         error = "the brokers report no KRaft quorum, so the IDs of the controllers are unknown"
-        failure = Refusal("Connect", "controllers", "error", error)
+        failure = Refusal("Connect", "controllers", "unavailable", error)
         return Snapshot(controllers=Controllers(refusals=(failure,)))
 
     given = [Address.of_bootstrap(text, settings) for text in settings.bootstrap]
@@ -160,14 +167,20 @@ class _Collector:
                 continue
             check(result.error_code, result.error_message)
             configs = {entry.name: described_setting(entry) for entry in result.configs}
+            storable(Controllers({0: configs}))
             is_of_cluster = target.is_advertised or self._shares_quorum(configs)
-            if is_of_cluster and result.resource_name in names:
+            if is_of_cluster and _has_controller_role(configs) and result.resource_name in names:
                 return int(result.resource_name), configs
         raise ConnectionProblem(f"{target.address} is not the expected voter of this cluster")
 
     def _shares_quorum(self, configs: _Configs) -> bool:
         # Another cluster is likely to use the same IDs, and its cluster ID cannot be read.
         return not self._quorum_addresses.isdisjoint(_configured_addresses(configs))
+
+
+def _has_controller_role(configs: _Configs) -> bool:
+    roles = configs.get("process.roles", Config(None))
+    return "controller" in (roles.value or "")
 
 
 def _quorum_addresses(cluster: Snapshot) -> set[tuple[str, str]]:

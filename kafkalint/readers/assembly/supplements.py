@@ -6,25 +6,27 @@ The files never replace anything that the cluster reports.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Mapping, Sequence
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
-from kafkalint.core.values import Value, unknown
+from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
-from kafkalint.model import Cluster, Listener, Node, platform_of
+from kafkalint.model import Cluster, Listener, Node, Running, platform_of
 from kafkalint.model.facts.authentication import HANDLER
 from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY, has_authorizer
-from kafkalint.model.facts.drift import node_in_files, numeric_node_id
+from kafkalint.model.facts.drift import numeric_node_id
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import (
     controllers,
     dedicated_controllers,
     is_broker,
     is_zookeeper_mode,
+    kafka_nodes,
     zookeepers,
 )
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.readers.assembly.identity import identify
 
 _HIDDEN_KEYS = (ALLOW_EVERYONE_KEY, "super.users", HANDLER)
 """The ends of the keys that requirements depend on, and that DescribeConfigs may hide."""
@@ -34,25 +36,54 @@ def with_files(running: Cluster, described: Cluster) -> Cluster:
     """Return a running cluster that is linked to its files, and completed from them."""
     if running.running is None or described.unread_values or platform_of(running).hides_settings:
         return replace(running, described=described)
-    nodes = [_completed(node, node_in_files(described, node)) for node in running.nodes]
+    nodes = [_completed(node, _descriptions(node, described)) for node in running.nodes]
     nodes += _unseen_voters(running, described)
     return replace(running, described=described, nodes=tuple(nodes))
 
 
-def _completed(node: Node, in_files: Node | None) -> Node:
-    if in_files is None:
+def _descriptions(node: Node, described: Cluster) -> list[Node]:
+    """Return the node in the files that has its ID, or else all that may stand for it."""
+    members = kafka_nodes(described)
+    number = numeric_node_id(node)
+    with_same_id = [member for member in members if numeric_node_id(member) == number]
+    if number is not None and with_same_id:
+        return with_same_id
+
+    has_one_file_for_all = len(members) == 1 and bool(described.gaps.unknown_nodes_reason)
+    if not has_one_file_for_all:
+        members = [member for member in members if numeric_node_id(member) is None]
+    if not is_broker(node).is_true:
+        return [member for member in members if is_broker(member).is_false]
+    return [member for member in members if not is_broker(member).is_false]
+
+
+def _completed(node: Node, descriptions: Sequence[Node]) -> Node:
+    if not descriptions:
         return replace(node)
-    if node.partial and not _contradicts(node, in_files):
-        return _with_all_settings(node, in_files)
-    return _with_hidden_values(node, in_files)
+    is_contradicted = any(_contradicts(node, in_files) for in_files in descriptions)
+    if node.partial and not is_contradicted:
+        return _with_all_settings(node, descriptions)
+    return _with_hidden_values(node, _common_settings(descriptions))
 
 
-def _with_hidden_values(node: Node, in_files: Node) -> Node:
+def _common_settings(descriptions: Sequence[Node]) -> dict[str, Value[str]]:
+    """Return the settings of several descriptions. One on which they differ is unknown."""
+    settings: dict[str, Value[str]] = {}
+    for in_files in descriptions:
+        settings = in_files.settings | settings
+    for key, value in settings.items():
+        texts = {in_files.settings.get(key, absent()).or_else(None) for in_files in descriptions}
+        if len(texts) > 1:
+            settings[key] = unknown(phrase("live.files-differ", key=key), *value.origins)
+    return settings
+
+
+def _with_hidden_values(node: Node, in_files: Mapping[str, Value[str]]) -> Node:
     supplied = {}
     for key, value in node.settings.items():
         is_hidden = value.is_unknown and key.endswith(_HIDDEN_KEYS)
-        if is_hidden and key in in_files.settings and in_files.settings[key].is_known:
-            supplied[key] = in_files.settings[key]
+        if is_hidden and in_files.get(key, absent()).is_known:
+            supplied[key] = in_files[key]
     return replace(node, settings=node.settings | supplied, keys_from_files=frozenset(supplied))
 
 
@@ -74,32 +105,50 @@ def _observed_listeners(node: Node) -> list[Listener]:
     return [listener for listener in listeners(node) if listener.protocol.is_known]
 
 
-def _with_all_settings(node: Node, in_files: Node) -> Node:
-    settings = _without_secrets(in_files.settings)
-    for key, value in (*(node.defaults or {}).items(), *node.settings.items()):
+def _with_all_settings(node: Node, descriptions: Sequence[Node]) -> Node:
+    running = node.cluster.running or Running()
+    observed = {**running.dynamic_defaults, **(node.defaults or {}), **node.settings}
+    settings = _without_secrets(_common_settings(descriptions))
+    for key, value in observed.items():
         if value.is_absent:
             settings.pop(key, None)
         elif value.is_known:
             settings[key] = value
 
-    explicit_listeners = in_files.explicit_listeners
-    protocols = [listener.protocol for listener in listeners(in_files)]
-    if not protocols or not all(protocol.is_known for protocol in protocols):
-        explicit_listeners = (*_observed_listeners(node), *listeners(in_files))
+    first = descriptions[0]
+    incomplete = [in_files for in_files in descriptions if in_files.partial]
+    # It stays partial, because its own dynamic settings are unknown. No key is open for that.
+    partial = node.partial
+    open_keys: Container[str] | None = frozenset()
+    if incomplete:
+        partial = incomplete[0].partial
+        open_keys = incomplete[0].open_keys if len(incomplete) == 1 else None
     return replace(
         node,
         is_from_files=True,
         settings=settings,
         defaults=None,
-        # It stays partial, because its dynamic settings and its state are still unknown.
-        partial=in_files.partial or node.partial,
-        open_keys=in_files.open_keys if in_files.partial else frozenset(),
-        supplied=in_files.supplied,
-        settings_anchor=in_files.settings_anchor or in_files.anchor,
-        explicit_listeners=explicit_listeners,
+        partial=partial,
+        open_keys=open_keys,
+        changed=frozenset(running.dynamic_defaults),
+        supplied=first.supplied,
+        settings_anchor=first.settings_anchor or first.anchor,
+        explicit_listeners=_listeners(node, descriptions),
         # Storage is checked in the files themselves, which also have the volumes.
         explicit_directories=node.explicit_directories or (),
     )
+
+
+def _listeners(node: Node, descriptions: Sequence[Node]) -> tuple[Listener, ...]:
+    """Return the listeners in the files, and the observed ones unless those show them too."""
+    by_protocol: dict[tuple[str, str | None], Listener] = {}
+    for in_files in descriptions:
+        for listener in listeners(in_files):
+            by_protocol.setdefault((listener.name, listener.protocol.or_else(None)), listener)
+    described = tuple(by_protocol.values())
+    if described and all(listener.protocol.is_known for listener in described):
+        return described
+    return (*_observed_listeners(node), *described)
 
 
 def _without_secrets(settings: dict[str, Value[str]]) -> dict[str, Value[str]]:
@@ -119,12 +168,14 @@ def _unseen_voters(running: Cluster, described: Cluster) -> Iterator[Node]:
         return
     if is_zookeeper_mode(running).is_true:
         ensemble = quorum(running)
-        if ensemble is not None and ensemble.size.is_known:
+        is_counted = ensemble is not None and ensemble.size.is_known
+        if is_counted or not _use_same_ensemble(running, described):
             return
         members = list(zookeepers(described))
     else:
         seen = {numeric_node_id(node) for node in controllers(running)}
-        members = [x for x in dedicated_controllers(described) if numeric_node_id(x) not in seen]
+        candidates = dedicated_controllers(described)
+        members = [node for node in candidates if numeric_node_id(node) not in seen]
 
     for member in members:
         unread = Node(
@@ -134,4 +185,10 @@ def _unseen_voters(running: Cluster, described: Cluster) -> Iterator[Node]:
             replicas=member.replicas,
             partial=phrase("live.settings"),
         )
-        yield _with_all_settings(unread.attach(running), member)
+        yield _with_all_settings(unread.attach(running), [member])
+
+
+def _use_same_ensemble(running: Cluster, described: Cluster) -> bool:
+    observed = identify(running)
+    in_files = identify(described)
+    return observed is not None and in_files is not None and observed.ensemble == in_files.ensemble

@@ -222,14 +222,87 @@ def test_node_pool_stands_for_each_node_of_its_role(is_read: bool) -> None:
     assert {rows(report)[name].status for name in ("tls", "authentication", "acls")} == {"met"}
 
 
-def test_files_supply_the_ensemble_behind_one_address() -> None:
+def write_zookeeper_files() -> None:
     in_file = {"broker.id": "1", "zookeeper.connect": "zk-1:2181", "log.dirs": "/var/lib/kafka"}
     Path("server.properties").write_text("".join(f"{k}={v}\n" for k, v in in_file.items()))
     servers = "".join(f"server.{n}=zk-{n}:2888:3888\n" for n in BROKERS)
     Path("zoo.cfg").write_text(f"dataDir=/var/lib/zookeeper\nclientPort=2181\n{servers}")
-    configs = {"zookeeper.connect": {"value": "zk-1:2181", "source": STATIC}}
-    brokers = [{"id": n, "host": f"kafka-{n}", "configs": configs} for n in BROKERS]
 
-    evidence = rows(compare(brokers=brokers, quorum=None))["quorum"].evidence
+
+def with_zookeeper(address: str) -> Report:
+    configs = {"zookeeper.connect": {"value": address, "source": STATIC}}
+    brokers = [{"id": n, "host": f"kafka-{n}", "configs": configs} for n in BROKERS]
+    return compare(brokers=brokers, quorum=None)
+
+
+def test_files_supply_the_ensemble_behind_one_address() -> None:
+    write_zookeeper_files()
+
+    evidence = rows(with_zookeeper("zk-1:2181"))["quorum"].evidence
 
     assert evidence == "3 brokers, 3 ZooKeeper servers; based on the files"
+
+
+def test_ensemble_of_another_cluster_is_not_supplied() -> None:
+    write_zookeeper_files()
+
+    assert rows(with_zookeeper("old-zk:2181"))["quorum"].status == "unknown"
+
+
+def test_broker_that_is_down_keeps_its_finding() -> None:
+    write_files()
+    fenced = broker(3, is_read=False) | {"fenced": True}
+
+    report = compare(brokers=[broker(1), broker(2), fenced])
+
+    assert "broker-down" in {finding.rule.id for finding in report.active}
+
+
+def test_disk_of_a_broker_that_denies_its_settings_keeps_its_finding() -> None:
+    write_files()
+    failed = broker(3, is_read=False) | {"log_dirs": [{"path": "/data", "error": "STORAGE"}]}
+
+    report = compare(brokers=[broker(1), broker(2), failed])
+
+    assert "log-directory-offline" in {finding.rule.id for finding in report.active}
+
+
+@pytest.mark.parametrize(
+    ("stored", "in_files", "status"), [("2", "", "met"), ("1", "2", "not-met")]
+)
+def test_setting_for_all_brokers_overrides_the_file_of_an_unread_one(
+    stored: str, in_files: str, status: str
+) -> None:
+    write_files({"min.insync.replicas": in_files})
+    default = {"value": stored, "source": "DYNAMIC_DEFAULT_BROKER_CONFIG"}
+
+    report = compare(
+        brokers=[broker(number, is_read=False) for number in BROKERS],
+        broker_defaults={"min.insync.replicas": default},
+    )
+
+    assert rows(report)["min-isr"].status == status
+
+
+@pytest.mark.parametrize(("on_third", "status"), [("true", "not-met"), ("false", "unknown")])
+def test_files_with_unresolved_ids_supply_what_they_agree_on(on_third: str, status: str) -> None:
+    for number, value in zip(BROKERS, ("true", "true", on_third), strict=True):
+        own = settings(number) | {"node.id": f"${{ID_{number}}}", ALLOW_EVERYONE: value}
+        lines = [f"{key}={text}\n" for key, text in own.items()]
+        Path(f"kafka-{number}.properties").write_text("".join(lines))
+
+    report = compare(brokers=[broker(number, hidden=ALLOW_EVERYONE) for number in BROKERS])
+
+    assert rows(report)["acls"].status == status
+
+
+def test_unresolved_authorizer_of_a_controller_keeps_the_limit() -> None:
+    write_files({AUTHORIZER: "${AUTHORIZER}"}, only=103)
+
+    assert "acls" in rows_with("brokers only", compare())
+
+
+def test_topic_default_in_the_file_of_a_controller_is_compared_with_the_brokers() -> None:
+    write_files({"default.replication.factor": "1"}, only=103)
+
+    assert [finding.rule.id for finding in compare().active] == ["kraft-controller-config-missing"]

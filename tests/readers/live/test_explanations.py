@@ -84,7 +84,7 @@ def test_hint_follows_the_failure(kind: str, hint: str) -> None:
     assert acls(snapshot(None, refusals=(failure,))).hint == hint
 
 
-@pytest.mark.parametrize(("host", "hint"), [("kafka", "remove-setting"), (MSK, "not-reported")])
+@pytest.mark.parametrize(("host", "hint"), [("kafka", "against-or-remove"), (MSK, "against")])
 def test_hidden_default_is_removed_only_where_kafka_denies(host: str, hint: str) -> None:
     assert acls(snapshot(SECURED | {EVERYONE: HIDDEN}, host=host)).hint == hint
     assert acls(snapshot(SECURED)).status == "met"

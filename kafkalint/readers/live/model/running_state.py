@@ -17,7 +17,7 @@ from kafkalint.model.facts.health.running_cluster import SILENT_SECONDS
 from kafkalint.model.kinds import BrokerStatus
 from kafkalint.model.running import Canary, CanaryBroker
 from kafkalint.readers.live.model.liveness import Liveness, last_fetch_times, listed_voters
-from kafkalint.readers.live.model.settings import logical_origin
+from kafkalint.readers.live.model.settings import dynamic_defaults, logical_origin
 from kafkalint.readers.live.permissions import hidden_topics_reason
 from kafkalint.readers.live.snapshot import (
     CONNECTION_TIMEOUT,
@@ -111,6 +111,7 @@ def running(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Running:
         has_quorum=snapshot.quorum is not None,
         quorum_error=quorum_error,
         has_asked_controllers=snapshot.controllers is not None,
+        dynamic_defaults=dynamic_defaults(snapshot),
         active_controller=snapshot.quorum.leader if snapshot.quorum else zookeeper_controller,
         unreachable=frozenset(unreachable_brokers(snapshot)),
         has_controller=_has_controller(snapshot, liveness, here),

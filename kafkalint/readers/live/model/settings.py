@@ -12,7 +12,7 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
 from kafkalint.knowledge.definitions.settings import default_reason, is_read_once
 from kafkalint.model import OverriddenSetting
-from kafkalint.readers.live.snapshot import Config
+from kafkalint.readers.live.snapshot import Broker, Config, Snapshot, Topic
 
 
 def logical_origin(*parts: str) -> Origin:
@@ -115,3 +115,16 @@ def overridden_settings(owner: str, configs: Mapping[str, Config]) -> tuple[Over
 def changed(configs: Mapping[str, Config]) -> frozenset[str]:
     """Return the dynamically configured keys, per broker or cluster-wide."""
     return frozenset(key for key, config in configs.items() if config.source in DYNAMIC)
+
+
+def dynamic_defaults(snapshot: Snapshot) -> dict[str, Value[str]]:
+    """Return the settings for all brokers. Without that response, brokers and topics show some."""
+    if snapshot.broker_defaults is not None:
+        return values(ALL, snapshot.broker_defaults)
+    seen = {}
+    owners: list[Topic | Broker] = [*(snapshot.topics or ()), *(snapshot.brokers or ())]
+    for owner in owners:
+        for key, config in (owner.configs or {}).items():
+            if config.source == FOR_ALL:
+                seen[key] = config
+    return values(ALL, seen)
