@@ -128,7 +128,10 @@ def compare_files(cluster: Cluster, before: Texts, after: Texts) -> Report:
 
 
 def predict(cluster: Cluster, before: Texts, after: Texts) -> tuple[Effect | None, Effect | None]:
-    """Return the most serious effect with the files as the base, and with the running cluster."""
+    """Return the most serious effect with the files as the base, and with the running cluster.
+
+    The latter is None for a restart or an ignored setting, which `live` reports as drift.
+    """
     snapshot = looking.take(cluster.settings)
     with TemporaryDirectory() as directory, chdir(directory):
         for path, text in after.items():
@@ -199,7 +202,7 @@ def test_broker_setting(
         deploy(cluster, {key: value})
         assert_experience(clients, effect)
     assert (broker_settings(cluster) == before) is (effect is None)
-    assert predicted == (effect, effect)
+    assert predicted == (effect, None if effect is Effect.RESTARTS else effect)
 
 
 @pytest.mark.parametrize(
@@ -276,7 +279,7 @@ def test_authorizer_that_allows_everyone_only_restarts(cluster: Cluster, topic: 
         predicted = predict_properties(cluster, changed)
         deploy(cluster, changed)
         assert_unharmed(clients)
-    assert predicted == (Effect.RESTARTS,) * 2
+    assert predicted == (Effect.RESTARTS, None)
 
 
 def test_authorizer_without_acls_stops_clients(cluster: Cluster, topic: str) -> None:
@@ -305,7 +308,7 @@ def test_topic_override_protects_records_from_shorter_broker_retention(
         cluster.drop_topic("unprotected")
         assert_unharmed(clients)
     # Only the running cluster shows that no topic uses the brokers' default.
-    assert predicted == (Effect.DELETES_DATA, Effect.RESTARTS)
+    assert predicted == (Effect.DELETES_DATA, None)
 
 
 def test_min_isr_of_all_replicas_stops_writes_during_a_restart(
@@ -334,7 +337,7 @@ def test_static_min_isr_is_ignored_since_kafka_4_1(replicated: Cluster, topic: s
                 assert_unharmed(clients)
             else:
                 wait_for_failure(clients, "NOT_ENOUGH_REPLICAS")
-    assert predicted[1] is (Effect.REFUSED if is_ignored else Effect.STOPS_CLIENTS)
+    assert predicted[1] is (None if is_ignored else Effect.STOPS_CLIENTS)
     # Files do not show whether a cluster was upgraded from a version that still reads the value.
     effects = {change.effect for change in compare_files(replicated, before, after).changes}
     assert Effect.STOPS_CLIENTS in effects
