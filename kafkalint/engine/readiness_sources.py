@@ -65,7 +65,8 @@ def _has_input_from_files(requirement_id: RequirementId, node: Node) -> bool:
     if node.software == "zookeeper":
         return requirement_id == "quorum"
     if requirement_id == "zones":
-        return any(origin.path for origin in zone(node).origins) and zone(node).is_known
+        is_in_file = any(origin.path for origin in zone(node).origins)  # not in the metadata
+        return is_in_file and zone(node).is_known
     if node in brokers(node.cluster):
         return requirement_id in _DEPEND_ON_BROKER_SETTINGS
     return requirement_id in _DEPEND_ON_CONTROLLERS

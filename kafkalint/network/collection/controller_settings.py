@@ -167,7 +167,7 @@ class _Collector:
                 continue
             check(result.error_code, result.error_message)
             configs = {entry.name: described_setting(entry) for entry in result.configs}
-            storable(Controllers({0: configs}))
+            storable(Controllers({0: configs}))  # Otherwise it would discard the others too.
             is_of_cluster = target.is_advertised or self._shares_quorum(configs)
             if is_of_cluster and _has_controller_role(configs) and result.resource_name in names:
                 return int(result.resource_name), configs
