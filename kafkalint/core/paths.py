@@ -1,0 +1,94 @@
+"""Paths of this machine's files, written with "/" on every system.
+
+This is the only module that knows the system's separator. A path that comes from outside (the
+command line, an editor, the operating system) passes through `with_slashes` once. Windows accepts
+"/" in its calls, so nothing is converted back. There, an absolute path is like "C:/infra".
+
+Use `posixpath` for paths in containers and on other machines.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable
+
+StrPath = str | os.PathLike[str]
+
+
+def with_slashes(path: StrPath) -> str:
+    """Return a path of this system with "/" as its separator."""
+    return os.fspath(path).replace(os.path.sep, "/")
+
+
+def working_directory() -> str:
+    """Return the absolute path of the working directory."""
+    return with_slashes(os.getcwd())
+
+
+def is_absolute(path: str) -> bool:
+    """Return whether a path starts at the root of the file system or of a drive."""
+    return path.startswith("/") or os.path.isabs(path)
+
+
+def join(directory: str, *names: str) -> str:
+    """Join paths without normalizing them. An absolute one replaces those before it."""
+    return with_slashes(os.path.join(directory, *names))
+
+
+def normalize(path: str) -> str:
+    """Remove ".", ".." and repeated separators, without resolving links."""
+    return with_slashes(os.path.normpath(path))
+
+
+def absolute(path: str) -> str:
+    """Return the normalized absolute form of a path, without resolving links."""
+    return with_slashes(os.path.abspath(path))
+
+
+def resolve(path: str, *, strict: bool = False) -> str:
+    """Return the absolute path with its links resolved. Raises like `os.path.realpath`."""
+    return with_slashes(os.path.realpath(path, strict=strict))
+
+
+def relative(path: str, start: str = ".") -> str:
+    """Return `path` relative to the directory `start`, or absolute if it is on another drive.
+
+    "" is the working directory.
+    """
+    try:
+        return with_slashes(os.path.relpath(path or ".", start or "."))
+    except ValueError:
+        return absolute(path)
+
+
+def parent(path: str) -> str:
+    """Return the directory part of a path: "" for a plain name, and a root for itself."""
+    return os.path.dirname(path)
+
+
+def with_parents(path: str) -> list[str]:
+    """Return an absolute path and the directories that contain it, innermost first."""
+    result = [path]
+    while parent(result[-1]) != result[-1]:
+        result.append(parent(result[-1]))
+    return result
+
+
+def as_prefix(directory: str) -> str:
+    """Return the text that the paths below a directory start with; "" for ""."""
+    if not directory or directory.endswith("/"):
+        return directory
+    return f"{directory}/"
+
+
+def is_within(path: str, directory: str) -> bool:
+    """Return whether `path` is `directory` or lies below it, without resolving links."""
+    return as_prefix(absolute(path)).startswith(as_prefix(absolute(directory)))
+
+
+def common_directory(directories: Iterable[str]) -> str:
+    """Return the innermost directory that contains absolute directories; "" across drives."""
+    try:
+        return with_slashes(os.path.commonpath(list(directories)))
+    except ValueError:
+        return ""
