@@ -1,4 +1,4 @@
-"""Choose the commit to compare with, and fetch the history from there to HEAD.
+"""Choose the commit to compare with, and fetch its history and its changed files.
 
 Reads the event and TOKEN from the environment. The output `since` is the base, and `trusted` is
 the base of a change that is not merged yet. kafkalint itself reports a base that is missing.
@@ -31,6 +31,7 @@ def main() -> None:
     if base:
         fetch(base)
         base = git("rev-parse", "--verify", base) or base
+        fetch_changed_files(base)
     if os.environ.get("GITHUB_EVENT_NAME") == "pull_request_target":
         head = event["pull_request"]["head"]["sha"]
         if git("merge-base", "--is-ancestor", head, "HEAD") is None:
@@ -80,6 +81,19 @@ def fetch(base: str) -> None:
         if git("fetch", *options, "origin", head, refspec) is None:
             print(f"Could not fetch the history since {base}. Is `contents: read` granted?")
             return
+
+
+def fetch_changed_files(base: str) -> None:
+    """Fetch into a partial clone the files that differ from HEAD, because kafkalint never fetches.
+
+    The policy comes from the base, and the comparison is with the merge base.
+    """
+    if git("config", "--get-regexp", r"^remote\..*\.promisor$") is None:
+        return
+    for commit in {base, git("merge-base", "HEAD", base) or base}:
+        # To count the changed lines, Git fetches all missing blobs of the diff in one request.
+        if git("diff-tree", "-r", "--shortstat", "--end-of-options", commit, "HEAD") is None:
+            print(f"Could not fetch the files of {commit}. Is `contents: read` granted?")
 
 
 def git(*arguments: str) -> str | None:

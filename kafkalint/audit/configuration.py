@@ -15,7 +15,7 @@ from pathlib import Path
 from kafkalint.audit.configuration_types import ClusterEntry, FileValues, LiveEntry, OptionDefaults
 from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.core.environments import EnvironmentName
-from kafkalint.core.errors import FileError, InputError, UsageError
+from kafkalint.core.errors import FileError, InputError, UnavailableError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record, replace
@@ -31,9 +31,10 @@ from kafkalint.syntax import checked_yaml
 from kafkalint.syntax.placeholders import is_filled_in
 from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.commits import committed
 from kafkalint.workspace.environment_files import PRODUCTION, environment_word
 from kafkalint.workspace.exclusion import PathPatterns
-from kafkalint.workspace.git import TrackedFiles, committed
+from kafkalint.workspace.tracked_files import TrackedFiles
 
 NAME = ".kafkalint.yaml"
 NAMES = (NAME, ".kafkalint.yml")
@@ -545,11 +546,14 @@ def read(path: str, revision: str = "") -> Configuration:
     Raises:
         UsageError: The file is missing or unreadable.
         FileError: The file is invalid.
+        UnavailableError: Git cannot supply the file of `revision`.
     """
     try:
         content = committed(revision, path) if revision else disk.content(path)
     except FileNotFoundError:
         content = None
+    except UnavailableError:
+        raise
     except InputError as problem:
         raise UsageError(problem.message, path=path) from None
     if content is None:
@@ -572,6 +576,7 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
         UsageError: The file is unreadable or links to one outside the repository, or its
             directory has a file of each name.
         FileError: The file is invalid.
+        UnavailableError: Git cannot supply the file of `revision`.
     """
     directory = _common_directory(paths)
     root = _search_root(directory, revision)

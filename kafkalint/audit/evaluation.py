@@ -25,7 +25,6 @@ from kafkalint.model import Cluster
 from kafkalint.model.data_coverage import uncovered_version_notices
 from kafkalint.readers.assembly.report_scope import context_file_filter
 from kafkalint.reporters.redaction import Redaction
-from kafkalint.workspace import git
 from kafkalint.workspace.workspace import Files, report_path
 
 _logger = logging.getLogger(__name__)
@@ -40,19 +39,10 @@ def load_rules(options: Options) -> Sequence[Rule]:
     Raises:
         UsageError: A selector or a directory of rules does not exist.
         FileError: A custom rule is invalid, or the configuration names an unknown rule.
+        UnavailableError: Git cannot supply a rule of the trusted revision.
     """
-    directories = options.rules_dirs
-    if not directories or not options.suppressions_from:
-        return _load_catalogue(directories, options)
-    with git.temporary_checkout(options.suppressions_from) as root:
-        if root:
-            directories = tuple(git.directory_in(root, directory) for directory in directories)
-        return _load_catalogue(directories, options)
-
-
-def _load_catalogue(directories: tuple[str, ...], options: Options) -> Sequence[Rule]:
     return catalogue.load(
-        directories,
+        options.rules_dirs,
         options.select,
         options.ignore,
         options.configuration.validate_selectors,

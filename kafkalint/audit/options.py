@@ -16,6 +16,8 @@ from kafkalint.readers.terraform.module_files import read_variables
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.exclusion import Excluded
+from kafkalint.workspace.sparse_checkout import OmittedPaths
 from kafkalint.workspace.workspace import Files
 
 TF_VAR = "TF_VAR_"
@@ -54,6 +56,7 @@ class Options(Record):
         kafka_version: The value of `--kafka-version`.
         cluster: The name of the only declared cluster to audit.
         exclude: Patterns in .gitignore syntax, relative to the working directory.
+        omitted: What a sparse checkout leaves out of a commit that is compared with it.
         gitignore: Whether to skip the files that Git ignores.
         suppressions: Whether comments, the configuration and commit trailers may accept findings.
         suppressions_from: The trusted revision, which also supplies the custom rules.
@@ -78,6 +81,7 @@ class Options(Record):
     kafka_version: str | None = None
     cluster: str = ""
     exclude: tuple[str, ...] = ()
+    omitted: OmittedPaths = OmittedPaths()
     gitignore: bool = True
     suppressions: bool = True
     suppressions_from: str = ""
@@ -89,6 +93,10 @@ class Options(Record):
     is_new: bool = False
     configuration: Configuration = Configuration()
     progress: Callable[[str], None] = lambda step: None
+
+    def excluded(self) -> Excluded:
+        """Return all paths that are not to be checked. Raises UsageError for an invalid pattern."""
+        return Excluded(self.exclude, (*self.configuration.excluded, self.omitted))
 
 
 def with_variables(options: Options, paths: Sequence[str], tf_var_env: bool = False) -> Options:

@@ -22,7 +22,7 @@ from kafkalint.engine.findings import Report
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.solver import Audit, Sources
 from kafkalint.model import Cluster
-from kafkalint.workspace.git import TrackedFiles
+from kafkalint.workspace.tracked_files import TrackedFiles
 from kafkalint.workspace.workspace import Files, report_path
 
 _logger = logging.getLogger(__name__)

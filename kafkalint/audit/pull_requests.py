@@ -1,30 +1,19 @@
-"""Audits of base revisions, for `--since` and `--suppressions-from`.
-
-Both revisions are audited in full, because a change can cause findings in unchanged files. If no
-changed file can affect the audit, the report of the head is also that of the base.
-"""
+"""The check of a change against its base, for `--since` and `--suppressions-from`."""
 
 from __future__ import annotations
 
 import logging
-import os
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import chdir, suppress
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial
-from pathlib import Path
-from typing import NamedTuple
 
-from kafkalint import readers
 from kafkalint.audit import Options, audit_paths, load_rules
+from kafkalint.audit.base_revision import EMPTY_REPORT, Base, BaseAuditor
 from kafkalint.audit.baselines import BaselineOptions, with_baseline
-from kafkalint.audit.configuration import Configuration, committed_content
-from kafkalint.audit.declarations import Declaration, is_within
-from kafkalint.audit.options import with_variables
+from kafkalint.audit.declarations import is_within
 from kafkalint.audit.removed_monitoring import find_removals
-from kafkalint.audit.units import STANDARD_INPUT
-from kafkalint.core import crashes, log
-from kafkalint.core.errors import UsageError
+from kafkalint.core import crashes
+from kafkalint.core.errors import UnavailableError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
@@ -41,29 +30,15 @@ from kafkalint.engine.comparison.coverage import (
 )
 from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.comparison.transitions import cluster_changes
-from kafkalint.engine.findings import AUTO, Finding, Report
-from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
-from kafkalint.readers.commands import may_have_commands
 from kafkalint.workspace import disk, git
-from kafkalint.workspace.exclusion import is_packed_chart, skips_file
 from kafkalint.workspace.git_hints import missing_revision_message
-from kafkalint.workspace.workspace import as_utf8, report_path
 
 _logger = logging.getLogger(__name__)
 
 _COMMIT_ID = regex(r"[0-9a-f]{40}")
 _SHORT_COMMIT_LENGTH = 10
-_MAX_UNRELATED_FILES = 100
-"""Each costs a Git process, so beyond this number it is cheaper to audit the base."""
-_EMPTY_REPORT = Report(AUTO, "")
-
-
-class _VarFile(NamedTuple):
-    """The two versions of a variable file."""
-
-    in_base: str  # relative, so that it resolves in the checkout of the base
-    in_head: str  # absolute
 
 
 @dataclass(frozen=True)
@@ -101,6 +76,25 @@ def check_pull_request(
     Raises:
         UsageError: The baseline is invalid, or cannot be read or written.
     """
+    try:
+        return _compare_with_base(head, paths, options, pull_request)
+    except UnavailableError as error:
+        findings = head.findings
+        if options.suppressions_from:  # It is unknown which comments the base has too.
+            findings = tuple(map(_without_inline_suppression, findings))
+        message = f"effects are unknown and all findings count as new, because {error.message}"
+        return _with_base_notice(replace(head, findings=findings), message)
+
+
+def _without_inline_suppression(finding: Finding) -> Finding:
+    if not finding.is_suppressed_inline:
+        return finding
+    return finding._replace(suppressed=None, is_suppressed_inline=False)
+
+
+def _compare_with_base(
+    head: Report, paths: Sequence[str], options: Options, pull_request: PullRequestOptions
+) -> Report:
     since = pull_request.since
     trusted_revision = options.suppressions_from
     base = since or trusted_revision
@@ -145,8 +139,10 @@ class _Steps:
         self._paths = paths
         self._options = options
         self._pull_request = pull_request
-        self._reports: dict[str, Report | None] = {}
-        self._entries: dict[str, Mapping[str, Declaration]] = {}
+        self._auditor = BaseAuditor(paths, options, pull_request.var_files, pull_request.tf_var_env)
+        self._bases: dict[str, Base] = {}
+        self._merge_base = cache(git.merge_base)
+        self._changes = cache(git.changes)
 
     def with_base_assumption(self, revision: str) -> Report:
         """Return the report of the head, with the environment that the base assumes for Compose.
@@ -157,7 +153,7 @@ class _Steps:
         head = self._head
         if not any(environment.is_compose_default for environment in head.environments.values()):
             return head
-        base = self._report(git.merge_base(revision)) or _EMPTY_REPORT
+        base = self._report(self._merge_base(revision)) or EMPTY_REPORT
         before = base.compose_default
         after = head.compose_default
         if not base.kafka_clusters or before is None or after is None or before == after:
@@ -182,7 +178,7 @@ class _Steps:
         """Return the report in which no declaration answers for removed alerts and exporters."""
         if not any(cluster.configured.declares_monitoring for cluster in report.clusters):
             return report
-        removals = find_removals(self._compare(report, revision, git.merge_base(revision)))
+        removals = find_removals(self._compare(report, revision, self._merge_base(revision)))
         if not removals:
             return report
 
@@ -210,11 +206,11 @@ class _Steps:
                 if not is_suppressed_in_base(finding):
                     location = finding.locations[0]
                     notices.add(Notice("suppression", location.path, location.line, message))
-                    finding = finding._replace(suppressed=None, is_suppressed_inline=False)
+                    finding = _without_inline_suppression(finding)
                 findings.append(finding)
         if self._report(commit) is None:
             consequence = "the whole checkout was checked, and no suppressions count"
-            report = _with_missing_base(report, revision, consequence)
+            report = self._with_missing_base(report, revision, commit, consequence)
         return replace(
             report,
             findings=tuple(findings),
@@ -223,12 +219,11 @@ class _Steps:
 
     def mark_old_findings(self, report: Report, revision: str) -> Report:
         """Return the report with the findings of the merge base with `revision` marked as old."""
-        commit = git.merge_base(revision)
+        commit = self._merge_base(revision)
         comparison = self._compare(report, revision, commit)
         if self._report(commit) is None:
-            report = _with_missing_base(
-                report, revision, "effects are unknown and all findings count as new"
-            )
+            consequence = "effects are unknown and all findings count as new"
+            report = self._with_missing_base(report, revision, commit, consequence)
         implied = (finding for finding in comparison.base.implied if finding.suppressed is None)
         base_findings = (*comparison.base.active, *implied)
         is_old = FindingMatcher(comparison, base_findings, inherits=True).matches
@@ -240,7 +235,7 @@ class _Steps:
 
     def with_direct_fixes(self, report: Report, revision: str) -> Report:
         """Return the report without migration steps for what was added since `revision`."""
-        commit = git.merge_base(revision)
+        commit = self._merge_base(revision)
         if self._report(commit) is None:
             return report
         comparison = self._compare(report, revision, commit)
@@ -253,10 +248,11 @@ class _Steps:
 
     def guard_coverage(self, report: Report, revision: str) -> Report:
         """Return the report, made incomplete if less of production is checked than in the base."""
-        commit = git.merge_base(revision)
+        commit = self._merge_base(revision)
         comparison = self._compare(report, revision, commit)
         if self._report(commit) is None:
-            report = _with_missing_base(report, revision, "the effects of the change are unknown")
+            consequence = "the effects of the change are unknown"
+            report = self._with_missing_base(report, revision, commit, consequence)
         changed_paths = cache(partial(git.changed_paths, commit))
         notices = []
         for notice in report.notices:
@@ -272,14 +268,14 @@ class _Steps:
             notices.append(gap.notice)
         notices += new_caveat_notices(comparison)
 
-        has_base = comparison.base is not _EMPTY_REPORT
+        has_base = comparison.base is not EMPTY_REPORT
         if has_base:
             report = replace(report, hints=())  # A change without Kafka needs no action.
         return replace(report, gaps=gaps, notices=notices, has_base=has_base)
 
     def add_effects(self, report: Report, revision: str) -> Report:
         """Return the report with the effects of deploying the change since `revision`."""
-        commit = git.merge_base(revision)
+        commit = self._merge_base(revision)
         comparison = self._compare(report, revision, commit)
         base = comparison.base
         head = report
@@ -311,16 +307,16 @@ class _Steps:
         policy = acceptance.Policy(
             mandatory, self._pull_request.fails, self._pull_request.allow_incomplete
         )
-        messages = git.messages_since(git.merge_base(revision))
+        messages = git.messages_since(self._merge_base(revision))
         return acceptance.with_trailers(report, messages, policy)
 
     def _compare(self, report: Report, revision: str, commit: str) -> Comparison:
         if _COMMIT_ID.fullmatch(revision):
             revision = revision[:_SHORT_COMMIT_LENGTH]
-        base = self._report(commit) or _EMPTY_REPORT
+        base = self._report(commit) or EMPTY_REPORT
         changes: Mapping[str, str] = {}
         if base is not self._head:
-            changes = git.changes(commit) or {}
+            changes = self._changes(commit) or {}
         is_left_behind = partial(self._is_left_behind, commit, changes)
         return Comparison(base, report, revision, changes, is_left_behind)
 
@@ -329,7 +325,7 @@ class _Steps:
     ) -> bool:
         """Return whether an edit of a cluster's entry drops a file that may still be deployed."""
         name = base.configured.declaration
-        base_entry = self._entries.get(commit, {}).get(name)
+        base_entry = self._base(commit).entries.get(name)
         head_entry = self._options.configuration.clusters.get(name)
         if base_entry is None or head_entry is None:
             return False
@@ -341,189 +337,21 @@ class _Steps:
         return bool(dropped_paths) and not is_within(path, head_entry.paths)
 
     def _report(self, commit: str) -> Report | None:
-        """Return the report of a commit, or None if the checkout does not contain the commit."""
-        if commit not in self._reports:
-            self._reports[commit] = self._audit_commit(commit)
-        return self._reports[commit]
+        return self._base(commit).report
 
-    def _audit_commit(self, commit: str) -> Report | None:
-        if self._is_unaffected(commit):
-            _logger.debug("base %s: not audited, because no relevant file changed", commit)
-            return self._head
-        _logger.debug("base %s: auditing it in a temporary checkout", commit)
-        with log.timed(_logger, "stage audit base"), git.temporary_checkout(commit) as root:
-            if not root:
-                return None
-            return self._audit_checkout(root, commit)
+    def _base(self, commit: str) -> Base:
+        if commit not in self._bases:
+            self._bases[commit] = self._auditor.audit(commit, self._head)
+        return self._bases[commit]
 
-    def _is_unaffected(self, commit: str) -> bool:
-        """Return whether the audit used only tracked files that are the same in a commit."""
-        edited = git.edited_files(commit)
-        if edited is None or len(edited) > _MAX_UNRELATED_FILES or STANDARD_INPUT in self._paths:
-            return False
-        used = {*self._head.used_paths, *self._pull_request.var_files}
-        for declaration in self._options.configuration.clusters.values():
-            used.update(declaration.input_files)
-        if not _are_tracked_here(used):
-            return False
-
-        used.update(notice.path for notice in self._head.notices if notice.path)
-        used = _with_link_targets(used)
-        used_directories = {Path(path).parent for path in used}
-        claims = readers.claims([])
-
-        def is_unrelated(path: str, is_new: bool) -> bool:
-            if path in used or path == self._options.configuration.path:
-                return False
-            # Files such as .gitignore and chart archives decide which others are read.
-            if Path(path).name.startswith(".") or is_packed_chart(path):
-                return False
-            if is_new:  # Its mere existence can matter to the files around it.
-                return path.endswith(".md") or Path(path).parent not in used_directories
-            base_content = git.committed(commit, path)
-            if base_content is None:
-                return False
-            if not skips_file(path) and may_have_commands(base_content):
-                return False
-            return not claims(report_path(path), as_utf8(base_content))
-
-        return all(is_unrelated(path, is_new) for path, is_new in edited.items())
-
-    def _audit_checkout(self, root: str, commit: str) -> Report:
-        """Audit the checkout at `root` with the policy of the head and its own declarations."""
-        # These depend on the working tree, so they come before the change of directory.
-        rules = load_rules(self._options)
-        checkout = _Checkout(root)
-        paths = [checkout.relative_path(path) for path in self._paths_on_disk()]
-        var_files = []
-        for path in self._pull_request.var_files:
-            var_files.append(_VarFile(checkout.relative_path(path), str(Path(path).absolute())))
-        tracked = git.TrackedFiles()
-        base_configuration = self._committed_configuration(commit, tracked)
-
-        directory = os.path.normpath(checkout.counterpart(checkout.head_directory))
-        if not Path(directory).is_dir() or disk.real_path(directory) != directory:
-            return _EMPTY_REPORT
-        with chdir(directory):
-            paths = list(filter(disk.exists, paths))
-            if not paths:
-                return _EMPTY_REPORT
-            options = self._base_options(var_files, tracked)
-            configuration = checkout.relocate(options.configuration)
-            if base_configuration is not None:
-                with suppress(UsageError):  # the change may be the repair of this file
-                    configuration = configuration.for_base(base_configuration)
-            self._entries[commit] = configuration.clusters
-            return _audit_base(paths, options, configuration, rules)
-
-    def _paths_on_disk(self) -> Iterator[str]:
-        """Yield the audited paths, except piped input, which has no base."""
-        for path in self._paths:
-            if path == STANDARD_INPUT:
-                path = self._options.stdin_filename
-            if path:
-                yield path
-
-    def _committed_configuration(self, commit: str, tracked: git.TrackedFiles) -> bytes | None:
-        """Return the configuration file in a commit, or None if that of the head applies."""
-        path = self._options.configuration.path
-        if not path or not git.path_in_repository(path):
-            return None
-        content = committed_content(commit, path)
-        if content:
-            return content
-        if tracked.holds(path):
-            return b""
-        return None  # A file that Git does not track applies to both revisions.
-
-    def _base_options(self, var_files: Iterable[_VarFile], tracked: git.TrackedFiles) -> Options:
-        """Return the options with the base's variables. The working directory is the base's."""
-        paths = []
-        for file in var_files:
-            exists_in_base = disk.exists(file.in_base)
-            if exists_in_base and git.path_in_repository(file.in_base):
-                paths.append(file.in_base)
-            elif exists_in_base or not tracked.holds(file.in_head):
-                paths.append(file.in_head)
-
-        options = replace(self._options, gitignore=False, stdin=None)
-        try:
-            return with_variables(options, paths, self._pull_request.tf_var_env)
-        except UsageError:  # the change may be the repair of this file
-            return with_variables(options, (), self._pull_request.tf_var_env)
+    def _with_missing_base(
+        self, report: Report, revision: str, commit: str, consequence: str
+    ) -> Report:
+        cause = self._base(commit).failure or missing_revision_message(revision)
+        return _with_base_notice(report, f"{consequence}, because {cause}")
 
 
-class _Checkout:
-    """Maps the paths of the working tree to a temporary checkout of the base at `root`."""
-
-    def __init__(self, root: str) -> None:
-        self._root = root
-        self.head_directory = disk.real_path(".")
-        repository = disk.repository(self.head_directory) or self.head_directory
-        self._repository = disk.real_path(repository)
-
-    def relative_path(self, path: str) -> str:
-        """Return a path that resolves from the working directory of either revision."""
-        # This does not follow the links in the repository, which may be new.
-        name = git.path_in_repository(path)
-        if name:
-            return os.path.relpath(Path(self._repository, name), self.head_directory)
-        return os.path.relpath(disk.real_path(path), self.head_directory)
-
-    def counterpart(self, real_path: str) -> str:
-        """Return the location in the checkout of an absolute path in the working tree."""
-        return str(Path(self._root, os.path.relpath(real_path, self._repository)))
-
-    def relocate(self, configuration: Configuration) -> Configuration:
-        """Return the configuration with its paths and patterns starting in the checkout."""
-        directory = disk.real_path(configuration.directory or self.head_directory)
-        return replace(configuration, directory=self.counterpart(directory), entries=None)
-
-
-def _are_tracked_here(paths: Iterable[str]) -> bool:
-    """Return whether this repository tracks all files. Its diff omits nested repositories."""
-    repository = disk.repository(".")
-    tracked = git.TrackedFiles()
-    for path in paths:
-        directory = str(Path(disk.real_path(path)).parent)
-        if disk.repository(directory) != repository or not tracked.holds(path):
-            return False
-    return True
-
-
-def _with_link_targets(paths: Iterable[str]) -> set[str]:
-    """Return the paths and the files to which they resolve, relative to the working directory."""
-    result = set()
-    for path in paths:
-        result.add(os.path.relpath(path))
-        result.add(os.path.relpath(disk.real_path(path)))
-    return result
-
-
-def _audit_base(
-    paths: Sequence[str], options: Options, base: Configuration, rules: Sequence[Rule]
-) -> Report:
-    """Audit the base with its own entries, and the first entries that find a cluster in it."""
-    added = options.configuration.first_entries(base)
-    while True:
-        entries = {**base.clusters, **added}
-        if options.cluster and options.cluster not in entries:
-            return _EMPTY_REPORT
-        configuration = replace(base, entries=entries)
-        report = audit_paths(paths, replace(options, configuration=configuration), rules)
-
-        without_cluster = set(added)
-        for cluster in report.clusters:
-            if not cluster.enabled_by:
-                without_cluster.discard(cluster.configured.declaration)
-        if not without_cluster:
-            return report
-        for name in without_cluster:
-            del added[name]
-
-
-def _with_missing_base(report: Report, revision: str, consequence: str) -> Report:
+def _with_base_notice(report: Report, message: str) -> Report:
     if any(notice.kind == "base" for notice in report.notices):
         return report
-    message = f"{consequence}, because {missing_revision_message(revision)}"
     return replace(report, notices=[*report.notices, Notice("base", "", 0, message)])

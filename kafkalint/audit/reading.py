@@ -24,7 +24,7 @@ from kafkalint.workspace import discovery, disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded, is_program
-from kafkalint.workspace.git import TrackedFiles
+from kafkalint.workspace.tracked_files import TrackedFiles
 from kafkalint.workspace.workspace import DeclaredInputs, Files, report_path
 
 _OVERWRITTEN = (
@@ -60,7 +60,7 @@ def read(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Parts:
     def environment_of_path(path: str) -> str:
         return configuration.environment_name(path) or environment_of(environment_word(path))
 
-    excluded = Excluded(options.exclude, configuration.excluded)
+    excluded = options.excluded()
     parts = Parts(unit, files, boundary, excluded, options)
     discovered = discovery.discover(
         unit.paths,

@@ -16,7 +16,6 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record, field, replace
 from kafkalint.workspace import discovery, disk
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import Files, report_path
 
 STANDARD_INPUT = "-"
@@ -219,7 +218,7 @@ class _DeclaredUnits:
     def _readers_by_path(self) -> dict[str, tuple[str, ...]]:
         """The readers of each file below the configuration's directory."""
         options = self._options
-        excluded = Excluded(options.exclude, options.configuration.excluded)
+        excluded = options.excluded()
         result = discovery.discover(
             [self._root],
             readers.claims([]),

@@ -6,6 +6,7 @@
     │       └── FileErrors        several of those, from one run
     └── InputError            3   an input that looks like Kafka and cannot be read
         ├── UnreadableError       permissions, encoding, not text
+        │   └── UnavailableError  Git lacks an object or does not answer
         ├── SyntaxProblem         invalid syntax
         └── LimitExceeded         too deep, too large or too expensive
 
@@ -106,6 +107,10 @@ class InputError(KafkalintError):
 
 class UnreadableError(InputError):
     """The file cannot be opened or is not text."""
+
+
+class UnavailableError(UnreadableError):
+    """Git cannot supply something that a commit contains, so it must not count as absent."""
 
 
 class SyntaxProblem(InputError):

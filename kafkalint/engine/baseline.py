@@ -24,7 +24,7 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model.facts.listeners.container_ports import exposure
-from kafkalint.workspace import disk, git
+from kafkalint.workspace import commits, disk
 
 VERSION = 1
 
@@ -256,7 +256,7 @@ def read(path: str, revision: str = "", mandatory: Container[str] = ()) -> Basel
     known = empty(path, mandatory)
     content = _content(path)
     if revision:
-        committed = git.committed(revision, path)
+        committed = commits.committed(revision, path)
         if committed != content:
             message = f"changes since {revision} are ignored"
             known = replace(known, notices=(Notice("suppression", known.path, 0, message),))

@@ -10,12 +10,13 @@ from __future__ import annotations
 import os
 from collections.abc import Iterable, Mapping
 
-from kafkalint.core.errors import UnreadableError
-from kafkalint.core.notices import Notice
+from kafkalint.core import paths
+from kafkalint.core.errors import InputError, UnreadableError
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
-from kafkalint.workspace import disk, git
-from kafkalint.workspace.git import TrackedFiles
+from kafkalint.workspace import commits, disk
+from kafkalint.workspace.tracked_files import TrackedFiles
 
 _OUTSIDE = "outside the checked directory: add it to the command's paths to include it"
 _LINK = (
@@ -51,8 +52,8 @@ class Boundary:
     A symbolic link that Git tracks never extends it, even as part of a command-line path.
 
     Args:
-        paths: The paths on the command line. Each permits its repository. Outside a repository, a
-            directory permits itself, and a file the working directory or else its own directory.
+        checked: The paths on the command line. Each permits its repository. Outside a repository,
+            a directory permits itself, and a file the working directory or else its own directory.
         files: Additional single files to permit.
         contents: Contents to return instead of those on disk, by path. They may be new files.
         base: The last trusted revision. If set, files cannot refer to untracked or overwritten
@@ -62,7 +63,7 @@ class Boundary:
 
     def __init__(
         self,
-        paths: Iterable[str] = (".",),
+        checked: Iterable[str] = (".",),
         files: Iterable[str] = (),
         contents: Mapping[str, bytes] | None = None,
         base: str = "",
@@ -75,7 +76,7 @@ class Boundary:
         self._real_paths: dict[str, str] = {}
         self._listings: dict[str, list[disk.Entry]] = {}
         self._permitted: set[str] = set()  # listed files that are not links
-        self._areas = tuple({os.path.join(self._area(path), "") for path in paths})
+        self._areas = tuple({paths.as_prefix(self._area(path)) for path in checked})
         self._files = {disk.real_path(path) for path in files if not self._committed_link(path)}
 
     def objection(self, path: str) -> str:
@@ -85,17 +86,17 @@ class Boundary:
         real = self._real_path(path)
         if real.startswith(disk.UNRESOLVED):
             return _TOO_LONG
-        names = f"{path}{os.sep}{real}".lower().replace(os.sep, "/").split("/")
+        names = paths.with_slashes(f"{path}/{real}").lower().split("/")
         if not _GIT_DIRECTORIES.isdisjoint(names):
             return _GIT
-        if os.path.join(real, "").startswith(self._areas) or real in self._files:
+        if paths.as_prefix(real).startswith(self._areas) or real in self._files:
             return ""
-        is_link = os.path.join(os.path.abspath(path), "").startswith(self._areas)
+        is_link = paths.as_prefix(paths.absolute(path)).startswith(self._areas)
         return _LINK if is_link else _OUTSIDE
 
     def surrounds(self, path: str) -> bool:
         """Return whether `path` is in a checked repository or directory."""
-        return os.path.join(self._real_path(path), "").startswith(self._areas)
+        return paths.as_prefix(self._real_path(path)).startswith(self._areas)
 
     def refusal(self, path: str) -> str:
         """Return why `path` may not be read, or "", and record a refusal for `notices`."""
@@ -107,7 +108,7 @@ class Boundary:
         """Read a file within the boundary. Raises the same errors as `disk.content`."""
         if reason := self.refusal(path):
             raise UnreadableError(reason, path=path)
-        if self._contents and (content := self._contents.get(os.path.normpath(path))) is not None:
+        if self._contents and (content := self._contents.get(paths.normalize(path))) is not None:
             return content
         if self.base and self._committed_link(path):
             self.refuse_private(path)
@@ -131,8 +132,8 @@ class Boundary:
 
     def refuse_changed(self, path: str) -> None:
         """Raise UnreadableError if the file may have changed since the trusted revision."""
-        real = os.path.relpath(self._real_path(path))
-        names = {os.path.relpath(name) for name in (path, real, *disk.links_in_path(path))}
+        real = paths.relative(self._real_path(path))
+        names = {paths.relative(name) for name in (path, real, *disk.links_in_path(path))}
         changes = self.tracked.changes(self.base)
         is_changed = changes is None or not names.isdisjoint(changes)
         if is_changed and self.tracked.holds(self._real_path(path)):
@@ -158,11 +159,11 @@ class Boundary:
         real = self._real_path(path)
         if self.is_hidden(path) or (real in self._files and not self.tracked.matches_index(real)):
             return _UNTRACKED
-        innermost = repository = disk.repository(os.path.dirname(real))
-        while repository and os.path.join(repository, "") not in self._areas:
+        innermost = repository = disk.repository(paths.parent(real))
+        while repository and paths.as_prefix(repository) not in self._areas:
             if not self.tracked.is_trusted_submodule(repository, self.base):
                 return repository
-            repository = disk.repository(os.path.dirname(repository))
+            repository = disk.repository(paths.parent(repository))
         is_overwritten = innermost and not self.tracked.matches_index(real)
         return path if is_overwritten and not self._is_filled_in(real) else ""
 
@@ -171,11 +172,11 @@ class Boundary:
         if not self.base or self._is_fetched(path):
             return False
         real = self._real_path(path)
-        return bool(disk.repository(os.path.dirname(real))) and not self.tracked.holds(real)
+        return bool(disk.repository(paths.parent(real))) and not self.tracked.holds(real)
 
     def _is_fetched(self, path: str) -> bool:
         real = self._real_path(path)
-        return bool(_FETCHED.search(real.replace(os.sep, "/"))) and not self._may_be_linked(real)
+        return bool(_FETCHED.search(real)) and not self._may_be_linked(real)
 
     def _may_be_linked(self, real: str) -> bool:
         return self._has_new_link or self.tracked.is_linked(real)
@@ -187,7 +188,10 @@ class Boundary:
         """
         if not _CONFIGURATION.search(real) or self._may_be_linked(real):
             return False
-        return git.committed(self.base, real) is not None
+        try:
+            return commits.committed(self.base, real) is not None
+        except InputError:
+            return False
 
     def entries(self, directory: str) -> list[disk.Entry]:
         """List a directory. A link that leaves the boundary is always listed as a file.
@@ -203,7 +207,7 @@ class Boundary:
             return []
         entries = self._listings[prefix] = [
             disk.Entry(entry.name, is_directory=False, is_file=True, is_link=True)
-            if entry.is_link and self.objection(os.path.join(directory, entry.name))
+            if entry.is_link and self.objection(paths.join(directory, entry.name))
             else entry
             for entry in self._with_unsaved(prefix, disk.entries(directory))
         ]
@@ -240,29 +244,32 @@ class Boundary:
             Notice("unreadable" if reason in _INCOMPLETE else "skipped", visible(path), 0, reason)
             for path, reason in self._refused.items()
         }
+        # Without Git's answer, the check of a pull request refuses files that it needs.
+        kind: NoticeKind = "base" if self.base else "skipped"
+        refused.update(Notice(kind, "", 0, message) for message in self.tracked.timeouts)
         return refused.union(notice for notice in others if notice.text not in _REASONS)
 
     def _real_path(self, path: str) -> str:
         """Resolve the links in `path`, caching the result for its directory."""
-        path = path.rstrip(os.sep) or path
+        path = path if paths.parent(path) == path else path.rstrip("/")
         if path not in self._real_paths:
             directory, name = os.path.split(path)
             if directory not in self._real_paths:
                 self._real_paths[directory] = disk.real_path(directory or ".")
-            real = os.path.join(self._real_paths[directory], name)
+            real = paths.join(self._real_paths[directory], name)
             is_plain = name not in ("", ".", "..") and not disk.is_link(real)
             self._real_paths[path] = real if is_plain else disk.real_path(real)
         return self._real_paths[path]
 
     def _area(self, path: str) -> str:
         if link := self._committed_link(path):
-            return disk.real_path(disk.repository(os.path.dirname(link)))
+            return disk.real_path(disk.repository(paths.parent(link)))
         real = disk.real_path(path)
-        here = os.getcwd()
-        directory = real if _is_directory(real) else os.path.dirname(real)
+        here = paths.working_directory()
+        directory = real if _is_directory(real) else paths.parent(real)
         if repository := disk.repository(directory):
             return repository
-        is_below = os.path.dirname(here) != here and real.startswith(os.path.join(here, ""))
+        is_below = paths.parent(here) != here and real.startswith(paths.as_prefix(here))
         return here if is_below and directory != real else directory
 
     def _committed_link(self, path: str) -> str:

@@ -1,4 +1,8 @@
-"""Low-level access to the user's files and directories."""
+"""Low-level access to the user's files and directories.
+
+The functions that read use the working tree, or the files of a commit while `showing` is active.
+Those that write always use the working tree.
+"""
 
 from __future__ import annotations
 
@@ -7,10 +11,13 @@ import os
 import re
 import shutil
 import stat
-from collections.abc import Callable, Iterable
-from contextlib import suppress
-from typing import Any, NamedTuple
+import sys
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from typing import IO, Any, NamedTuple, Protocol
 
+from kafkalint.core import paths
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.syntax.text import MAX_BYTES
 
@@ -21,9 +28,14 @@ MAX_PLAN_BYTES = 256_000_000
 _LONGEST_MATCH = 100
 """The overlap in bytes between the blocks of a searched file."""
 
-UNRESOLVED = os.path.join(os.devnull, "unresolved")
+UNRESOLVED = paths.join(os.devnull, "unresolved")
 """The result for a path whose links cannot be resolved. No file can exist there."""
 _LONGEST_NAME = 255
+
+_BINARY = getattr(os, "O_BINARY", 0)
+"""Without this flag, Windows translates line endings and takes Ctrl-Z for the end of a file."""
+_NONBLOCKING = getattr(os, "O_NONBLOCK", 0)
+"""Without this flag, opening a named pipe waits for a writer."""
 
 _RECORDS = (b'"terraform_version"', b'"deployment"')
 
@@ -37,6 +49,85 @@ class Entry(NamedTuple):
     is_link: bool
 
 
+class FileSystem(Protocol):
+    """A source of files. This module's functions of the same names document the methods."""
+
+    def open(self, path: str) -> IO[bytes]:
+        """Open a regular file. Raises OSError, ValueError or UnreadableError."""
+
+    def entries(self, directory: str) -> list[Entry]:
+        """List a directory, sorted by name."""
+
+    def exists(self, path: str) -> bool:
+        """Return whether `path` exists, counting broken links."""
+
+    def is_directory(self, path: str) -> bool:
+        """Return whether `path` is a directory."""
+
+    def is_link(self, path: str) -> bool:
+        """Return whether `path` is a symbolic link."""
+
+    def real_path(self, path: str) -> str:
+        """Resolve the links in `path`."""
+
+
+class _WorkingTree:
+    """The files of this machine."""
+
+    def open(self, path: str) -> IO[bytes]:
+        descriptor = os.open(path, os.O_RDONLY | _BINARY | _NONBLOCKING)
+        if not stat.S_ISREG(os.fstat(descriptor).st_mode):
+            os.close(descriptor)
+            raise not_regular_error(path)
+        return open(descriptor, "rb", buffering=0)
+
+    def entries(self, directory: str) -> list[Entry]:
+        with os.scandir(directory or ".") as listing:
+            return sorted(map(_entry, listing))
+
+    def exists(self, path: str) -> bool:
+        return os.path.lexists(path)
+
+    def is_directory(self, path: str) -> bool:
+        return stat.S_ISDIR(os.stat(path).st_mode)
+
+    def is_link(self, path: str) -> bool:
+        try:
+            return stat.S_ISLNK(os.lstat(path).st_mode)
+        except (OSError, ValueError) as error:
+            return _is_too_long(error)
+
+    def real_path(self, path: str) -> str:
+        whole = paths.join(paths.working_directory(), path)
+        try:
+            return whole if _has_too_many_links(whole) else paths.resolve(whole, strict=True)
+        except OSError as error:
+            with suppress(RecursionError):  # links that lead to links, behind a missing directory
+                return UNRESOLVED if _is_too_long(error) else paths.resolve(path)
+            return UNRESOLVED
+        except ValueError:
+            return path
+
+
+WORKING_TREE: FileSystem = _WorkingTree()
+_shown: ContextVar[FileSystem] = ContextVar("file_system", default=WORKING_TREE)
+
+
+@contextmanager
+def showing(files: FileSystem) -> Iterator[None]:
+    """Read from `files` within the block."""
+    token = _shown.set(files)
+    try:
+        yield
+    finally:
+        _shown.reset(token)
+
+
+def shown() -> FileSystem:
+    """Return the file system that is being read."""
+    return _shown.get()
+
+
 def content(path: str) -> bytes:
     """Read a regular file.
 
@@ -44,97 +135,84 @@ def content(path: str) -> bytes:
     be read, and LimitExceeded if it is too large.
     """
     try:
-        descriptor = os.open(path, os.O_RDONLY | getattr(os, "O_NONBLOCK", 0))
+        with shown().open(path) as file:
+            return _read_limited(file, path)
     except (FileNotFoundError, NotADirectoryError):
         raise
     except ValueError as error:  # a name that no file can have
         raise FileNotFoundError(str(error)) from None
     except OSError as error:
-        if error.errno == errno.ENAMETOOLONG:
+        if error.errno in (errno.ENAMETOOLONG, errno.EINVAL):  # EINVAL: "*" or "?" on Windows
             raise FileNotFoundError(str(error)) from None
         raise UnreadableError(f"cannot be read: {error_message(error)}", path=path) from None
-    try:
-        return _read_regular(descriptor, path)
-    except OSError as error:
-        raise UnreadableError(f"cannot be read: {error_message(error)}", path=path) from None
-    finally:
-        os.close(descriptor)
 
 
-def _read_regular(descriptor: int, path: str) -> bytes:
-    status = os.fstat(descriptor)
-    if not stat.S_ISREG(status.st_mode):
-        raise UnreadableError("is not a regular file; pipe its content to - instead", path=path)
-    if status.st_size > MAX_BYTES:
-        limit = size_limit(os.read(descriptor, 512))
-        os.lseek(descriptor, 0, os.SEEK_SET)
-        if status.st_size > limit:
-            raise LimitExceeded(size_error(status.st_size, limit), path=path)
-    held = os.read(descriptor, status.st_size + 1)
-    while len(held) < status.st_size and (more := os.read(descriptor, MAX_BYTES)):
-        held += more
-    return held
+def _read_limited(file: IO[bytes], path: str) -> bytes:
+    size = file.seek(0, os.SEEK_END)
+    file.seek(0)
+    if size > MAX_BYTES:
+        limit = size_limit(file.read(2048))
+        file.seek(0)
+        if size > limit:
+            raise LimitExceeded(size_error(size, limit), path=path)
+    data = file.read(size + 1)
+    while len(data) < size and (more := file.read(MAX_BYTES)):
+        data += more
+    return data
+
+
+def not_regular_error(path: str) -> UnreadableError:
+    """Return the error for reading a directory, a device or a pipe."""
+    return UnreadableError("is not a regular file; pipe its content to - instead", path=path)
 
 
 def file_matches(path: str, pattern: re.Pattern[bytes]) -> bool:
     """Return whether a lowercased text file of any size matches; False if it is unreadable."""
     tail = b"\n"
-    try:
-        with open(path, "rb") as file:
-            if is_binary(file.peek()):
-                return False
-            while block := file.read(2**20):
-                block = tail + block.lower()
-                if pattern.search(block):
-                    return True
-                tail = block[-_LONGEST_MATCH:]
-    except OSError:
-        pass
+    with suppress(OSError, UnreadableError), shown().open(path) as file:
+        if is_binary(file.read(4096)):
+            return False
+        file.seek(0)
+        while block := file.read(2**20):
+            block = tail + block.lower()
+            if pattern.search(block):
+                return True
+            tail = block[-_LONGEST_MATCH:]
     return False
 
 
 def entries(directory: str) -> list[Entry]:
     """List a directory, sorted by name. Raises OSError or ValueError."""
-    with os.scandir(directory or ".") as listing:
-        return sorted(
-            [Entry(e.name, _holds(e.is_dir), _holds(e.is_file), e.is_symlink()) for e in listing]
-        )
+    return shown().entries(directory)
 
 
 def is_directory(path: str) -> bool:
     """Return whether `path` is a directory. Raises OSError or ValueError if it is missing."""
-    return stat.S_ISDIR(os.stat(path).st_mode)
+    return shown().is_directory(path)
 
 
 def is_link(path: str) -> bool:
     """Return whether `path` is a symbolic link, even a broken one, or is too long to tell."""
-    try:
-        return stat.S_ISLNK(os.lstat(path).st_mode)
-    except (OSError, ValueError) as error:
-        return _is_too_long(error)
+    return shown().is_link(path)
 
 
 def _is_too_long(error: Exception) -> bool:
     """Return whether the system rejected a path for its total length, although it may exist."""
     if not isinstance(error, OSError) or error.errno != errno.ENAMETOOLONG:
         return False
-    names = os.fsencode(error.filename).split(os.sep.encode())
+    names = os.fsencode(paths.with_slashes(error.filename)).split(b"/")
     return all(len(name) <= _LONGEST_NAME for name in names)
 
 
 def exists(path: str) -> bool:
     """Return whether `path` exists, counting broken links."""
-    return os.path.lexists(path)
+    return shown().exists(path)
 
 
 def links_in_path(path: str) -> list[str]:
     """Return the absolute paths of the links among `path` and its parents, outermost first."""
-    way = os.path.join(os.getcwd(), path)
-    links = []
-    while os.path.dirname(way) != way:
-        links += [way] if is_link(way) else []
-        way = os.path.dirname(way)
-    return links[::-1]
+    whole = paths.join(paths.working_directory(), path)
+    return list(filter(is_link, reversed(paths.with_parents(whole))))
 
 
 def real_path(path: str) -> str:
@@ -143,15 +221,7 @@ def real_path(path: str) -> str:
     Returns UNRESOLVED if an intermediate path exceeds the system's length limit: Python treats a
     link there as a file, but the system follows it.
     """
-    whole = os.path.join(os.getcwd(), path)
-    try:
-        return whole if _has_too_many_links(whole) else os.path.realpath(whole, strict=True)
-    except OSError as error:
-        with suppress(RecursionError):  # links that lead to links, behind a missing directory
-            return UNRESOLVED if _is_too_long(error) else os.path.realpath(path)
-        return UNRESOLVED
-    except ValueError:
-        return path
+    return shown().real_path(path)
 
 
 def _has_too_many_links(path: str) -> bool:
@@ -164,18 +234,19 @@ def _has_too_many_links(path: str) -> bool:
 
 
 def write(path: str, text: str, mode: int = 0o666) -> None:
-    """Write `text` to a file with permissions no wider than `mode`.
+    """Write `text` to a file, keeping its line endings, with permissions no wider than `mode`.
 
     Links in a repository or below the working directory (unless that is "/") are untrusted and
     are not followed. Raises OSError.
     """
-    here = os.path.join(os.getcwd(), "")
+    here = paths.working_directory()
+    is_root = paths.parent(here) == here
     for link in links_in_path(path):
-        directory = os.path.join(real_path(os.path.dirname(link)), "")
-        if repository(directory) or (directory.startswith(here) and os.path.dirname(here) != here):
+        directory = real_path(paths.parent(link))
+        if repository(directory) or (paths.is_within(directory, here) and not is_root):
             raise OSError(errno.ELOOP, "a link in the repository points outside it")
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, mode)
-    with open(descriptor, "w", encoding="utf-8", errors="backslashreplace") as file:
+    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | _BINARY, mode)
+    with open(descriptor, "w", encoding="utf-8", errors="backslashreplace", newline="") as file:
         present = os.fstat(descriptor).st_mode
         if stat.S_ISREG(present) and present & 0o666 & ~mode:
             os.chmod(path, mode)
@@ -207,9 +278,10 @@ def is_rewritable(path: str, around: Iterable[str]) -> bool:
     """
     real = real_path(path)
     for root in around:
-        below = os.path.relpath(os.path.abspath(path), os.path.abspath(root))
-        is_below = below.split(os.sep)[0] != ".."
-        if is_below and real == os.path.normpath(os.path.join(real_path(root), below)):
+        if not paths.is_within(path, root):
+            continue
+        below = paths.relative(path, root)
+        if real == paths.normalize(paths.join(real_path(root), below)):
             return True
     return False
 
@@ -223,7 +295,7 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
         raise OSError(errno.ELOOP, NOT_REWRITABLE)
     real = real_path(path)
     beside = f"{real}.{os.urandom(8).hex()}.kafkalint"
-    descriptor = os.open(beside, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    descriptor = os.open(beside, os.O_WRONLY | os.O_CREAT | os.O_EXCL | _BINARY, 0o600)
     try:
         with open(descriptor, "wb") as file:
             file.write(content)
@@ -231,7 +303,7 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
             # Not by its name: another user of the directory could put a link there meanwhile.
             opened: Any = descriptor if os.utime in os.supports_fd else beside
             old, new = os.stat(real), os.stat(opened)
-            if (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
+            if sys.platform != "win32" and (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
                 os.chown(opened, old.st_uid, old.st_gid)  # the broker may read it only as these
             shutil.copystat(real, opened)  # the mode, and ACLs on Linux
             os.utime(opened)
@@ -243,18 +315,16 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
 
 def differs_by_process(link: str) -> bool:
     """Return whether a link may lead elsewhere for each process, as /proc/self/cwd does."""
-    names = os.readlink(link).split(os.sep)
+    names = paths.with_slashes(os.readlink(link)).split("/")
     return "cwd" in names or "fd" in names or real_path(link).startswith("/proc/")
 
 
 def repository(directory: str) -> str:
     """Return the absolute root of the Git repository that contains `directory`, or ""."""
-    directory = os.path.abspath(directory)
-    while not exists(os.path.join(directory, ".git")):
-        directory, name = os.path.split(directory)
-        if not name:
-            return ""
-    return directory
+    for candidate in paths.with_parents(paths.absolute(directory)):
+        if exists(paths.join(candidate, ".git")):
+            return candidate
+    return ""
 
 
 def size_limit(head: bytes) -> int:
@@ -281,6 +351,10 @@ def is_binary(head: bytes) -> bool:
     Like Git, this looks for a NUL byte near the start.
     """
     return b"\0" in head[:4096]
+
+
+def _entry(entry: os.DirEntry[str]) -> Entry:
+    return Entry(entry.name, _holds(entry.is_dir), _holds(entry.is_file), entry.is_symlink())
 
 
 def _holds(check: Callable[[], bool]) -> bool:

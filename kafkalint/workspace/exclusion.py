@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Container, Iterable, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.regex import regex
@@ -136,10 +136,17 @@ def is_kafka_archive(path: str) -> bool:
     return _KAFKA_ARCHIVE.search(path) is not None
 
 
+class PathMatcher(Protocol):
+    """A set of files and directories."""
+
+    def match(self, path: str) -> bool:
+        """Return whether a report path is in the set. A directory's path ends with "/"."""
+
+
 class Excluded:
     """The user's exclusions, in .gitignore syntax."""
 
-    def __init__(self, patterns: Iterable[str] = (), others: Sequence[PathPatterns] = ()) -> None:
+    def __init__(self, patterns: Iterable[str] = (), others: Sequence[PathMatcher] = ()) -> None:
         """Compile `patterns` relative to the working directory. Raises UsageError if invalid."""
         lines = [line for line in patterns if line.strip()]
         self._patterns = [*others, *([PathPatterns(lines)] if lines else [])]

@@ -1,7 +1,8 @@
-"""Queries to Git: tracked and ignored files, changes and committed content.
+"""Queries to Git: the index, changes, and the trees and blobs of commits.
 
 No other module runs Git, and none reads `.git`. The repository is untrusted, so Git runs with
-hooks, file system monitors, transports and pagers disabled.
+hooks, file system monitors, transports and pagers disabled, and never fetches an object.
+Every query raises UnavailableError if Git does not answer in time.
 """
 
 from __future__ import annotations
@@ -10,20 +11,22 @@ import hashlib
 import os
 import shutil
 import subprocess
-import tempfile
-from bisect import bisect_left
-from collections.abc import Iterator
-from contextlib import contextmanager
-from functools import cache
+from collections.abc import Mapping
+from functools import lru_cache
+from typing import IO, NamedTuple
 
-from kafkalint.core.regex import regex
+from kafkalint.core import paths
+from kafkalint.core.errors import UnavailableError
 from kafkalint.workspace import disk
 
+# The modes of entries, from gitformat-index(5) and git-fast-import(1).
+DIRECTORY = "040000"
+LINK = "120000"
+SUBMODULE = "160000"
+
 # Our timeout per command, so that a stuck Git process cannot hang a CI job.
-_SECONDS = 30
-_SHORT_ID = 40  # characters, of a repository that uses SHA-1
-_BLOB = regex(rb"[0-9a-f]+ blob \d+")
-_LINK, _SUBMODULE = b"120000", b"160000"  # their modes in a tree
+_TIMEOUT_SECONDS = 30
+_SHA1_LENGTH = 40
 _SETTINGS = (
     *("core.fsmonitor=false", f"core.hooksPath={os.devnull}"),
     "safe.bareRepository=explicit",  # a checkout can contain another repository as plain files
@@ -42,165 +45,107 @@ _HOOK_VARIABLES = frozenset(
 """Variables that Git sets for hooks. They would redirect commands to the hook's repository."""
 
 
-_GITMODULES = ".gitmodules"
+class Entry(NamedTuple):
+    """A file, link, submodule or directory in a tree or in the index.
+
+    Attributes:
+        skips_worktree: Whether the index says that it need not be on disk, as for the files
+            outside a sparse checkout.
+    """
+
+    mode: str
+    object_id: str
+    skips_worktree: bool = False
 
 
-class TrackedFiles:
-    """The tracked and ignored files of all repositories; Git is asked only when needed."""
-
-    def __init__(self) -> None:
-        self._ids: dict[str, dict[str, str] | None] = {}
-        self._names: dict[str, list[str]] = {}
-        self._ignored: dict[str, frozenset[str]] = {}
-        self._submodules: dict[str, bool] = {}
-        self._linked: dict[str, tuple[str, ...]] = {}
-        self._repositories: dict[str, str] = {}
-        self.changes = cache(changes)
-        self.may_have_new_links = cache(may_have_new_links)
-
-    def holds(self, path: str) -> bool | None:
-        """Return whether Git tracks the file `path`, or a file below the directory `path`.
-
-        False outside of repositories, None where Git cannot tell.
-        """
-        repository, name = self._locate(path)
-        if not repository:
-            return False
-        ids = self._ids_in(repository)
-        if ids is None:
-            return None
-        return name in ids or _next(self._names[repository], f"{name}/").startswith(f"{name}/")
-
-    def matches_index(self, path: str) -> bool:
-        """Return whether a file equals its version in the index, ignoring line endings."""
-        repository, name = self._locate(path)
-        known = (self._ids_in(repository) or {}).get(name, "")
-        if not known:
-            return False
-        content = disk.content(path)
-        if _has_id(content, known) or _has_id(content.replace(b"\r\n", b"\n"), known):
-            return True
-        tracked = _run(repository, "cat-file", "blob", known) if b"\r\n" in content else None
-        return tracked is not None and tracked.replace(b"\r", b"") == content.replace(b"\r", b"")
-
-    def is_linked(self, path: str) -> bool:
-        """Return whether a tracked link may point to the resolved `path` or to a parent."""
-        repository = disk.repository(".") or self._locate(path)[0]
-        if repository not in self._linked:
-            paths = (os.path.join(repository, name) for name in self._ids_in(repository) or ())
-            self._linked[repository] = tuple(map(_target, filter(disk.is_link, paths)))
-        return os.path.join(path, "").startswith(self._linked[repository])
-
-    def is_trusted_submodule(self, directory: str, base: str) -> bool:
-        """Return whether `directory` is a trusted submodule at the commit that its parent tracks.
-
-        It must be a submodule with the same URL in `base`: a pull request can declare any clone
-        a submodule, and can have any repository cloned.
-        """
-        if directory not in self._submodules:
-            repository, name = self._locate(directory)
-            head = (_run(directory, "rev-parse", "HEAD") or b"").decode().strip()
-            revision = (
-                base if path_in_repository(repository) == "." else "HEAD"
-            )  # of an enclosing submodule
-            listed = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""
-            is_tracked = bool(head) and (self._ids_in(repository) or {}).get(name) == head
-            self._submodules[directory] = is_tracked and listed.startswith(_SUBMODULE)
-        return self._submodules[directory] and not self.gitmodules_changed(directory, base)
-
-    def gitmodules_changed(self, directory: str, base: str) -> bool:
-        """Return whether `directory` is in this repository and .gitmodules changed since `base`."""
-        changes = self.changes(base)
-        sources = os.path.relpath(os.path.join(_root(), _GITMODULES))
-        return path_in_repository(directory) is not None and (changes is None or sources in changes)
-
-    def _locate(self, path: str) -> tuple[str, str]:
-        """Return the repository that contains `path` ("" for none) and the path within it."""
-        path = os.path.abspath(path)
-        root = self._repository(os.path.dirname(path))
-        return root, path[len(root) :].lstrip(os.sep).replace(os.sep, "/") if root else ""
-
-    def _repository(self, directory: str) -> str:
-        if directory not in self._repositories:
-            root = self._repositories.get(os.path.dirname(directory))
-            if root is None or disk.exists(os.path.join(directory, ".git")):
-                root = disk.repository(directory)
-            self._repositories[directory] = root
-        return self._repositories[directory]
-
-    def _ids_in(self, repository: str) -> dict[str, str] | None:
-        if repository not in self._ids:
-            self._ids[repository] = tracked_files(repository)
-            self._names[repository] = sorted(self._ids[repository] or ())
-        return self._ids[repository]
-
-    def ignores(self, path: str) -> bool:
-        """Return whether Git ignores a file or directory; False without Git."""
-        repository, name = self._locate(path)
-        if not repository:
-            return False
-        if repository not in self._ignored:
-            listed = _list(repository, "--others", "--ignored", "--exclude-standard", "--directory")
-            self._ignored[repository] = frozenset(name.rstrip("/") for name in listed or ())
-        ignored = self._ignored[repository]
-        names = name.split("/") if ignored else []
-        return any("/".join(names[:depth]) in ignored for depth in range(1, len(names) + 1))
+Tree = Mapping[str, Mapping[str, Entry]]
+"""The entries of a commit, by the path of their directory ("" for the root) and their name."""
 
 
-def _target(link: str) -> str:
-    """Return a link's target as a path prefix; "" if it is unresolvable or varies by process."""
-    real = disk.real_path(link)
-    if real == disk.UNRESOLVED or disk.differs_by_process(link):
-        return ""
-    return os.path.join(real, "")
+class _Difference(NamedTuple):
+    """A changed file. A path is "" in the revision that lacks the file."""
+
+    before: str
+    after: str
+    mode: str
 
 
-def _has_id(content: bytes, blob_id: str) -> bool:
-    method = "sha256" if len(blob_id) > _SHORT_ID else "sha1"
-    return hashlib.new(method, b"blob %d\0%b" % (len(content), content)).hexdigest() == blob_id
-
-
-def _next(names: list[str], name: str) -> str:
-    """Return the first of the sorted `names` that is not before `name`."""
-    at = bisect_left(names, name)
-    return names[at] if at < len(names) else ""
-
-
-def tracked_files(directory: str) -> dict[str, str] | None:
-    """Map the tracked files below `directory`, by relative path, to their object IDs.
+def index(directory: str) -> dict[str, Entry] | None:
+    """Return the tracked files below `directory` by relative path.
 
     Returns None without a repository or without Git.
     """
-    lines = _list(directory, "--stage")
-    if lines is None:
+    output = _run(directory, "ls-files", "-z", "-t", "--stage")
+    if output is None:
         return None
-    entries = (line.partition("\t") for line in lines)  # "100644 ID 0\tname"
-    return {name: about.split()[1] for about, _, name in entries}
+    entries = {}
+    for record in _records(output):
+        fields, _, name = record.partition("\t")  # "H 100644 ID 0\tname"
+        tag, mode, object_id, _ = fields.split()
+        entries[name] = Entry(mode, object_id, skips_worktree=tag == "S")
+    return entries
 
 
-def _list(directory: str, *options: str) -> list[str] | None:
-    output = _run(directory, "ls-files", "-z", *options)
-    return None if output is None else [os.fsdecode(name) for name in output.split(b"\0") if name]
+def ignored(repository: str) -> frozenset[str]:
+    """Return the ignored files and the outermost ignored directories, relative to the root."""
+    options = ("--others", "--ignored", "--exclude-standard", "--directory")
+    output = _run(repository, "ls-files", "-z", *options) or b""
+    return frozenset(name.rstrip("/") for name in _records(output))
 
 
-def committed(revision: str, path: str) -> bytes | None:
-    """Return the content of a file at `revision`, or None if it does not exist there.
+@lru_cache(maxsize=4)
+def tree(repository: str, commit_id: str) -> Tree:
+    """List all entries of a commit, without reading their content.
 
-    The working directory's repository is queried even for paths in a submodule, whose URL a pull
-    request can change. Links are resolved as of `revision`.
+    Raises:
+        UnavailableError: The clone lacks one of the commit's trees.
     """
-    path = os.path.abspath(path)
-    root = disk.repository(".")
-    name = path_in_repository(path)
-    if name is None:
-        root, name = os.path.split(path)
-        name = f"./{name}"
-    if "\n" in name:  # which ends what Git is asked for
-        return None
-    request = os.fsencode(f"{revision}:{name}\n")
-    answer = _run(root, "cat-file", "--batch", "--follow-symlinks", stdin=request) or b""
-    head, _, content = answer.partition(b"\n")
-    return content[:-1] if _BLOB.fullmatch(head) else None
+    output = _run(repository, "ls-tree", "-r", "-t", "-z", "--full-tree", commit_id)
+    if output is None:
+        raise missing_object_error("the directories", commit_id)
+    directories: dict[str, dict[str, Entry]] = {"": {}}
+    for record in _records(output):
+        fields, _, path = record.partition("\t")  # "100644 blob ID\tpath"
+        mode, _, object_id = fields.split()
+        directory, _, name = path.rpartition("/")
+        directories.setdefault(directory, {})[name] = Entry(mode, object_id)
+    return directories
+
+
+def copy_blob(repository: str, object_id: str, file: IO[bytes]) -> bool:
+    """Write a blob to a file on disk, and return whether the clone has it."""
+    return _run(repository, "cat-file", "blob", object_id, output=file) is not None
+
+
+def blob(repository: str, object_id: str) -> bytes | None:
+    """Return the content of a small blob, or None if the clone lacks it."""
+    return _run(repository, "cat-file", "blob", object_id)
+
+
+def is_blob(content: bytes, object_id: str) -> bool:
+    """Return whether `content` is that of a blob, as stored or as checked out with CRLF."""
+    algorithm = "sha1" if len(object_id) == _SHA1_LENGTH else "sha256"
+    for stored in (content, content.replace(b"\r\n", b"\n")):
+        if hashlib.new(algorithm, b"blob %d\0%b" % (len(stored), stored)).hexdigest() == object_id:
+            return True
+    return False
+
+
+def missing_object_error(subject: str, commit_id: str) -> UnavailableError:
+    """Return the error for a part of a commit that the clone lacks, with a command to get it."""
+    short_id = commit_id[:10]
+    # Unlike `git fetch --refetch`, this fetches only the objects that differ from the checkout.
+    command = f"git diff --shortstat {short_id}"
+    return UnavailableError(
+        f"Git cannot supply {subject} of commit {short_id}, as in a partial clone: "
+        f"run `{command}`, which fetches the changed files"
+    )
+
+
+def boolean_setting(repository: str, name: str, default: bool) -> bool:
+    """Return a setting of a repository."""
+    answer = _run(repository, "config", "--type=bool", name)
+    return default if answer is None else answer.strip() == b"true"
 
 
 def path_in_repository(path: str) -> str | None:
@@ -208,22 +153,27 @@ def path_in_repository(path: str) -> str | None:
 
     Links inside the repository are not resolved, because a pull request can change them.
     """
-    root = disk.real_path(disk.repository(".") or os.devnull)
-    ways = [os.path.abspath(path)]
-    while ways[-1] != os.path.dirname(ways[-1]):
-        ways.append(os.path.dirname(ways[-1]))
-    top = next((way for way in reversed(ways) if disk.real_path(way) == root), None)
-    return None if top is None else os.path.relpath(ways[0], top).replace(os.sep, "/")
+    repository = disk.repository(".")
+    if not repository:
+        return None
+    root = disk.real_path(repository)
+    for directory in reversed(paths.with_parents(paths.absolute(path))):
+        if disk.real_path(directory) == root:
+            return paths.relative(path, directory)
+    return None
 
 
 def changes(revision: str) -> dict[str, str] | None:
     """Map the files changed since `revision` to their earlier paths; "" for added files.
 
-    Paths are relative to the working directory. In very large changes only exact renames are
-    detected. Returns None if Git fails.
+    Paths are relative to the working directory. In very large changes, and if the clone lacks
+    the content of a deleted or added file, only exact renames are detected. Returns None if Git
+    fails.
     """
     differences = _differences(revision)
-    return None if differences is None else {now: then for then, now, _ in differences if now}
+    if differences is None:
+        return None
+    return {difference.after: difference.before for difference in differences if difference.after}
 
 
 def changed_paths(revision: str) -> list[str] | None:
@@ -232,11 +182,11 @@ def changed_paths(revision: str) -> list[str] | None:
     Paths are relative to the working directory. Returns None if Git fails.
     """
     words = ("diff-index", "--name-only", "-z", "--ignore-submodules=dirty", "--end-of-options")
-    output = _run(_root(), *words, revision, "--")
+    root = _root()
+    output = _run(root, *words, revision, "--")
     if output is None:
         return None
-    names = map(os.fsdecode, output.split(b"\0")[:-1])
-    return [os.path.relpath(os.path.join(_root(), name)) for name in names]
+    return [_from_working_directory(root, name) for name in _records(output)]
 
 
 def edited_files(revision: str) -> dict[str, bool] | None:
@@ -245,16 +195,17 @@ def edited_files(revision: str) -> dict[str, bool] | None:
     Returns None if a file was deleted or renamed, if a link or submodule changed, or if Git fails.
     """
     words = ("diff-index", "--raw", "-z", "--ignore-submodules=dirty", "--end-of-options")
-    output = _run(_root(), *words, revision, "--")
+    root = _root()
+    output = _run(root, *words, revision, "--")
     if output is None:
         return None
-    fields = output.split(b"\0")[:-1]
+    records = _records(output)
     edited = {}
-    for head, name in zip(fields[::2], fields[1::2], strict=True):
-        _, mode, _, _, status = head.split()
-        if status not in (b"A", b"M") or mode in (_LINK, _SUBMODULE):
+    for fields, name in zip(records[::2], records[1::2], strict=True):
+        _, mode, _, _, status = fields.split()
+        if status not in ("A", "M") or mode in (LINK, SUBMODULE):
             return None
-        edited[os.path.relpath(os.path.join(_root(), os.fsdecode(name)))] = status == b"A"
+        edited[_from_working_directory(root, name)] = status == "A"
     return edited
 
 
@@ -264,33 +215,45 @@ def may_have_new_links(revision: str) -> bool:
     The index is used, because a CI step may have written through a link and then removed it.
     """
     differences = _differences(revision)
-    return differences is None or any(mode in (_LINK, _SUBMODULE) for *_, mode in differences)
+    if differences is None:
+        return True
+    return any(difference.mode in (LINK, SUBMODULE) for difference in differences)
 
 
-def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
-    """Return the earlier and the present path of each changed file ("" for none), and its mode."""
-    words = ("diff", "--cached", "--ignore-submodules=none", "--find-renames", "-l400", "-z")
-    output = _run(_root(), *words, "--raw", "--end-of-options", revision, "--")
+def _differences(revision: str) -> list[_Difference] | None:
+    root = _root()
+    words = ("diff", "--cached", "--ignore-submodules=none", "-l400", "-z", "--raw")
+    output = _run(root, *words, "--find-renames", "--end-of-options", revision, "--")
+    if output is None:  # Exact renames need no blobs.
+        output = _run(root, *words, "--find-renames=100%", "--end-of-options", revision, "--")
     if output is None:
         return None
-    fields = iter(output.split(b"\0")[:-1])
-    root = _root()
+
+    records = iter(_records(output))
     differences = []
-    for head in fields:
-        _, mode, _, _, status = head.split()  # ":100644 100644 ID ID R90"
-        earlier = now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))
-        if status[:1] == b"R":
-            now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))
-        differences.append(("" if status == b"A" else earlier, "" if status == b"D" else now, mode))
+    for fields in records:
+        _, mode, _, _, status = fields.split()  # ":100644 100644 ID ID R90"
+        before = after = _from_working_directory(root, next(records))
+        if status.startswith("R"):
+            after = _from_working_directory(root, next(records))
+        elif status == "A":
+            before = ""
+        elif status == "D":
+            after = ""
+        differences.append(_Difference(before, after, mode))
     return differences
 
 
-def commit(revision: str) -> str:
-    """Return the commit ID of `revision` in the working directory's repository, or ""."""
-    commit_id = _run(
-        _root(), "rev-parse", "--verify", "-q", "--end-of-options", f"{revision}^{{commit}}"
-    )
-    return (commit_id or b"").decode().strip()
+def commit(revision: str, repository: str = "") -> str:
+    """Return the commit ID of `revision`, or "". The default repository is the current one."""
+    words = ("rev-parse", "--verify", "-q", "--end-of-options", f"{revision}^{{commit}}")
+    return (_run(repository or _root(), *words) or b"").decode().strip()
+
+
+def has_submodule(repository: str, revision: str, name: str) -> bool:
+    """Return whether a path of a repository is a submodule in `revision`."""
+    output = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""
+    return output.startswith(SUBMODULE.encode())
 
 
 def merge_base(revision: str) -> str:
@@ -319,49 +282,26 @@ def is_shallow() -> bool:
     return answer.strip() == b"true"
 
 
-@contextmanager
-def temporary_checkout(revision: str) -> Iterator[str]:
-    """Check out `revision` into a temporary repository and yield its path, or "" on failure."""
-    with tempfile.TemporaryDirectory(prefix="kafkalint-") as directory:
-        root = disk.real_path(directory)
-        commit_id = commit(revision)
-        yield root if commit_id and _check_out(commit_id, root) else ""
-
-
-def directory_in(tree: str, directory: str) -> str:
-    """Return the path of `directory` in the checkout `tree`, or `directory` if it is missing."""
-    name = path_in_repository(directory)
-    earlier = os.path.join(tree, name or "")
-    is_there = name is not None and os.path.isdir(earlier) and os.listdir(earlier)  # no submodule
-    return earlier if is_there else directory
-
-
-def _check_out(commit_id: str, directory: str) -> bool:
-    """Check out a commit into a new repository in `directory`; return whether that succeeded.
-
-    The original repository is only read. Neither its filters nor the user's apply.
-    """
-    objects = _run(_root(), "rev-parse", "--path-format=absolute", "--git-path", "objects")
-    if objects is None or _run(directory, "init", "-q", "--template=") is None:
-        return False
-    repository = os.path.join(directory, ".git")
-    information = os.path.join(repository, "objects", "info")
-    os.makedirs(information, exist_ok=True)
-    with open(os.path.join(information, "alternates"), "wb") as file:
-        file.write(objects)
-    new = (f"--git-dir={repository}", f"--work-tree={directory}")
-    return _run(directory, *new, "reset", "-q", "--hard", commit_id) is not None
-
-
 def _root() -> str:
     """Return the repository root; any other directory could be disguised as a bare repository."""
     return disk.repository(".") or "."
 
 
-def _run(directory: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
-    """Run Git and return its output, or None if it fails or is not installed."""
+def _from_working_directory(root: str, name: str) -> str:
+    return paths.relative(paths.join(root, name))
+
+
+def _records(output: bytes) -> list[str]:
+    return os.fsdecode(output).split("\0")[:-1]
+
+
+def _run(directory: str, *arguments: str, output: IO[bytes] | None = None) -> bytes | None:
+    """Run Git and return what it prints, unless that goes to `output`.
+
+    Returns None if Git fails or is not installed.
+    """
     program = shutil.which("git")
-    if program is None or not os.path.isabs(program):  # a relative one may be the repository's own
+    if program is None or not paths.is_absolute(program):  # It may be the repository's own.
         return None
     environment = {k: v for k, v in os.environ.items() if k not in _HOOK_VARIABLES}
     options = [word for setting in _SETTINGS for word in ("-c", setting)]
@@ -370,11 +310,17 @@ def _run(directory: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
             [program, *options, *arguments],
             cwd=directory or ".",
             env={**environment, **_ENVIRONMENT},
-            input=stdin,
-            capture_output=True,
-            timeout=_SECONDS,
+            stdin=subprocess.DEVNULL,
+            stdout=output or subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            timeout=_TIMEOUT_SECONDS,
             check=False,
         )
-    except (OSError, ValueError, subprocess.TimeoutExpired):
+    except subprocess.TimeoutExpired:
+        message = f"`git {arguments[0]}` timed out after {_TIMEOUT_SECONDS} s: run the check again"
+        raise UnavailableError(message) from None
+    except (OSError, ValueError):
         return None
-    return process.stdout if process.returncode == 0 else None
+    if process.returncode != 0:
+        return None
+    return process.stdout or b""

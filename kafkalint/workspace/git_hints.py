@@ -20,14 +20,8 @@ _ABBREVIATED_ID = regex(r"[0-9a-f]{7,}")
 
 
 def missing_revision_message(revision: str) -> str:
-    """Return the message that explains how to get a missing revision, or its missing files."""
+    """Return the message that explains how to get a missing revision."""
     remotes = sorted(git.remotes(), key=lambda remote: remote != "origin")
-    if git.commit(revision):
-        command = _fetch("--refetch", "--no-filter", *remotes[:1])
-        return (
-            f"Git cannot supply all files of commit {revision}, as in a partial clone: remove "
-            f"`filter` and `sparse-checkout` from actions/checkout, or run {command}"
-        )
     return f"commit {revision} is not in this checkout: {_advice(revision, remotes)}"
 
 

@@ -19,7 +19,7 @@ from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.chart_archives import ChartArchives
 from kafkalint.workspace.exclusion import Excluded
-from kafkalint.workspace.git import TrackedFiles
+from kafkalint.workspace.tracked_files import TrackedFiles
 from kafkalint.workspace.walk import Walk
 
 _ADDRESS_OF_MODULE = regex(rb'"Source"\s*:\s*"(?:[^"\\]|\\.)*+"')

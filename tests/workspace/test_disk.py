@@ -19,7 +19,7 @@ FILE_SYSTEM_CALLS = {
 ALLOWED_MODULES = {
     "workspace.disk": "all other modules ask here",
     "audit.configuration": "tells directories from files among the paths of the command line",
-    "workspace.git": "makes the directory of a temporary checkout",
+    "core.paths": "resolves links for `disk`",
     "cli.terminal": "writes",
 }
 

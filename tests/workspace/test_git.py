@@ -8,6 +8,7 @@ import pytest
 from directories import commit
 
 from kafkalint.workspace import git
+from kafkalint.workspace.commits import committed
 
 
 @pytest.fixture
@@ -21,38 +22,15 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_tracked_files_are_relative_to_the_directory(repository: Path) -> None:
-    assert [*(git.tracked_files(".") or ())] == ["infra/server.properties"]
-    assert [*(git.tracked_files("infra") or ())] == ["server.properties"]
-
-
-def test_committed_content_is_that_of_the_revision(repository: Path) -> None:
-    (repository / "infra/server.properties").write_text("node.id=7\n")
-
-    assert git.committed("HEAD", "infra/server.properties") == b"node.id=1\n"
-    assert git.committed("HEAD", "infra/local.properties") is None
-    assert git.committed("--help", "infra/server.properties") is None
-
-
-def test_link_leads_where_the_revision_has_it(repository: Path) -> None:
-    (repository / "accepted").mkdir()
-    (repository / "accepted/server.properties").write_text("node.id=3\n")
-    (repository / "broker").symlink_to("infra")
-    commit(repository)
-    for name in ("infra", "broker"):
-        (repository / name).rename(repository / f"old-{name}")
-        (repository / name).symlink_to("accepted")
-
-    assert git.committed("HEAD", "infra/server.properties") == b"node.id=1\n"
-    assert git.committed("HEAD", "broker/server.properties") == b"node.id=1\n"
-    with git.temporary_checkout("HEAD") as root:
-        assert git.directory_in(root, "infra") == f"{root}/infra"
+    assert [*(git.index(".") or ())] == ["infra/server.properties"]
+    assert [*(git.index("infra") or ())] == ["server.properties"]
 
 
 def test_directory_without_a_repository_has_no_tracked_files(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    assert git.tracked_files(str(tmp_path)) is None
+    assert git.index(str(tmp_path)) is None
     assert not git.commit("HEAD")
 
 
@@ -60,7 +38,7 @@ def test_programs_of_the_repository_are_not_started(repository: Path) -> None:
     with (repository / ".git/config").open("a") as config:
         config.write("[core]\n\tfsmonitor = touch started;\n")
 
-    assert [*(git.tracked_files(".") or ())] == ["infra/server.properties"]
+    assert [*(git.index(".") or ())] == ["infra/server.properties"]
     assert not (repository / "started").exists()
 
 
@@ -88,25 +66,5 @@ def test_repository_committed_as_plain_files_is_not_queried(
         config.write(f"[core]\n\tbare = false\n\tworktree = {files}\n")
     monkeypatch.chdir(files)
 
-    assert git.committed("HEAD", "server.properties") is None
-    assert git.tracked_files(".") is None
-
-
-def test_directory_with_tracked_file_is_tracked(repository: Path) -> None:
-    (repository / "infra-old").mkdir()
-    tracked = git.TrackedFiles()
-
-    assert tracked.holds("infra/server.properties")
-    assert tracked.holds(str(repository / "infra"))
-    assert tracked.holds("infra/local.properties") is False
-    assert tracked.holds("infra-old/") is False
-
-
-def test_nothing_is_tracked_outside_of_repositories(tmp_path: Path) -> None:
-    assert git.TrackedFiles().holds(str(tmp_path / "server.properties")) is False
-
-
-def test_corrupt_repository_makes_tracked_files_unknown(tmp_path: Path) -> None:
-    (tmp_path / ".git").mkdir()
-
-    assert git.TrackedFiles().holds(str(tmp_path / "server.properties")) is None
+    assert committed("HEAD", "server.properties") is None
+    assert git.index(".") is None

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 from directories import commit, git, write
 
-from kafkalint.workspace.git import is_shallow, merge_base, temporary_checkout
+from kafkalint.workspace.commits import committed
+from kafkalint.workspace.git import is_shallow, merge_base
 from kafkalint.workspace.git_hints import missing_revision_message
 
 
@@ -22,7 +23,6 @@ def upstream(tmp_path_factory: pytest.TempPathFactory) -> Path:
         write(directory, {"server.properties": f"broker.rack={branch}\n"})
         commit(directory)
     git("tag", "--message=Release", "v1.0", "main", directory=directory)
-    git("config", "uploadpack.allowFilter", "true", directory=directory)
     return directory
 
 
@@ -37,8 +37,7 @@ def follow_hint(revision: str, alternative: int = 0) -> None:
 
 
 def is_available(revision: str) -> bool:
-    with temporary_checkout(merge_base(revision)) as root:
-        return bool(root) and Path(root, "server.properties").read_text() == "node.id=1\n"
+    return committed(merge_base(revision), "server.properties") == b"node.id=1\n"
 
 
 @pytest.mark.parametrize("remote", ["origin", "company"])
@@ -67,9 +66,8 @@ def test_command_fetches_the_base_and_its_history(
     assert not is_shallow()
 
 
-@pytest.mark.parametrize("option", ["--depth=1", "--filter=blob:none"])
-def test_command_completes_a_shallow_or_partial_clone(upstream: Path, option: str) -> None:
-    git("clone", option, upstream.as_uri(), ".")
+def test_command_completes_a_shallow_clone(upstream: Path) -> None:
+    git("clone", "--depth=1", upstream.as_uri(), ".")
     assert not is_available("HEAD~1")
     follow_hint("HEAD~1")
     assert is_available("HEAD~1")

@@ -27,7 +27,7 @@ def load(
 ) -> list[Rule]:
     """Load the built-in rules and those in `directories`, filtered by `select` and `ignore`.
 
-    `validate` receives all rules before they are filtered. `base` is passed to `Boundary`.
+    `validate` receives all rules before they are filtered. `base` is that of `custom_rules.load`.
     Without `pedantic`, a pedantic rule or code has to be in `select` or `requested`.
     `severities` are those of `Selection`.
 

@@ -3,15 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import islice
-from pathlib import Path
+from pathlib import PurePosixPath
 
-from kafkalint.core.errors import FileError, InputError, UsageError, did_you_mean, raise_all
+from kafkalint.core import paths
+from kafkalint.core.errors import (
+    FileError,
+    InputError,
+    UnavailableError,
+    UsageError,
+    did_you_mean,
+    raise_all,
+)
 from kafkalint.core.regex import regex
 from kafkalint.engine.rules import rule_validation
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.syntax import checked_yaml
-from kafkalint.workspace import disk
+from kafkalint.workspace import commits, disk, git
 from kafkalint.workspace.boundary import Boundary
 
 _SUFFIXES = (".yaml", ".yml")
@@ -27,16 +36,19 @@ def load(directories: Sequence[str], built_in: Iterable[Rule] = (), base: str = 
     Args:
         directories: The directories to search. A rule's group is the name of its own directory.
         built_in: The rules whose ids are taken, and to which a custom rule may yield.
-        base: The base of the `Boundary`, outside which symbolic links must not lead.
+        base: The trusted revision. It supplies the directories that it has.
 
     Raises:
         FileError: With the errors of all files, if any is invalid.
         UsageError: If a directory does not exist or has no rule files.
+        UnavailableError: If Git cannot supply a file of `base`.
     """
     rules = []
     errors = []
     for directory in directories:
-        for result in _parse_directory(directory, base):
+        with disk.showing(_source(directory, base)):
+            results = list(_parse_directory(directory, base))
+        for result in results:
             if isinstance(result, FileError):
                 errors.append(result)
             else:
@@ -47,7 +59,7 @@ def load(directories: Sequence[str], built_in: Iterable[Rule] = (), base: str = 
         rules_by_id.setdefault(rule.id, rule)
     known_ids = set(rules_by_id)
     for error in errors:  # Yielding to a rule that cannot be parsed is no further error.
-        known_ids.add(Path(error.path).stem)
+        known_ids.add(PurePosixPath(error.path).stem)
 
     for rule in rules:
         errors.extend(islice(_errors(rule, rules_by_id, known_ids), _MAX_ERRORS_PER_FILE))
@@ -55,32 +67,45 @@ def load(directories: Sequence[str], built_in: Iterable[Rule] = (), base: str = 
     return rules
 
 
+def _source(directory: str, base: str) -> disk.FileSystem:
+    """Return the files of `base` if it has the directory, and else those of the working tree."""
+    files = commits.files_at(base) if base else None
+    if files is None or git.path_in_repository(directory) is None:
+        return disk.WORKING_TREE
+    with suppress(OSError, ValueError):
+        if files.entries(directory):  # A submodule has none.
+            return files
+    files.raise_unavailable()
+    return disk.WORKING_TREE
+
+
 def _parse_directory(directory: str, base: str) -> Iterator[Rule | FileError]:
-    root = Path(directory)
+    root = paths.normalize(directory)
     try:
         boundary = Boundary([directory], base=base)
-        paths = sorted(_rule_files(root, boundary))
+        files = list(_rule_files(root, boundary))
     except OSError:
         if directory.endswith(_SUFFIXES):
             remedy = "give the directory that contains the rule file"
             raise UsageError(f"'{directory}' is not a directory", remedy=remedy) from None
         raise UsageError(f"rules directory '{directory}' does not exist") from None
-    if not paths:
+    if not files:
         raise UsageError(f"no rules in '{directory}'", remedy="rules are files named <id>.yaml")
 
-    for path in paths:
-        group = path.parent.name
-        if path.parent == root:
-            group = root.resolve().name
-        yield _parse_file(str(path), group, boundary)
+    for path in files:
+        parent = paths.parent(path) or "."
+        if parent == root:
+            parent = disk.real_path(root)
+        yield _parse_file(path, PurePosixPath(parent).name, boundary)
 
 
-def _rule_files(directory: Path, boundary: Boundary) -> Iterator[Path]:
-    for entry in boundary.entries(str(directory)):
+def _rule_files(directory: str, boundary: Boundary) -> Iterator[str]:
+    for entry in boundary.entries(directory):
+        path = paths.normalize(paths.join(directory, entry.name))
         if entry.is_directory and not entry.is_link:
-            yield from _rule_files(directory / entry.name, boundary)
+            yield from _rule_files(path, boundary)
         elif entry.name.endswith(_SUFFIXES):
-            yield directory / entry.name
+            yield path
 
 
 def _parse_file(path: str, group: str, boundary: Boundary) -> Rule | FileError:
@@ -90,6 +115,8 @@ def _parse_file(path: str, group: str, boundary: Boundary) -> Rule | FileError:
         return FileError("cannot be read: not UTF-8 text", path=path)
     except OSError as error:
         return FileError(f"cannot be read: {disk.error_message(error)}", path=path)
+    except UnavailableError:
+        raise
     except InputError as error:
         return FileError(error.message, path=path)
 
@@ -113,7 +140,7 @@ def _errors(
         if owner is not rule:
             message = f"rule id '{rule.id}' is already used by {owner.path}; choose another"
             yield rule.error(("id",), message)
-        if Path(rule.path).stem != rule.id:
+        if PurePosixPath(rule.path).stem != rule.id:
             yield rule.error(("id",), f"the file of rule '{rule.id}' must be named {rule.id}.yaml")
 
     for index, rule_id in enumerate(rule.yields_to):

@@ -299,10 +299,10 @@ def test_missing_file_of_the_base_makes_the_check_incomplete(
     base = {
         "prod/kafka.yaml": KAFKA,
         "dev/kafka.yaml": KAFKA,
-        "notes.txt": "first",
+        "settings.yaml": "stage: 1",
     }
-    check(base, {"prod/kafka.yaml": "", "notes.txt": "second"}, accept="incomplete check")
-    blob = git("rev-parse", "HEAD~2:notes.txt")
+    check(base, {"prod/kafka.yaml": "", "settings.yaml": "stage: 2"}, accept="incomplete check")
+    blob = git("rev-parse", "HEAD~2:settings.yaml")
     Path(".git/objects", blob[:2], blob[2:]).unlink()
 
     assert run(["check", "--since", "HEAD~2", "--select=changes", "--format=markdown"]) == 3
