@@ -129,6 +129,27 @@ def since(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
         )
 
 
+def monorepo(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield `--since` for an edit of a cluster, in a repository of 100,000 other files."""
+    root = scratch / "monorepo"
+    tree.write_without_kafka(root, 100_000)
+    shutil.copytree(HERE.parent / "examples/strimzi", root / "deploy")
+    Command((*GIT, "init"), [root]).run()
+    for revision in ("base", "head"):
+        with (root / "deploy/kafka.yaml").open("a") as file:
+            file.write(f"# {revision}\n")
+        Command((*GIT, "add", "--force", "."), [root]).run()
+        Command((*GIT, "-c", "gc.auto=0", "commit", "-m", revision), [root]).run()
+
+    plain = Command((*CHECK, "deploy"), [root])
+    since = (*plain.words, "--since=HEAD~1")
+    for name, words in (
+        ("`--since` beside 100,000 files", since),
+        ("the same with `--suppressions-from`", (*since, "--suppressions-from=HEAD~1")),
+    ):
+        yield Scenario(name, Command(words, [root]), "a plain check", [plain], 3, has_peers=False)
+
+
 def repositories(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
     """Yield whole repositories against yamllint."""
     if paths := options.repositories:
@@ -167,7 +188,9 @@ def live(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
     )
 
 
-GROUPS = {group.__name__: group for group in (formats, since, repositories, discovery, live)}
+GROUPS = {
+    group.__name__: group for group in (formats, since, monorepo, repositories, discovery, live)
+}
 
 
 def measure(scenarios: Sequence[Scenario], rounds: int) -> dict[Command, Cost]:

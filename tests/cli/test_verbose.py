@@ -156,7 +156,7 @@ class TestAudit:
         commit()
         tree({"server.properties": BROKER + "num.partitions=3\n"})
 
-        head, _, base = verbose("check", "--since", "HEAD").partition("temporary checkout")
+        head, _, base = verbose("check", "--since", "HEAD").partition("auditing its files")
 
         assert "read server.properties" in head
         assert "read server.properties" in base

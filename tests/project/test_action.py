@@ -522,6 +522,7 @@ class Hosted:
     def __init__(self, directory: Path, runner: Runner, api: Api) -> None:
         self.origin, self.checkout = directory / "origin", directory / "checkout"
         self.runner, self.api = copy.copy(runner), api
+        self.sparse_directory = ""
         (self.origin / "prod").mkdir(parents=True)
         self.git("init", "-qb", "main")
         self.base = self.commit(CLUSTER)
@@ -536,9 +537,19 @@ class Hosted:
         self.git("commit", "-qm", message)
         return self.git("rev-parse", "HEAD")
 
+    def clone(self) -> None:
+        if not self.sparse_directory:
+            self.git("clone", "--depth=1", self.origin.as_uri(), str(self.checkout))
+            return
+        # As actions/checkout does for `sparse-checkout`.
+        self.git("config", "uploadpack.allowFilter", "true")
+        options = ("--depth=1", "--filter=blob:none", "--sparse")
+        self.git("clone", *options, self.origin.as_uri(), str(self.checkout))
+        git("sparse-checkout", "set", self.sparse_directory, directory=self.checkout)
+
     def run(self, event: dict[str, Any], event_name: str = "", **inputs: str) -> Job:
         shutil.rmtree(self.checkout, ignore_errors=True)
-        self.git("clone", "--depth=1", self.origin.as_uri(), str(self.checkout))
+        self.clone()
         environment = {"GITHUB_API_URL": self.api.url, "GITHUB_SHA": self.git("rev-parse", "HEAD")}
         environment["GITHUB_EVENT_NAME"] = event_name
         return self.runner.run(self.checkout, event, environment, **inputs)
@@ -564,6 +575,29 @@ class Hosted:
 @pytest.fixture
 def hosted(tmp_path: Path, runner: Runner, api: Api) -> Hosted:
     return Hosted(tmp_path, runner, api)
+
+
+class TestSparseAndBloblessCheckout:
+    @pytest.fixture(autouse=True)
+    def _monorepo(self, hosted: Hosted) -> None:
+        hosted.sparse_directory = "prod"
+        hosted.git("checkout", "main")
+        (hosted.origin / "analytics").mkdir()
+        hosted.commit("The production cluster.\n", path="prod/README.md")
+        hosted.base = hosted.commit(CLUSTER, path="analytics/main.tf")
+        hosted.git("checkout", "-B", "change")
+
+    def test_comment_passes(self, hosted: Hosted) -> None:
+        hosted.commit(f"# Owned by the platform team.\n{CLUSTER}")
+        job = hosted.pull_request()
+        assert job.status == 0, job.log
+
+    def test_deleted_production_cluster_fails(self, hosted: Hosted) -> None:
+        hosted.git("rm", "prod/main.tf")
+        hosted.git("commit", "-m", "Remove the cluster")
+        job = hosted.pull_request()
+        assert job.status == 1, job.log
+        assert "Kafkalint-Accept: deletes-data" in hosted.comment
 
 
 class TestChanges:
