@@ -34,7 +34,7 @@ _READING_UNTRUSTED_FILES = frozenset({"check", "fix", "why", "init"})
 
 
 def main() -> NoReturn:
-    """Run the console script."""
+    """Run the command line of this process, and exit."""
     gc.disable()  # a short life with few cycles: collecting costs more than it frees
     if _READING_UNTRUSTED_FILES.intersection(sys.argv[1:2]):
         limit_processor_time()

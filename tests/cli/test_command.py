@@ -7,6 +7,7 @@ import os
 import signal
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 from typing import Any
 
@@ -72,7 +73,59 @@ def heed_interrupts() -> None:
     signal.signal(signal.SIGINT, signal.SIG_DFL)
 
 
+INTERRUPT_AT_IMPORT = """\
+import os
+import sys
+
+ENTRY_MODULES = {"kafkalint", "kafkalint.__main__"}
+
+
+class Interrupter:
+    is_counting = False
+    imports_left = int(os.environ["IMPORTS_BEFORE_INTERRUPT"])
+
+    def find_spec(self, name, path, target=None):
+        if name in ENTRY_MODULES:
+            self.is_counting = True
+        elif self.is_counting:
+            self.imports_left -= 1
+            if self.imports_left == -1:
+                raise KeyboardInterrupt
+
+
+sys.meta_path.insert(0, Interrupter())
+"""
+"""A `sitecustomize` module that acts like Ctrl-C during one of kafkalint's imports."""
+
+
+def console_script(checkout: Path) -> list[str]:
+    """Return a command that does the same as the script that an installer generates."""
+    project = tomllib.loads((checkout / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    module, function = project["scripts"]["kafkalint"].split(":")
+    return [sys.executable, "-c", f"from {module} import {function}; {function}()"]
+
+
 class TestEndings:
+    @pytest.mark.slow
+    @pytest.mark.parametrize("imports", [0, 20, 200])
+    @pytest.mark.parametrize("start", ["script", "module"])
+    def test_ctrl_c_during_start_up_ends_quietly(
+        self, broker: Path, checkout: Path, start: str, imports: int
+    ) -> None:
+        (broker.parent / "sitecustomize.py").write_text(INTERRUPT_AT_IMPORT, encoding="utf-8")
+        program = console_script(checkout) if start == "script" else PROGRAM
+        variables = environment(
+            checkout,
+            PYTHONPATH=os.pathsep.join([str(broker.parent), str(checkout)]),
+            IMPORTS_BEFORE_INTERRUPT=str(imports),
+        )
+
+        done = subprocess.run(
+            [*program, "check"], env=variables, capture_output=True, text=True, check=False
+        )
+
+        assert (done.returncode, done.stderr) == (130, "kafkalint: interrupted\n")
+
     def test_ctrl_c_ends_quietly(
         self, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
     ) -> None:
