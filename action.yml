@@ -74,7 +74,7 @@ outputs:
     description: 0 nothing at or above fail-on, 1 findings, 2 wrong usage, 3 incomplete, 70 a bug in kafkalint.
     value: ${{ steps.summary.outputs.exit-status }}
   sarif-file:
-    description: Path of the SARIF report; empty if none was written.
+    description: Path of the SARIF report, without suppressed findings; empty if none was written.
     value: ${{ steps.check.outputs.sarif-file }}
   json-file:
     description: Path of the JSON report; empty if none was written.
@@ -225,6 +225,7 @@ runs:
         KAFKALINT_RULES: ${{ inputs.rules }}
         KAFKALINT_VAR_FILE: ${{ inputs.var-file }}
         KAFKALINT_ALLOW_INCOMPLETE: ${{ inputs.allow-incomplete }}
+        KAFKALINT_SHOW: "" # a value of the workflow would add suppressed results to the upload
         KAFKALINT_SINCE: ${{ inputs.new-only == 'true' && steps.base.outputs.since || '' }}
         KAFKALINT_SUPPRESSIONS_FROM: ${{ inputs.suppressions-from || steps.base.outputs.trusted }}
         INTERPRETER: ${{ steps.install.outputs.python }}

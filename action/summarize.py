@@ -73,9 +73,7 @@ def write_alerts(path: str) -> Path:
 
 
 def is_alert(result: Any, production: set[str]) -> bool:
-    """Return False for a suppressed result, and for a low violation outside production."""
-    if result.get("suppressions"):
-        return False
+    """Return False for a low violation outside production."""
     properties = result["properties"]
     is_low_violation = properties["requirements"] and properties["severity"] == "low"
     return not is_low_violation or properties["cluster"] in production

@@ -206,15 +206,17 @@ def check_formats(report: Report, outputs: Mapping[str, str]) -> Iterator[Contra
 
 def _check_sarif(report: Report, text: str) -> Iterator[Contradiction]:
     (run,) = json.loads(text)["runs"]
-    count = 0
+    results = run.get("results", ())
+    count = len(results)
     violated: set[str] = set()
-    for result in run.get("results", ()):
+    for result in results:
         violated.update(result["properties"].get("requirements", ()))
-        if not result.get("suppressions"):
-            count += 1
     if count != len(report.active):
         yield Contradiction("total", f"SARIF has {count} results, JSON {len(report.active)}")
     for cluster, requirement in report.unmet():
+        violations = report.violations(cluster, requirement)
+        if violations and all(finding.suppressed is not None for finding in violations):
+            continue
         if requirement.id not in violated:
             yield Contradiction("sarif", f"no result violates {requirement.id} of {cluster.id}")
 

@@ -74,18 +74,32 @@ _PROPERTIES: dict[type, list[tuple[str, str, Any]]] = {}
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
-    """Write the complete report as SARIF."""
-    log = om.SarifLog(schema_uri=SCHEMA, version="2.1.0", runs=[_run(report)])
+    """Write the report as SARIF, with suppressed results only if `style.show` asks for them."""
+    findings = tuple(finding for finding in report.findings if _is_listed(finding, style.show))
+    log = om.SarifLog(schema_uri=SCHEMA, version="2.1.0", runs=[_run(report, findings)])
     plain = visible_texts(_as_json(log))
     print(json.dumps(plain, ensure_ascii=False, separators=(",", ":")), file=stream)
 
 
-def _run(report: Report) -> om.Run:
-    """Convert a report to a SARIF run."""
+def _is_listed(finding: Finding, show: frozenset[str]) -> bool:
+    """Return whether a finding becomes a result.
+
+    GitHub's code scanning ignores the `suppressions` of a result, and would open an alert. A
+    finding of the base revision is always listed, or its alert would be closed as fixed.
+    """
+    if finding.suppressed is not None:
+        return "suppressed" in show
+    if finding.is_in_baseline and not finding.new:
+        return not show.isdisjoint({"suppressed", "accepted", "old"})
+    return True
+
+
+def _run(report: Report, findings: tuple[Finding, ...]) -> om.Run:
+    """Convert a report to a SARIF run that has `findings` as its results."""
     places = LocationFactory(SourceLines(report))
-    rules = Rules(report)
-    results = _results(report, rules, places)
-    notifications = [*_notifications(report, rules, places)]
+    rules = Rules(report, findings)
+    results = _results(report, findings, rules, places)
+    notifications = [*_notifications(report, len(findings), rules, places)]
     tool = om.ToolComponent(
         name="kafkalint",
         version=__version__,
@@ -128,10 +142,12 @@ def _run(report: Report) -> om.Run:
     )
 
 
-def _results(report: Report, rules: Rules, places: LocationFactory) -> list[om.Result]:
-    suppressing = len(report.active) < len(report.findings)
+def _results(
+    report: Report, findings: tuple[Finding, ...], rules: Rules, places: LocationFactory
+) -> list[om.Result]:
+    suppressing = len(report.active) < len(findings)
     results = []
-    for finding in _worst(report.findings, MOST_RESULTS):
+    for finding in _worst(findings, MOST_RESULTS):
         with contained(report.notices, f"writing {finding.rule.id} in the SARIF report"):
             result = _result(finding, rules, places)
             result.fixes = _fixes(finding, places)
@@ -193,10 +209,10 @@ def _suppressions(finding: Finding, report: Report) -> list[om.Suppression]:
 
 
 def _notifications(
-    report: Report, rules: Rules, places: LocationFactory
+    report: Report, finding_count: int, rules: Rules, places: LocationFactory
 ) -> Iterable[om.Notification]:
-    if len(report.findings) > MOST_RESULTS:
-        text = f"Only the {MOST_RESULTS} most severe of {len(report.findings)} findings are here."
+    if finding_count > MOST_RESULTS:
+        text = f"Only the {MOST_RESULTS} most severe of {finding_count} findings are here."
         yield _notification("results-cut", text, "warning")
     for notice in report.notices_and_hints:
         level = "error" if _is_failure(notice) else "note"
@@ -276,17 +292,17 @@ NOTIFICATIONS = [
 class Rules:
     """The rule descriptors of a report; `index` maps rule IDs to their positions."""
 
-    def __init__(self, report: Report) -> None:
+    def __init__(self, report: Report, findings: tuple[Finding, ...]) -> None:
         worst: dict[str, Severity] = {}
         rules: dict[str, Rule] = {}
-        for finding in report.findings:
+        for finding in findings:
             name = finding.rule.id
             rules[name] = finding.rule
             worst[name] = max(finding.alarm, worst.get(name, Severity.LOW))
         for undecided in report.undecided:
             rules.setdefault(undecided.rule.id, undecided.rule)
         examples: dict[str, dict[str, Finding]] = {name: {} for name in rules}
-        for finding in report.findings:
+        for finding in findings:
             examples.get(finding.rule.id, {}).setdefault(finding.code, finding)
         names = sorted(rules)
         self.index = {name: number for number, name in enumerate(names)}

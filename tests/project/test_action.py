@@ -430,6 +430,15 @@ class TestSuppressions:
         assert "1 finding suppressed" in job.summary
         assert alerts(job) == []
 
+    def test_workflow_variable_cannot_upload_suppressed_findings(
+        self, runner: Runner, project: Path
+    ) -> None:
+        broker = project / "infra/kafka/server.properties"
+        broker.write_text(self.COMMENT + BROKER, encoding="utf-8")
+        variables = {"KAFKALINT_SHOW": "suppressed"}
+        job = runner.run(project, environment=variables, select="min-isr-blocks-writes")
+        assert alerts(job) == []
+
 
 @pytest.fixture(scope="module")
 def pull_request(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[str, Any]]:

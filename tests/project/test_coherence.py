@@ -77,6 +77,14 @@ def test_rule_example(example: Example, tree: Tree, tmp_path: Path) -> None:
     assert contradictions(command(*arguments, "--env=production")) == []
 
 
+@pytest.mark.slow
+def test_suppressed_violation_needs_no_sarif_result(tree: Tree) -> None:
+    comment = "# kafkalint: ignore-file[tls] the network is private\n"
+    tree({"server.properties": f"{comment}broker.id=1\nzookeeper.connect=zk:2181\n"})
+    found = contradictions(command("check"))
+    assert [text for text in found if "sarif" in text.lower()] == []
+
+
 class TestPropertiesDetectContradictions:
     @pytest.fixture(autouse=True)
     def broker(self, tree: Tree) -> None:

@@ -17,14 +17,14 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.engine.findings import Report, Undecided
 from kafkalint.engine.rules import catalogue
-from kafkalint.reporters import load
+from kafkalint.reporters import Style, load
 from kafkalint.reporters.sarif import MOST_RESULTS
 from tests.reporters.reports import COMPOSE, PATH, place, report
 
 
-def written(report: Report) -> Any:
+def written(report: Report, show: tuple[str, ...] = ("suppressed",)) -> Any:
     stream = io.StringIO()
-    load("sarif").write(report, stream)
+    load("sarif").write(report, stream, Style(show=frozenset(show)))
     return json.loads(stream.getvalue())
 
 
@@ -111,6 +111,35 @@ class TestResults:
         (logical,) = location["logicalLocations"]
         assert logical["fullyQualifiedName"] == "services.kafka1"
         assert logical["name"] == "listener kafka1/PLAINTEXT"
+
+    @pytest.mark.parametrize(
+        ("show", "expected"),
+        [
+            ((), ["new", "in base"]),
+            (("accepted",), ["new", "in base", "in baseline"]),
+            (("suppressed",), ["new", "in base", "in baseline", "suppressed"]),
+        ],
+    )
+    def test_suppressed_results_are_listed_only_on_request(
+        self, show: tuple[str, ...], expected: list[str]
+    ) -> None:
+        finding = report().findings[0]
+        findings = (
+            finding._replace(message="new"),
+            finding._replace(message="in base", new=False),
+            finding._replace(message="in baseline", new=False, is_in_baseline=True),
+            finding._replace(message="suppressed", suppressed="load test"),
+        )
+        (run,) = written(replace(report(), findings=findings), show)["runs"]
+        assert [result["message"]["text"].rstrip(".") for result in run["results"]] == expected
+
+    def test_omitted_results_do_not_count_towards_the_limit(
+        self, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr("kafkalint.reporters.sarif.MOST_RESULTS", len(report().active))
+        (run,) = written(report(), show=())["runs"]
+        notifications = run["invocations"][0]["toolExecutionNotifications"]
+        assert "kafkalint/results-cut" not in {item["descriptor"]["id"] for item in notifications}
 
     def test_suppressions_are_on_every_result_or_on_none(self) -> None:
         *active, suppressed = run_of(report())["results"]
