@@ -15,6 +15,7 @@ from kafkalint.core.render_commands import advised_pipeline
 from kafkalint.core.values import PIPED
 from kafkalint.readers import input_hints
 from kafkalint.readers.helm.dependencies import chart_index
+from kafkalint.workspace import disk
 from kafkalint.workspace.workspace import as_utf8, report_path
 
 _MAX_OPENED_FILES = 200
@@ -69,7 +70,9 @@ def _output_hints(parts: Parts, advised: set[str], options: Options) -> Iterator
 def _possible_outputs(parts: Parts, options: Options) -> Iterator[tuple[str, bytes]]:
     """Yield the path and content of each file that may hold the output of a tool."""
     if parts.unit.is_piped:
-        yield PIPED, options.stdin or b""
+        piped = options.stdin or b""
+        if len(piped) <= disk.size_limit(piped):
+            yield PIPED, piped
         return
     yield from parts.unit.contents.items()
     named = [path for path in parts.seen_files if path in parts.named_files]

@@ -18,6 +18,7 @@ from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk
+from kafkalint.workspace.workspace import as_utf8
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -109,6 +110,10 @@ def _stdin(paths: Sequence[str], filename: str | None) -> bytes | None:
     if not filename and sys.stdin.isatty():
         return b""  # report the formats instead of waiting for a pipe that does not exist
     content = sys.stdin.buffer.read(MAX_BYTES + 1)
-    if len(content) > MAX_BYTES:
-        content += sys.stdin.buffer.read(max(0, disk.size_limit(content) - MAX_BYTES))
-    return content
+    if len(content) <= MAX_BYTES:
+        return content
+    limit = disk.size_limit(content)
+    content += sys.stdin.buffer.read(limit - MAX_BYTES)
+    if len(content) > limit:
+        return content  # the audit reports its size
+    return as_utf8(content)  # a large plan would not fit in memory in both encodings

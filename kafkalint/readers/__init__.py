@@ -12,13 +12,14 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from kafkalint.core import crashes
-from kafkalint.core.errors import InputError
+from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.values import PIPED
 from kafkalint.readers.cloud import outputs
 from kafkalint.readers.interface import Reading, Renderer, SourceFile, Traits, Workspace
 from kafkalint.syntax.escapes import unescaped
+from kafkalint.workspace import disk
 from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.discovery import Claims
 from kafkalint.workspace.exclusion import is_program
@@ -121,8 +122,11 @@ def piped_files(content: bytes) -> dict[str, bytes]:
     """Return piped content as virtual files, under names that the readers of its format claim.
 
     Raises:
-        InputError: The content is empty or has no known format.
+        InputError: The content is empty, too large, or has no known format.
     """
+    limit = disk.size_limit(content)
+    if len(content) > limit:
+        raise LimitExceeded(disk.size_error(len(content), limit), path=PIPED)
     content = as_utf8(content)  # PowerShell adds a byte order mark
     if _PIPED_JSON.match(content) or outputs.tool_of(PIPED, content):
         return {f"{PIPED}.json": content}

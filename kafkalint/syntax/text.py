@@ -15,7 +15,7 @@ from kafkalint.syntax.source_map import SourceMap
 MAX_BYTES = 10_000_000
 MAX_LINES = 1_000_000  # a line break may be two of them
 
-BYTE_ORDER_MARKS = (
+_BYTE_ORDER_MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
     (codecs.BOM_UTF32_LE, "utf-32-le"),
     (codecs.BOM_UTF32_BE, "utf-32-be"),
@@ -111,6 +111,14 @@ class Lines:
         return self.text.origin(*self.place(start), *self.place(end))
 
 
+def byte_order_mark(data: bytes) -> tuple[bytes, str]:
+    """Return the byte order mark of `data` and its encoding; `(b"", "utf-8")` without one."""
+    for mark, encoding in _BYTE_ORDER_MARKS:
+        if data.startswith(mark):
+            return mark, encoding
+    return b"", "utf-8"
+
+
 def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
     """Decode a file by its byte order mark, or else as UTF-8 with a Latin-1 fallback.
 
@@ -119,24 +127,25 @@ def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
     """
     if len(data) > limit:
         raise _too_large(path, len(data), limit)
-    for mark, encoding in BYTE_ORDER_MARKS:
-        if data.startswith(mark):
-            if encoding != "utf-8" and _ASCII_LINE.search(data):
-                raise UnreadableError(
-                    f"starts with the byte order mark of {encoding.upper()}, but has ASCII lines",
-                    path=path,
-                    remedy="Save the file as UTF-8.",
-                )
-            try:
-                return Text(path, data[len(mark) :].decode(encoding), mark=encoding)
-            except UnicodeDecodeError as error:
-                raise UnreadableError(
-                    f"not valid {encoding.upper()}, although it starts with its byte order mark: "
-                    f"{error.reason} at byte "
-                    f"{error.start + len(mark)}",
-                    path=path,
-                    remedy="Save the file as UTF-8.",
-                ) from None
+    mark, encoding = byte_order_mark(data)
+    if mark:
+        if encoding != "utf-8" and _ASCII_LINE.search(data):
+            raise UnreadableError(
+                f"starts with the byte order mark of {encoding.upper()}, but has ASCII lines",
+                path=path,
+                remedy="Save the file as UTF-8.",
+            )
+        body = memoryview(data)[len(mark) :]  # a slice of bytes would copy a large plan
+        try:
+            return Text(path, str(body, encoding), mark=encoding)
+        except UnicodeDecodeError as error:
+            raise UnreadableError(
+                f"not valid {encoding.upper()}, although it starts with its byte order mark: "
+                f"{error.reason} at byte "
+                f"{error.start + len(mark)}",
+                path=path,
+                remedy="Save the file as UTF-8.",
+            ) from None
     try:
         content = data.decode()
     except UnicodeDecodeError:

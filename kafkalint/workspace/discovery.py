@@ -57,7 +57,7 @@ class ClaimedFile(NamedTuple):
     """A file that at least one reader recognizes.
 
     Attributes:
-        written: The bytes on disk.
+        written: The bytes on disk; for a large plan, the same as `content`.
         content: The bytes to search, converted to UTF-8 if there is a byte order mark.
         sources: The names of the readers.
         named: Whether the file or one of its parent directories is on the command line.
@@ -228,6 +228,8 @@ class _Search:
         A name with invisible characters is rejected, because it could pass for another file's.
         """
         content = as_utf8(written)
+        if len(content) > MAX_BYTES:
+            written = content  # a large plan would not fit in memory in both encodings
         sources = self.claims(path, content)
         if sources and visible(path) != path:
             self._notify("unreadable", path, _RENAME)
@@ -376,7 +378,7 @@ class _Search:
             self.skipped[path] = error_message(error)
             return
         if path not in self.contents and self.take(path, content):
-            self.size += len(content)
+            self.size += len(self.claimed[path].content)
 
     def _read(self, path: str, is_named: bool = False) -> bool:
         """Read a file and return whether it was claimed; add a notice if it is unreadable."""
@@ -392,7 +394,8 @@ class _Search:
                 self._report_lfs_pointer(path)
             self.seen_files.append(path)
             is_taken = self.take(path, content)
-            self.size += min(len(content), MAX_BYTES) if is_taken else 0  # a plan may be larger
+            if is_taken:
+                self.size += min(len(self.claimed[path].content), MAX_BYTES)  # a plan may be larger
             return is_taken
         except InputError as problem:
             self.skipped[path] = problem.message

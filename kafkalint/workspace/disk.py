@@ -19,7 +19,7 @@ from typing import IO, Any, NamedTuple, Protocol
 
 from kafkalint.core import paths
 from kafkalint.core.errors import LimitExceeded, UnreadableError
-from kafkalint.syntax.text import MAX_BYTES
+from kafkalint.syntax.text import MAX_BYTES, byte_order_mark
 
 NOT_REWRITABLE = "it is not in a checked directory, or a link leads to it"
 MAX_PLAN_BYTES = 256_000_000
@@ -37,7 +37,7 @@ _BINARY = getattr(os, "O_BINARY", 0)
 _NONBLOCKING = getattr(os, "O_NONBLOCK", 0)
 """Without this flag, opening a named pipe waits for a writer."""
 
-_RECORDS = (b'"terraform_version"', b'"deployment"')
+_RECORDS = ('"terraform_version"', '"deployment"')
 
 
 class Entry(NamedTuple):
@@ -328,11 +328,18 @@ def repository(directory: str) -> str:
 
 
 def size_limit(head: bytes) -> int:
-    """Return the size limit in bytes for a file that starts with `head`."""
+    """Return the size limit in bytes for a file that starts with `head`, its first 2,048 bytes.
+
+    A text that is within the limit in UTF-8 is also within it with a byte order mark, or in UTF-16.
+    """
+    mark, encoding = byte_order_mark(head)
     # The tools write these keys first, so a large file is recognized without loading it.
-    start = head[:512]
-    is_record = start.lstrip()[:1] == b"{" and any(mark in start for mark in _RECORDS)
-    return MAX_PLAN_BYTES if is_record else MAX_BYTES
+    start = head[len(mark) : 2048].decode(encoding, errors="replace")[:512]
+    is_record = start.lstrip().startswith("{") and any(key in start for key in _RECORDS)
+    limit = MAX_PLAN_BYTES if is_record else MAX_BYTES
+    if encoding != "utf-8":
+        limit *= 2  # also for UTF-32: four times a plan would exceed the memory limit
+    return len(mark) + limit
 
 
 def size_error(size: int, limit: int = MAX_BYTES) -> str:

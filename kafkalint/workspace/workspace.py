@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Protocol
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.syntax.text import Text, decode
+from kafkalint.syntax.text import Text, byte_order_mark, decode
 from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.chart_archives import ChartArchives
@@ -31,7 +31,6 @@ _VARIABLE = regex(r"""(?ms)^\s{0,8}"?([\w-]+)"?\s*[:=]\s*(.*?)(?=^\s{0,8}"?[\w-]
 _QUOTED = regex(r'"((?:[^"\\\n]|\\.)++)"?')
 # Our choice: redacting words of fewer than five characters would garble unrelated text.
 _WORD = regex(r"""[^\s"'\\/:=,;@?&\[\]{}]{5,}""")
-_BOM_FIRST_BYTES = (b"\xef", b"\xff", b"\xfe", b"\x00")
 
 
 def report_path(path: str) -> str:
@@ -332,16 +331,22 @@ class Files:
 
 def as_utf8(content: bytes) -> bytes:
     """Convert content with a byte order mark to plain UTF-8; leave other content unchanged."""
-    if content[:1] not in _BOM_FIRST_BYTES:
+    mark, _ = byte_order_mark(content)
+    if not mark:
         return content
     try:
-        return decode("", content).content.encode()
+        return decode("", content, limit=len(content)).content.encode()
     except InputError:
         return content
 
 
+def decode_file(path: str, content: bytes) -> Text:
+    """Decode a file within its size limit. Raises the errors of `syntax.text.decode`."""
+    return decode(path, content, disk.size_limit(content))
+
+
 def _decode(path: str, content: bytes) -> Text | InputError:
     try:
-        return decode(path, content, disk.size_limit(content))
+        return decode_file(path, content)
     except InputError as problem:
         return problem

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.engine.findings import Edit
-from kafkalint.syntax.text import BYTE_ORDER_MARKS, Lines, Text, split_lines
+from kafkalint.syntax.text import Lines, Text, byte_order_mark, split_lines
 
 _KEY = regex(r"""["']?([\w.\-/]+)["']?\s*(?::(?=\s|\Z)|=(?!=))""")
 _GENERATED = regex(
@@ -41,10 +41,7 @@ class SourceText:
 
     def __init__(self, path: str, data: bytes) -> None:
         self.path = path
-        self._mark, self._encoding = next(
-            ((mark, encoding) for mark, encoding in BYTE_ORDER_MARKS if data.startswith(mark)),
-            (b"", "utf-8"),
-        )
+        self._mark, self._encoding = byte_order_mark(data)
         try:
             self.content = data[len(self._mark) :].decode(self._encoding)
         except UnicodeDecodeError:

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
-from io import BytesIO
+from io import BytesIO, TextIOWrapper
 from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
 
 from kafkalint.audit import Options, audit_paths
+from kafkalint.cli import run
 from kafkalint.workspace import disk
 
 PLAN = Path(__file__).parents[2] / "cloud" / "deployments" / "public" / "plan" / "plan.json"
@@ -54,6 +55,43 @@ def test_oversized_plan_is_reported(large: Path, monkeypatch: pytest.MonkeyPatch
 
     assert notice.kind == "unreadable"
     assert notice.message.endswith("files up to 11 MB are read")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", ["plan.json", "-"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_size_limit_does_not_depend_on_the_encoding(
+    large: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+    encoding: str,
+    path: str,
+) -> None:
+    text = large.read_text()
+    large.write_text(text, encoding=encoding)
+
+    def check(limit: int) -> str:
+        monkeypatch.setattr(disk, "MAX_PLAN_BYTES", limit)
+        monkeypatch.setattr("sys.stdin", TextIOWrapper(BytesIO(large.read_bytes())))
+        run(["check", path, "--format", "json"])
+        return capsys.readouterr().out
+
+    assert "msk-public-access" in check(limit=len(text))
+    rejected = check(limit=len(text) - 1)
+    assert "MB are read" in rejected
+    assert "No cluster was found in this plan" not in rejected
+
+
+@pytest.mark.slow
+def test_other_file_in_utf16_may_have_twice_the_bytes(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    comments = f"# {'-' * 97}\n" * 60_000
+    compose = f"services:\n  kafka:\n    image: apache/kafka:4.1.0\n{comments}"
+    (tmp_path / "compose.yml").write_text(compose, encoding="utf-16")
+
+    assert len(audit_paths(["."], Options()).clusters) == 1
 
 
 def test_other_files_stay_small(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
