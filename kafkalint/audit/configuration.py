@@ -35,6 +35,7 @@ from kafkalint.workspace.commits import committed
 from kafkalint.workspace.environment_files import PRODUCTION, environment_word
 from kafkalint.workspace.exclusion import PathPatterns
 from kafkalint.workspace.tracked_files import TrackedFiles
+from kafkalint.workspace.workspace import decode_file
 
 NAME = ".kafkalint.yaml"
 NAMES = (NAME, ".kafkalint.yml")
@@ -632,9 +633,9 @@ def parse(path: str, directory: str, content: bytes) -> Configuration:
         FileError: The content is invalid.
     """
     try:
-        text = content.decode()
-    except UnicodeDecodeError:
-        raise FileError("cannot be read: not UTF-8 text", path=path) from None
+        text = decode_file(path, content).content
+    except InputError as problem:
+        raise FileError(problem.message, path=path, remedy="Save the file as UTF-8.") from None
     if not text.strip():
         return Configuration(path, directory, text)
     data = checked_yaml.validate(path, text, "config")

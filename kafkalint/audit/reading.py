@@ -25,7 +25,7 @@ from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded, is_program
 from kafkalint.workspace.tracked_files import TrackedFiles
-from kafkalint.workspace.workspace import DeclaredInputs, Files, report_path
+from kafkalint.workspace.workspace import DeclaredInputs, Files, as_utf8, report_path
 
 _OVERWRITTEN = (
     "differs from what Git tracks and is new, so it is checked without the files around it: "
@@ -209,9 +209,10 @@ class Parts:
     def _has_keywords(self, path: str, keywords: re.Pattern[str]) -> bool:
         """Search a file without recording it as used."""
         try:
-            return keywords.search(self.files.source(path).decode(errors="replace")) is not None
+            content = as_utf8(self.files.source(path))
         except (InputError, OSError):
             return False
+        return keywords.search(content.decode(errors="replace")) is not None
 
     def is_context(self, path: str) -> bool:
         """Return whether a reader got a file only because it is next to the unit's paths."""

@@ -26,6 +26,7 @@ from kafkalint.network.client import settings as client_settings
 from kafkalint.network.client.connection_settings import Settings
 from kafkalint.readers.live import model, notices
 from kafkalint.readers.live.snapshot import Snapshot, from_json
+from kafkalint.workspace.workspace import as_utf8
 
 _logger = logging.getLogger(__name__)
 
@@ -238,7 +239,7 @@ def load_snapshot(path: str) -> Snapshot:
     except OSError as problem:
         raise UnreadableError(f"cannot be read: {problem.strerror}", path=path) from None
     _logger.debug("read %s: as a snapshot", path)
-    return from_json(data, path)
+    return from_json(as_utf8(data), path)
 
 
 def read_msk(

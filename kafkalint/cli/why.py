@@ -21,6 +21,7 @@ from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.reporters import _language
 from kafkalint.reporters.text.paint import Paint
+from kafkalint.workspace.workspace import as_utf8
 
 _MOST_TEXT = 300_000  # characters of a pasted log
 
@@ -44,7 +45,7 @@ def command(**params: Any) -> None:
     --bootstrap, the running cluster is checked instead.
     """
     args = Arguments(**params)
-    text = sys.stdin.read(_MOST_TEXT) if args.error == "-" else args.error
+    text = _piped_log() if args.error == "-" else args.error
     errors = known_errors.find(text)
     # No verdict depends on it, and production would withhold the repair of a plaintext listener.
     chosen = audit_options(
@@ -75,3 +76,9 @@ def command(**params: Any) -> None:
         if errors
         else error_page.unknown_error(reports, paint)
     )
+
+
+def _piped_log() -> str:
+    # A character has up to four bytes. A log may hold any bytes, so none is an error.
+    content = as_utf8(sys.stdin.buffer.read(4 * _MOST_TEXT))
+    return content.decode(errors="replace")[:_MOST_TEXT]

@@ -25,6 +25,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.workspace import commits, disk
+from kafkalint.workspace.workspace import decode_file
 
 VERSION = 1
 
@@ -280,10 +281,13 @@ def _content(path: str) -> bytes | None:
 
 def _parsed(content: bytes, empty: Baseline) -> Baseline:
     try:
-        file = msgspec.json.decode(content, type=_File)
+        text = decode_file(empty.path, content)
+        file = msgspec.json.decode(text.content, type=_File)
         severities = {known.severity for known in file.findings}
         if not severities <= {severity.word for severity in Severity}:
             raise msgspec.DecodeError("unknown severity")
+    except InputError as problem:
+        raise UsageError(f"is not a baseline: {problem.message}", path=empty.path) from None
     except msgspec.DecodeError as problem:
         raise UsageError(f"is not a baseline: {problem}", path=empty.path) from None
     if file.version != VERSION:

@@ -284,6 +284,23 @@ def test_mistake_is_shown_at_its_place(
     assert f"kafkalint: .kafkalint.yaml:{message}" in capsys.readouterr().err
 
 
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp949"])
+@pytest.mark.parametrize("options", [(), ("--suppressions-from", "HEAD")], ids=["head", "base"])
+def test_file_is_decoded_like_other_yaml(
+    tree: Tree, report: Callable[..., Any], encoding: str, options: tuple[str, ...]
+) -> None:
+    text = f"# 운영 클러스터\r\nselect: [{RULE}]\r\n"
+    (tree(FILE) / ".kafkalint.yaml").write_bytes(text.encode(encoding))
+    commit()
+    assert severities(report(*options)) == {RULE: "high"}
+
+
+def test_binary_file_is_a_usage_error(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
+    (tree(FILE) / ".kafkalint.yaml").write_bytes(b"select\0")
+    assert run(["check"]) == 2
+    assert ".kafkalint.yaml: not text: byte 6 is 0x00" in capsys.readouterr().err
+
+
 class TestRevision:
     """Of a pull request, the configuration of its base counts."""
 

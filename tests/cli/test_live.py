@@ -169,6 +169,14 @@ class TestSnapshots:
         expected = first.out.replace(connection, "--from-snapshot taken.json")
         assert (second.status, second.out) == (first.status, expected)
 
+    def test_snapshot_may_be_in_utf16(self, cluster: FakeCluster, live: type[Told]) -> None:
+        live("--bootstrap", cluster.bootstrap[0], "--snapshot", "taken.json")
+        expected = live("--from-snapshot", "taken.json")
+        snapshot = Path("taken.json")
+        snapshot.write_text(snapshot.read_text(), encoding="utf-16")
+
+        assert live("--from-snapshot", "taken.json").out == expected.out
+
     @pytest.mark.parametrize("name", ["taken.json", "taken.snapshot"])
     def test_no_command_takes_it_for_the_settings_of_a_client(
         self, live: type[Told], name: str

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from io import BytesIO, TextIOWrapper
 from pathlib import Path
 
 import pytest
@@ -56,3 +57,17 @@ def test_conflict_on_another_port_is_not_the_cause(
 
     assert run(["why", error, str(tmp_path)]) == 0
     assert ("\nFound\n" in capsys.readouterr().out) is is_found
+
+
+@pytest.mark.parametrize("encoding", ["utf-16", "cp949"])
+def test_piped_log_may_have_a_windows_encoding(
+    encoding: str,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    log = "전송 실패\r\norg.apache.kafka.common.errors.NotEnoughReplicasException\r\n"
+    monkeypatch.setattr("sys.stdin", TextIOWrapper(BytesIO(log.encode(encoding))))
+
+    assert run(["why", "-", str(tmp_path)]) == 0
+    assert "Too few replicas are in sync" in capsys.readouterr().out

@@ -195,6 +195,13 @@ class TestCommand:
         os.chdir("infra")
         assert run(["check"]) == 0
 
+    @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+    def test_file_may_have_a_byte_order_mark(self, project: Path, encoding: str) -> None:
+        options = ["check", "--env", "production", "--select", "log-dirs-in-tmp"]
+        run([*options, "--write-baseline", FILE])
+        Path(FILE).write_text(Path(FILE).read_text(), encoding=encoding)
+        assert run([*options, "--baseline", FILE]) == 0
+
     def test_mandatory_rules_are_not_accepted(self, project: Path) -> None:
         (project / ".kafkalint.yaml").write_text("mandatory: [log-dirs-in-tmp]\n")
         assert run(["check", "--env", "production", "--write-baseline", FILE]) == 1

@@ -22,6 +22,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.syntax import checked_yaml
 from kafkalint.workspace import commits, disk, git
 from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.workspace import decode_file
 
 _SUFFIXES = (".yaml", ".yml")
 # Our choice: more than any handwritten rule has. Each error costs a pass over its file.
@@ -110,9 +111,7 @@ def _rule_files(directory: str, boundary: Boundary) -> Iterator[str]:
 
 def _parse_file(path: str, group: str, boundary: Boundary) -> Rule | FileError:
     try:
-        text = boundary.content(path).decode()
-    except UnicodeDecodeError:
-        return FileError("cannot be read: not UTF-8 text", path=path)
+        text = decode_file(path, boundary.content(path)).content
     except OSError as error:
         return FileError(f"cannot be read: {disk.error_message(error)}", path=path)
     except UnavailableError:

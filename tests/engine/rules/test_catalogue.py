@@ -193,9 +193,17 @@ def test_rejects_documents_that_are_not_rules(tmp_path: Path, text: str) -> None
         catalogue.load([save(tmp_path / "house", text)])
 
 
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp949"])
+def test_rule_file_is_decoded_like_other_yaml(tmp_path: Path, encoding: str) -> None:
+    directory = tmp_path / "house"
+    directory.mkdir()
+    (directory / "topic-unnamed.yaml").write_text(f"# 토픽 이름\n{RULE}", encoding=encoding)
+    assert "topic-unnamed" in {rule.id for rule in catalogue.load([str(directory)])}
+
+
 def test_rejects_binary_rule_file(tmp_path: Path) -> None:
-    (tmp_path / "x.yaml").write_bytes(b"id: \xff\xfe")
-    with pytest.raises(FileError, match="cannot be read: not UTF-8 text"):
+    (tmp_path / "x.yaml").write_bytes(b"id: \xff\x00")
+    with pytest.raises(FileError, match="not text: byte 5 is 0x00"):
         catalogue.load([str(tmp_path)])
 
 
