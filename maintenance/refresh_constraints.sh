@@ -17,9 +17,14 @@ trap 'rm -rf "$venv"' EXIT
 # shellcheck disable=SC1091
 . "$venv/bin/activate"
 pip install --quiet -e '.[test,kerberos]' # needs krb5-config on PATH
+
+# Each `sed` expression lifts one pin where its version cannot be installed. On Intel Macs,
+# pyproject.toml selects the last cryptography that has wheels.
 {
   echo "# The versions that the tests run with, written by maintenance/refresh_constraints.sh."
-  pip freeze --exclude-editable
+  pip freeze --exclude-editable | sed \
+    -e "/^cryptography==/s/$/; sys_platform != 'darwin' or platform_machine != 'x86_64'/" \
+    -e "/^pymdown-extensions==/s/$/; python_full_version >= '3.11.5'/"
 } > "$venv/constraints.txt"
 mv "$venv/constraints.txt" "$constraints"
 git --no-pager diff --unified=0 -- "$constraints"
