@@ -1,0 +1,14 @@
+# The programs that the conformance tests run. `.ci/install-tools` installs them.
+#
+# Java, Maven, Go and npm come from the system. With them, the tests fetch Kafka, Compose's loader,
+# promtool and the SARIF validator.
+channels:
+  - conda-forge
+dependencies:
+  - act=0.2 # runs action.yml without Docker
+  - docker-compose=5.5
+  - helmfile=1.5
+  - krb5=1.22 # a KDC, and the headers with which pip builds the `kerberos` extra
+  - kubernetes-helm=4.2
+  - kustomize=5.8
+  - opentofu=1.11
