@@ -14,6 +14,7 @@ concurrency:
 
 jobs:
   examples:
+    name: Example ${{ matrix.example }}
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false
