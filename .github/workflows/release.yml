@@ -7,8 +7,12 @@ on:
 permissions:
   contents: read
 
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+
 jobs:
   build:
+    name: Test and build
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
@@ -28,6 +32,7 @@ jobs:
           path: dist
 
   pypi:
+    name: Publish the package
     needs: build
     runs-on: ubuntu-latest
     environment: release
@@ -41,6 +46,7 @@ jobs:
       - run: pipx run --spec 'twine>=6.1,<7' twine upload dist/*
 
   image:
+    name: Publish the image
     needs: build
     runs-on: ubuntu-latest
     environment: release
@@ -61,3 +67,46 @@ jobs:
           docker run --rm "$image" --version
           docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
           docker push "$image"
+
+  github:
+    name: Publish the release and the Action
+    needs: [pypi, image]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write # move the tag and create the release
+    env:
+      GH_REPO: ${{ github.repository }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8
+        with:
+          name: dist
+          path: dist
+      # A pre-release, or a patch for an older minor version, leaves the tag where it is.
+      - name: Move the major tag
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          major=${GITHUB_REF_NAME%%.*}
+          tags=$(gh api --paginate "repos/$GH_REPO/git/matching-refs/tags/$major" --jq '.[].ref')
+          newest=$(sed -En "s|^refs/tags/($major\.[0-9]+\.[0-9]+)$|\1|p" <<<"$tags" | sort -V | tail -n 1)
+          if [[ $GITHUB_REF_NAME != "$newest" ]]; then
+            echo "$GITHUB_REF_NAME is not the newest final release of $major"
+          elif grep -qxF "refs/tags/$major" <<<"$tags"; then
+            gh api --method PATCH "repos/$GH_REPO/git/refs/tags/$major" -f sha="$GITHUB_SHA" -F force=true
+          else
+            gh api --method POST "repos/$GH_REPO/git/refs" -f ref="refs/tags/$major" -f sha="$GITHUB_SHA"
+          fi
+      - name: Create the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          prerelease=true
+          if [[ $GITHUB_REF_NAME =~ ^v[0-9]+\.[0-9]+\.[0-9]+$ ]]; then
+            prerelease=false
+          fi
+          changelog=$GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md
+          gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --prerelease="$prerelease" \
+            --title "kafkalint ${GITHUB_REF_NAME#v}" --notes "See the [changelog]($changelog)."
