@@ -170,11 +170,14 @@ def file_matches(path: str, pattern: re.Pattern[bytes]) -> bool:
     """Return whether a lowercased text file of any size matches; False if it is unreadable."""
     tail = b"\n"
     with suppress(OSError, UnreadableError), shown().open(path) as file:
-        if is_binary(file.read(4096)):
+        head = file.read(4096)
+        mark, _ = byte_order_mark(head)
+        if is_binary(head) and not mark:
             return False
-        file.seek(0)
+        file.seek(len(mark))
         while block := file.read(2**20):
-            block = tail + block.lower()
+            # Without its NUL bytes, ASCII text in UTF-16 is the same as in UTF-8.
+            block = tail + block.replace(b"\0", b"").lower()
             if pattern.search(block):
                 return True
             tail = block[-_LONGEST_MATCH:]

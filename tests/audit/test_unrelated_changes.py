@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 from directories import commit, write
 
-from kafkalint.audit import pull_requests
+from kafkalint.audit import base_revision
 from kafkalint.cli import run
 
 BROKER = "broker.id=1\nzookeeper.connect=zk:2181\n"
@@ -47,7 +47,7 @@ def test_base_is_audited_only_for_related_changes(
     if is_committed:
         commit()
 
-    with mock.patch.object(pull_requests, "audit_paths", wraps=pull_requests.audit_paths) as audit:
+    with mock.patch.object(base_revision, "audit_paths", wraps=base_revision.audit_paths) as audit:
         status = run(["check", "--since", base, "--select", "replication-factor-below-two"])
 
     assert audit.called is is_related

@@ -197,6 +197,8 @@ def test_a_word_is_found_across_blocks_and_in_any_case(here: Path) -> None:
     (here / "other.json").write_bytes(b" " * 2**21)
     assert not disk.file_matches("other.json", word)
     assert not disk.file_matches("missing.json", word)
+    (here / "redirected.json").write_text('{"name": "Kafka"}', encoding="utf-16")
+    assert disk.file_matches("redirected.json", word)
 
 
 def _refuse(*arguments: object, **options: object) -> int:
