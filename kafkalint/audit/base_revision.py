@@ -86,7 +86,9 @@ class BaseAuditor:
                 return Base(head)
             _logger.debug("base %s: auditing its files", commit)
             with log.timed(_logger, "stage audit base"):
-                self._reject_omitted_changes(commit)
+                if not self._sparse.is_full:
+                    self._reject_omitted_changes(commit)
+                    self._reject_omitted_inputs()
                 return self._audit_commit(commit)
         except UnavailableError as error:
             return Base(None, failure=error.message)
@@ -140,9 +142,7 @@ class BaseAuditor:
         return bool(self._claims(report_path(path), as_utf8(content)))
 
     def _reject_omitted_changes(self, commit: str) -> None:
-        """Raise UnavailableError if a change to Kafka is in the checked paths, but not on disk."""
-        if self._sparse.is_full:
-            return
+        """Raise UnavailableError if a changed input is in the checked paths, but not on disk."""
         excluded = self._options.excluded()
         omitted = []
         for path in git.changed_paths(commit) or ():
@@ -154,7 +154,21 @@ class BaseAuditor:
         for version in (commit, git.commit("HEAD")):
             with disk.showing(CommitFiles(self._repository, version)):
                 for path in filter(self._is_claimed, omitted):
+                    error = self._sparse.error(path)
+                    raise UnavailableError(f"{error.message}, or leave it out of the checked paths")
+
+    def _reject_omitted_inputs(self) -> None:
+        """Raise UnavailableError if the head needs a file that the sparse checkout omits.
+
+        The audit of the working tree takes such a file for absent, but that of its commit does not.
+        """
+        head = git.commit("HEAD")
+        omitted = CommitFiles(self._repository, head, self._sparse).omitted_paths()
+        for declaration in self._options.configuration.clusters.values():
+            for path in declaration.paths:
+                if is_within(path, self._checked) and omitted.match(path):
                     raise self._sparse.error(path)
+        self._audit_commit(head)
 
     def _is_claimed(self, path: str) -> bool:
         try:

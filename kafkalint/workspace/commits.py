@@ -285,10 +285,21 @@ class CommitFiles:
             # Not in memory, because its size is unknown.
             file = on_failure.enter_context(tempfile.TemporaryFile())
             if not git.copy_blob(self.root, entry.object_id, file):
-                raise git.missing_object_error(visible(name), self._commit_id)
+                raise self._missing_blob_error(name, entry.object_id)
             on_failure.pop_all()
         file.seek(0)
         return file
+
+    def _missing_blob_error(self, name: str, object_id: str) -> UnavailableError:
+        # Fetching the changes would not supply a file that is omitted and unchanged.
+        index = self._working_index
+        if name in index and index[name].skips_worktree and index[name].object_id == object_id:
+            return SparseCheckout(self.root, index).error(self._prefix + name)
+        return git.missing_object_error(visible(name), self._commit_id)
+
+    @cached_property
+    def _working_index(self) -> dict[str, git.Entry]:
+        return git.index(self.root) or {}
 
 
 def files_at(revision: str, path: str = ".") -> CommitFiles | None:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from kafkalint.core import paths, shell_words
 from kafkalint.core.errors import UnavailableError
 from kafkalint.core.visible import visible
-from kafkalint.workspace import disk, git
+from kafkalint.workspace import git
 from kafkalint.workspace.disk import WORKING_TREE
 
 
@@ -17,19 +17,18 @@ class OmittedPaths:
     """The files and directories of a commit that a search of the working tree would not find.
 
     Attributes:
-        prefix: The real path of the repository, ending with "/".
+        root: The real path of the repository.
         names: Their paths within the repository.
     """
 
-    prefix: str = ""
+    root: str = ""
     names: frozenset[str] = frozenset()
 
     def match(self, path: str) -> bool:
-        """Return whether a report path is among them."""
+        """Return whether a report path is among them. A link to one of them is not."""
         if not self.names:
             return False
-        real = disk.real_path(path)
-        return real.removeprefix(self.prefix) in self.names and not WORKING_TREE.exists(real)
+        return paths.relative(path, self.root) in self.names and not WORKING_TREE.exists(path)
 
 
 class SparseCheckout:
@@ -42,7 +41,6 @@ class SparseCheckout:
 
     def __init__(self, repository: str, index: Mapping[str, git.Entry]) -> None:
         self._root = WORKING_TREE.real_path(repository)
-        self._prefix = paths.as_prefix(self._root)
         self._skipped = {name for name, entry in index.items() if entry.skips_worktree}
 
     @property
@@ -58,11 +56,16 @@ class SparseCheckout:
         return self._name(path) in self._skipped and not WORKING_TREE.exists(path)
 
     def error(self, path: str) -> UnavailableError:
-        """Return the error for an omitted file that a check needs."""
-        directory = paths.relative(paths.parent(path))
-        command = shell_words.join(["git", "sparse-checkout", "add", directory])
+        """Return the error for an omitted file or directory that a check needs."""
+        name = self._name(path)
+        directory = name
+        if name in self._skipped:
+            directory = paths.parent(name) or name
+        root = paths.relative(self._root)
+        options = [] if root == "." else ["-C", root]
+        command = shell_words.join(["git", *options, "sparse-checkout", "add", directory])
         message = (
-            f"{paths.relative(path)} is outside the sparse checkout: add its directory to "
+            f"{paths.relative(path)} is outside the sparse checkout: add {directory} to "
             f"`sparse-checkout` of actions/checkout, or run `{command}`"
         )
         return UnavailableError(visible(message))
@@ -71,7 +74,7 @@ class SparseCheckout:
         """Return the paths with only omitted files, given the paths of a commit's files."""
         # A directory with a deleted file is not omitted, although it may be gone from the disk.
         kept = _with_directories(name for name in names if name not in self._skipped)
-        return OmittedPaths(self._prefix, frozenset(_with_directories(self._skipped) - kept))
+        return OmittedPaths(self._root, frozenset(_with_directories(self._skipped) - kept))
 
     def _name(self, path: str) -> str:
         return paths.relative(path, self._root)

@@ -148,6 +148,34 @@ class TestSparseCheckout:
         follow_advice(result.missing)
         assert check("deploy") == Result(1, ["refused"], "")
 
+    def test_change_that_starts_to_use_a_file_outside_it_is_incomplete(
+        self, clone: Clone, check: Callable[..., Result]
+    ) -> None:
+        module = {"modules/msk/main.tf": 'resource "aws_msk_cluster" "events" {}\n'}
+        call = {"deploy/events/main.tf": 'module "events" {\n  source = "../../modules/msk"\n}\n'}
+        clone(call, sparse=CONE, base={**MONOREPO, **module})
+
+        assert "modules/msk/main.tf is outside the sparse checkout" in check("deploy").missing
+
+    def test_declared_cluster_outside_it_is_incomplete_if_its_path_is_checked(
+        self, clone: Clone, check: Callable[..., Result]
+    ) -> None:
+        configuration = {".kafkalint.yaml": "clusters:\n  analytics:\n    path: analytics/prod\n"}
+        clone(COMMENT, sparse=CONE, base={**MONOREPO, **configuration})
+
+        assert check("deploy").status == 0
+        follow_advice(check(".").missing)
+        assert check(".").status == 0
+
+    def test_advice_works_in_a_subdirectory(
+        self, clone: Clone, check: Callable[..., Result], monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        clone(COMMENT, sparse=("deploy",))
+        monkeypatch.chdir("deploy")
+
+        follow_advice(check(".").missing)
+        assert check(".") == Result(0, [], "")
+
     @pytest.mark.parametrize("path", ["analytics/prod/kafka.yaml", "billing/prod/kafka.yaml"])
     def test_change_to_kafka_outside_it_is_incomplete_if_its_path_is_checked(
         self, clone: Clone, check: Callable[..., Result], path: str
@@ -201,6 +229,18 @@ class TestPartialClone:
         clone(moved, BLOBLESS)
 
         assert check("deploy", "--suppressions-from=HEAD~1") == Result(0, [], "")
+
+    def test_unchanged_baseline_outside_the_sparse_checkout_needs_its_directory(
+        self, clone: Clone, capsys: pytest.CaptureFixture[str]
+    ) -> None:
+        baseline = {"lint/baseline.json": '{"version": 1, "findings": []}\n'}
+        clone(
+            {"deploy/README.md": "Kafka.\n"}, BLOBLESS, sparse=CONE, base={**MONOREPO, **baseline}
+        )
+        arguments = ["check", "deploy", "--suppressions-from=HEAD~1"]
+
+        assert run([*arguments, "--baseline=lint/baseline.json", "--select=changes"]) == 3
+        assert "add lint to `sparse-checkout`" in " ".join(capsys.readouterr().out.split())
 
     @pytest.mark.parametrize(
         ("path", "arguments"),
