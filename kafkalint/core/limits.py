@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import signal
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
@@ -80,13 +81,16 @@ class Budget:
 @contextmanager
 def limited_memory(tasks: int = 1) -> Iterator[None]:
     """Raise MemoryError above MAX_PROCESS_BYTES per task, if the system supports the limit."""
-    try:
-        import resource
+    if sys.platform == "win32":
+        yield
+        return
+    import resource
 
+    try:
         before = resource.getrlimit(resource.RLIMIT_DATA)
         if before[0] == resource.RLIM_INFINITY:
             resource.setrlimit(resource.RLIMIT_DATA, (MAX_PROCESS_BYTES * tasks, before[1]))
-    except (ImportError, ValueError, OSError):
+    except (ValueError, OSError):
         yield
         return
     try:
@@ -97,9 +101,11 @@ def limited_memory(tasks: int = 1) -> Iterator[None]:
 
 def limit_processor_time() -> None:
     """Exit with status 3 after MAX_PROCESS_SECONDS of CPU time, if the system supports that."""
-    with suppress(ImportError, ValueError, OSError):
-        import resource
+    if sys.platform == "win32":
+        return
+    import resource
 
+    with suppress(ValueError, OSError):
         soft, hard = resource.getrlimit(resource.RLIMIT_CPU)
         if soft == resource.RLIM_INFINITY:
             signal.signal(signal.SIGXCPU, _give_up)
