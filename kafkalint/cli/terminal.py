@@ -47,17 +47,24 @@ def _colored(color: str) -> bool:
         return color == "always"
     if os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":
         return False
-    return sys.stdout.isatty()
+    return sys.stdout.isatty() and not _is_legacy_console()
+
+
+def _is_legacy_console() -> bool:
+    """Return whether this is a Windows console that would print colour codes as text."""
+    from rich.console import detect_legacy_windows  # Deferred: `--version` does not need rich.
+
+    return detect_legacy_windows()
 
 
 def prepare_stdout(for_program: bool) -> None:
     """Configure stdout to accept any text, using UTF-8 for machine-readable output.
 
-    Undecodable file names are written as JSON-compatible escapes.
+    Undecodable file names are written as JSON-compatible escapes. Lines end in LF on every system.
     """
     if isinstance(sys.stdout, io.TextIOWrapper):
         encoding = "utf-8" if for_program else None
-        sys.stdout.reconfigure(encoding=encoding, errors=_ASCII_SYMBOLS)
+        sys.stdout.reconfigure(encoding=encoding, errors=_ASCII_SYMBOLS, newline="\n")
 
 
 def write_stdout(write: Callable[[], object]) -> None:
