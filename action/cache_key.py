@@ -16,7 +16,8 @@ SOURCES = ("pyproject.toml", "constraints.txt", "kafkalint/**/*", "rules/**/*", 
 def main() -> None:
     """Print the key."""
     root = Path(__file__).parents[1]
-    machine = (sys.version, sys.executable, platform.machine(), platform.libc_ver(), Path.cwd())
+    here = Path.cwd()  # noqa: TID251 (only hashed)
+    machine = (sys.version, sys.executable, platform.machine(), platform.libc_ver(), here)
     digest = hashlib.sha256(repr(machine).encode())
     for path in sorted(path for pattern in SOURCES for path in root.glob(pattern)):
         if path.is_file() and path.suffix != ".pyc":

@@ -11,7 +11,7 @@ from kafkalint.core.visible import visible
 from kafkalint.model import Cluster, Node, RelatedService
 from kafkalint.model.facts import fact
 
-_PLAIN_WORD = regex(r"[\w./@+ -]+")
+_PLAIN_WORD = regex(r"(?:[A-Za-z]:/)?[\w./@+ -]+")
 """A file name that stays harmless in a sentence, where wrapping can separate its quotes."""
 
 

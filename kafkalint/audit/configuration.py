@@ -10,10 +10,10 @@ import json
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from pathlib import Path
 
 from kafkalint.audit.configuration_types import ClusterEntry, FileValues, LiveEntry, OptionDefaults
 from kafkalint.audit.declarations import Declaration, is_within
+from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.errors import FileError, InputError, UnavailableError, UsageError
 from kafkalint.core.notices import Notice
@@ -133,7 +133,10 @@ class Configuration(Record):
     @cached_property
     def alerts(self) -> tuple[str, ...]:
         """The paths of alerting rules, relative to the working directory."""
-        return tuple(_relative_path(Path(self.directory, path)) for path in self.values.alerts)
+        return tuple(
+            local_paths.relative(local_paths.join(self.directory, path))
+            for path in self.values.alerts
+        )
 
     @cached_property
     def zones(self) -> Mapping[str, str]:
@@ -147,7 +150,7 @@ class Configuration(Record):
     @property
     def name(self) -> str:
         """The name of the file without its directory; the usual one if there is no file."""
-        return Path(self.path).name or NAME
+        return os.path.basename(self.path) or NAME
 
     @property
     def discovers(self) -> bool:
@@ -365,7 +368,7 @@ class Configuration(Record):
         root = disk.real_path(self.directory)
         for name, entry in head.clusters.items():
             added = {*entry.files, *entry.alerts} - trusted
-            for path in filter(os.path.exists, added):
+            for path in filter(disk.exists, added):
                 real_path = disk.real_path(path)
                 if real_path != root and not tracked.holds(real_path):
                     raise head.error(("clusters", name), f"Git does not track {path}", key=name)
@@ -416,12 +419,13 @@ class Configuration(Record):
         if "bootstrap" in live:
             options["bootstrap"] = [live["bootstrap"]]
         if "command-config" in live:
-            options["command_config"] = _relative_path(Path(self.directory, live["command-config"]))
+            path = local_paths.join(self.directory, live["command-config"])
+            options["command_config"] = local_paths.relative(path)
         if "bootstrap-controller" in live:
             options["bootstrap_controller"] = [live["bootstrap-controller"]]
         if "controller-command-config" in live:
-            path = Path(self.directory, live["controller-command-config"])
-            options["controller_command_config"] = _relative_path(path)
+            path = local_paths.join(self.directory, live["controller-command-config"])
+            options["controller_command_config"] = local_paths.relative(path)
         if "connect-to" in live:
             options["connect_to"] = ["=".join(pair) for pair in live["connect-to"].items()]
         if "msk" in live:
@@ -528,10 +532,10 @@ class Configuration(Record):
 
     def _resolve(self, where: checked_yaml.Path, written: str) -> str:
         """Resolve a configured path, rejecting paths outside the repository."""
-        path = os.path.normpath(Path(self.directory, written))
+        path = local_paths.normalize(local_paths.join(self.directory, written))
         if Boundary([self.directory]).objection(path):
             raise self.error(where, f"'{written}' is outside the repository")
-        return _relative_path(path)
+        return local_paths.relative(path)
 
     def _resolve_all(self, where: checked_yaml.Path, paths: Sequence[str]) -> tuple[str, ...]:
         return tuple(self._resolve((*where, index), path) for index, path in enumerate(paths))
@@ -562,7 +566,7 @@ def read(path: str, revision: str = "") -> Configuration:
         if revision:
             message += f" in {revision}"
         raise UsageError(message, path=path)
-    trusted = parse(_relative_path(path), str(Path.cwd()), content)
+    trusted = parse(local_paths.relative(path), local_paths.working_directory(), content)
     return _with_head(trusted, revision)
 
 
@@ -594,18 +598,18 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
             path = path or trusted_path
         if trusted_content != head_content:
             message = f"changes of policy since {revision} are ignored"
-            notices.append(Notice("suppression", _relative_path(path), 0, message))
+            notices.append(Notice("suppression", local_paths.relative(path), 0, message))
 
         if trusted_content is not None:
-            trusted = parse(_relative_path(path), directory, trusted_content)
+            trusted = parse(local_paths.relative(path), directory, trusted_content)
             configuration = _with_head(trusted, revision)
-            is_all_checked = directory in map(os.path.abspath, paths)
+            is_all_checked = directory in map(local_paths.absolute, paths)
             return replace(configuration, notices=tuple(notices), is_all_checked=is_all_checked)
         if head_content is not None and added_in_head is None:
-            added_in_head = Configuration(_relative_path(path), directory)
+            added_in_head = Configuration(local_paths.relative(path), directory)
         if directory == root:
             break
-        directory = str(Path(directory).parent)
+        directory = local_paths.parent(directory)
 
     if added_in_head is None:
         return Configuration()
@@ -615,10 +619,10 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
 def committed_content(commit: str, path: str) -> bytes | None:
     """Return the content of a configuration file in a commit, where it may have the other name."""
     content = committed(commit, path)
-    if content is not None or Path(path).name not in NAMES:
+    if content is not None or os.path.basename(path) not in NAMES:
         return content
-    (other_name,) = set(NAMES) - {Path(path).name}
-    return committed(commit, str(Path(path).with_name(other_name)))
+    (other_name,) = set(NAMES) - {os.path.basename(path)}
+    return committed(commit, local_paths.join(local_paths.parent(path), other_name))
 
 
 def parse(path: str, directory: str, content: bytes) -> Configuration:
@@ -667,20 +671,16 @@ def _typed(value: object) -> object:
     return value
 
 
-def _relative_path(path: str | Path) -> str:
-    return Path(os.path.relpath(path)).as_posix()
-
-
 def _common_directory(paths: Sequence[str]) -> str:
     if not paths:
-        return str(Path.cwd())
+        return local_paths.working_directory()
     directories = []
-    for path in map(os.path.abspath, paths):
-        if os.path.isdir(path):  # noqa: PTH112 (`is_dir` can raise)
+    for path in map(local_paths.absolute, paths):
+        if os.path.isdir(path):
             directories.append(path)
         else:
-            directories.append(str(Path(path).parent))
-    return os.path.commonpath(directories)
+            directories.append(local_paths.parent(path))
+    return local_paths.common_directory(directories) or local_paths.working_directory()
 
 
 def _search_root(directory: str, revision: str) -> str:
@@ -689,21 +689,21 @@ def _search_root(directory: str, revision: str) -> str:
     With `revision`, use the outer repository: a pull request can add a submodule anywhere.
     """
     outer_repository = disk.repository(".")
-    if revision and outer_repository and Path(directory).is_relative_to(outer_repository):
+    if revision and outer_repository and local_paths.is_within(directory, outer_repository):
         return outer_repository
     if repository := disk.repository(directory):
         return repository
-    if Path(directory).is_relative_to(Path.cwd()):
-        return str(Path.cwd())
+    if local_paths.is_within(directory, "."):
+        return local_paths.working_directory()
     return directory
 
 
 def _file_in(directory: str, exists: Callable[[str], bool], revision: str = "") -> str:
     """Return the configuration file of a directory, or "". Raises UsageError if it has two."""
-    candidates = [str(Path(directory, name)) for name in NAMES]
+    candidates = [local_paths.join(directory, name) for name in NAMES]
     paths = list(filter(exists, candidates))
     if len(paths) > 1:
-        first, second = map(_relative_path, paths)
+        first, second = map(local_paths.relative, paths)
         message = f"both {first} and {second} exist"
         if revision:
             message += f" in {revision}"
@@ -720,9 +720,9 @@ def _content(path: str, root: str) -> bytes:
     try:
         return Boundary([root]).content(path)
     except InputError as problem:
-        raise UsageError(problem.message, path=_relative_path(path)) from None
+        raise UsageError(problem.message, path=local_paths.relative(path)) from None
     except OSError as error:
-        raise UsageError(disk.error_message(error), path=_relative_path(path)) from None
+        raise UsageError(disk.error_message(error), path=local_paths.relative(path)) from None
 
 
 def _with_head(trusted: Configuration, revision: str) -> Configuration:

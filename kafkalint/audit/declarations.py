@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterable, Mapping
-from pathlib import Path
 
 from kafkalint.audit.configuration_types import LiveEntry
+from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.record import Record, field
 from kafkalint.workspace.exclusion import PathPatterns
@@ -55,6 +54,4 @@ class Declaration(Record):
 
 def is_within(path: str, parents: Iterable[str]) -> bool:
     """Return whether a path is one of `parents` or below one."""
-    absolute = os.path.abspath(path)  # noqa: PTH100 (`resolve` would follow links)
-    directories = map(os.path.abspath, parents)
-    return any(map(Path(absolute).is_relative_to, directories))
+    return any(local_paths.is_within(path, parent) for parent in parents)

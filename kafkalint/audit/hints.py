@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator, Sequence
-from pathlib import PurePosixPath
 
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import Parts
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice, hint
 from kafkalint.core.phrases import phrase
@@ -94,9 +94,9 @@ def _source_hints(parts: Parts, advised: set[str], searches_parents: bool) -> li
     if found or not searches_parents or not parts.unit.paths:
         return found
 
-    first_path = PurePosixPath(report_path(parts.unit.paths[0]))
-    for parent in first_path.parents[:_MAX_PARENTS]:
-        directory = str(parent) if parent.parts else ""
+    first_path = report_path(parts.unit.paths[0])
+    for parent in local_paths.parents(first_path)[:_MAX_PARENTS]:
+        directory = "" if parent == "." else parent
         siblings = parts.boundary.files_in(directory)
         included = [path for path in siblings if not parts.excluded.ignores(path)]
         found = list(input_hints.source_hints(included, charts))

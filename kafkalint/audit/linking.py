@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from typing import NamedTuple
@@ -13,7 +12,7 @@ from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.observers import with_observers
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import ClustersByUnit, Parts, files_of
-from kafkalint.core import crashes
+from kafkalint.core import crashes, paths
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
@@ -190,12 +189,12 @@ class _Coverage:
                 self._add(parts.unit.declaration, clusters)
 
     def _add(self, declaration: Declaration, clusters: Sequence[Cluster]) -> None:
-        files = set(map(_normalized, files_of(clusters)))
+        files = set(map(paths.relative, files_of(clusters)))
         self._cluster_files |= files
         if declaration.is_list:
             self._listed_files |= files
-        self._listed_files.update(map(_normalized, declaration.values))
-        self._input_files.update(map(_normalized, declaration.input_files))
+        self._listed_files.update(map(paths.relative, declaration.values))
+        self._input_files.update(map(paths.relative, declaration.input_files))
 
         for cluster in clusters:
             self._input_files.update(_input_files(cluster))
@@ -218,27 +217,23 @@ class _Coverage:
             if _entry_point(cluster, path) in self._entry_points:
                 return True
         members = cluster.nodes or [cluster]
-        return all(_normalized(member.anchor.path) in self._listed_files for member in members)
+        return all(paths.relative(member.anchor.path) in self._listed_files for member in members)
 
     def notices_of_other_files(self, notices: Iterable[Notice]) -> Iterator[Notice]:
         """Yield crashes, and the notices about files that no declared cluster has."""
         for notice in notices:
-            if notice.kind == "bug" or _normalized(notice.path) not in self._cluster_files:
+            if notice.kind == "bug" or paths.relative(notice.path) not in self._cluster_files:
                 yield notice
 
 
 def _entry_point(cluster: Cluster, path: str) -> _EntryPoint:
-    return _EntryPoint(cluster.source.reader, _normalized(path))
+    return _EntryPoint(cluster.source.reader, paths.relative(path))
 
 
 def _input_files(cluster: Cluster) -> list[str]:
     if cluster.unit is None:
         return []
-    return [_normalized(path) for path in cluster.unit.var_files + cluster.unit.values]
-
-
-def _normalized(path: str) -> str:
-    return os.path.relpath(path or ".")
+    return [paths.relative(path) for path in cluster.unit.var_files + cluster.unit.values]
 
 
 def _without_duplicates(assembled: ClustersByUnit, coverage: _Coverage) -> ClustersByUnit:

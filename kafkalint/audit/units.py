@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import json
-import os
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
 from kafkalint import readers
 from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.options import Inputs, Options, is_tfvars, read_var_file
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
@@ -116,7 +116,7 @@ class _DeclaredUnits:
     def __init__(self, selected_paths: Sequence[str], options: Options) -> None:
         self._selected_paths = selected_paths
         self._options = options
-        self._root = os.path.relpath(options.configuration.directory or ".")
+        self._root = local_paths.relative(options.configuration.directory)
         self._areas = (self._root, *selected_paths)
 
     def __iter__(self) -> Iterator[AuditUnit]:
@@ -226,4 +226,4 @@ class _DeclaredUnits:
             gitignore=options.gitignore,
             conventions=readers.conventions(),
         )
-        return {report_path(os.path.relpath(file.path)): file.sources for file in result.files}
+        return {local_paths.relative(file.path): file.sources for file in result.files}

@@ -13,6 +13,7 @@ from kafkalint.audit import audit_with_sources
 from kafkalint.audit.baselines import with_baseline
 from kafkalint.cli import options, outcome
 from kafkalint.cli.configured import Command, config_options
+from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.outcome import baseline_of, baseline_options
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
@@ -58,7 +59,12 @@ from kafkalint.workspace.workspace import as_utf8
     help="Honour only suppressions and the configuration of this Git revision, such as a pull "
     "request's base.",
 )
-@click.option("--stdin-filename", metavar="NAME", help="Check standard input as this file.")
+@click.option(
+    "--stdin-filename",
+    metavar="NAME",
+    type=LocalPath(readable=False),
+    help="Check standard input as this file.",
+)
 @options.allow_incomplete_option
 @click.pass_context
 def command(ctx: click.Context, /, **params: Any) -> int:

@@ -14,6 +14,7 @@ from click.core import ParameterSource
 
 from kafkalint.audit.configuration import NAME, OPTIONS, Configuration, find, read
 from kafkalint.cli import invocation
+from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.options import combine_options
 
 _logger = logging.getLogger(__name__)
@@ -66,7 +67,7 @@ config_options = combine_options(
     click.option(
         "--config",
         metavar="FILE",
-        type=click.Path(),
+        type=LocalPath(),
         is_eager=True,
         expose_value=False,
         callback=_keep(_FILE),

@@ -10,6 +10,7 @@ from kafkalint.audit import audit_paths
 from kafkalint.cli import fixing, options
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.invocation import invocation_of
+from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.outcome import audit_options, next_steps
 from kafkalint.cli.pages import rule_page, setting_page
 from kafkalint.cli.terminal import show, stdout_style
@@ -32,7 +33,7 @@ from kafkalint.reporters.text.paint import Paint
     metavar="REQUIREMENT|RULE|KEY|KIND",
     shell_complete=options.completed_from(options.selectors),
 )
-@click.argument("paths", metavar="[PATH]...", nargs=-1, type=click.Path(), is_eager=True)
+@click.argument("paths", metavar="[PATH]...", nargs=-1, type=LocalPath(), is_eager=True)
 @click.option(
     "--kafka-version",
     metavar="VERSION",

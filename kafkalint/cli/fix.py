@@ -11,11 +11,12 @@ from click.core import ParameterSource
 
 from kafkalint.audit import with_edits
 from kafkalint.audit.configuration import Configuration
-from kafkalint.cli import fixing, options, outcome
+from kafkalint.cli import fixing, options, outcome, terminal
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.invocation import Invocation, invocation_of
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
+from kafkalint.core import paths
 from kafkalint.core.errors import UsageError
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.problems import Effect
@@ -200,16 +201,16 @@ def _writable_roots(
         UsageError: If a file is in none of them. Writing only the others could break the files.
     """
     # The files beside a checked one may describe the same cluster.
-    around = [*given, *(str(Path(path).parent) for path in given if Path(path).is_file())]
+    around = [*given, *(paths.parent(path) or "." for path in given if Path(path).is_file())]
     around += [configuration.directory] if configuration.clusters else []
     clusters = fixed.first.clusters
     alerts = {alert.anchor.path for cluster in clusters for alert in cluster.monitoring.alerts}
-    modules = {Path(cluster.anchor.path).parent for cluster in clusters if cluster.provisioned}
+    modules = {paths.parent(cluster.anchor.path) for cluster in clusters if cluster.provisioned}
 
     roots = {}
     for path in fixed.contents:
         roots[path] = [*around, *(configuration.alerts if path in alerts else ())]
-        if Path(path).parent in modules:  # A checked root module may call one that lies elsewhere.
+        if paths.parent(path) in modules:  # A checked root module may call one that lies elsewhere.
             roots[path].append(disk.repository(".") or ".")
         if disk.exists(path) and not disk.is_rewritable(path, roots[path]):
             raise UsageError(f"{visible(path)} cannot be written: {disk.NOT_REWRITABLE}")
@@ -228,7 +229,7 @@ def _write(fixed: Outcome, path: str, around: Sequence[str]) -> None:
         raise UsageError(
             f"{visible(path)} cannot be written: {disk.error_message(problem)}"
         ) from None
-    click.echo(f"{'created' if is_new else 'fixed'} {visible(path)}")
+    terminal.show([f"{'created' if is_new else 'fixed'} {visible(path)}"])
 
 
 def _print_diff(fixed: Outcome, path: str) -> None:

@@ -6,7 +6,6 @@ import json
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from pathlib import Path
 
 import click
 
@@ -16,6 +15,7 @@ from kafkalint.cli import options
 from kafkalint.cli.outcome import next_steps
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import log
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import UsageError
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
@@ -127,14 +127,14 @@ def _fallback(entry: _Entry) -> _Entry:
     alerts = {
         item.anchor.path for item in (*first.monitoring.alerts, *first.monitoring.scrape_targets)
     }
-    files = (path for path in first.files if path not in alerts and Path(path).exists())
+    files = (path for path in first.files if path not in alerts and disk.exists(path))
     return replace(entry, path=tuple(dict.fromkeys(files)) or (entry.path,))
 
 
 def _changed(entries: Mapping[str, _Entry], report: Report) -> list[str]:
     """Return the names of the entries whose clusters differ from the discovered ones."""
     content = _render(entries, report).encode()
-    parsed = configuration.parse(configuration.NAME, str(Path.cwd()), content)
+    parsed = configuration.parse(configuration.NAME, local_paths.working_directory(), content)
     with log.muted():
         after = audit_paths(["."], Options(AUTO, configuration=parsed))
 

@@ -8,6 +8,8 @@ from dataclasses import dataclass, replace
 import click
 
 from kafkalint.cli.group import kafkalint
+from kafkalint.cli.local_path import LocalPath
+from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 
 _KEY = "kafkalint.cli.invocation"
@@ -73,6 +75,8 @@ def record(ctx: click.Context, words: Sequence[str]) -> None:
     options = {}
     for param in params:
         typed = _texts(values.get(param.name or ""))
+        if isinstance(param.type, LocalPath):
+            typed = tuple(map(local_paths.with_slashes, typed))
         if isinstance(param, click.Option):
             options[param.opts[0]] = typed
         else:

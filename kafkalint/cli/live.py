@@ -6,7 +6,6 @@ import os
 import re
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
@@ -19,11 +18,12 @@ from kafkalint.audit.baselines import with_baseline
 from kafkalint.audit.pipeline import gc_disabled
 from kafkalint.cli import options, outcome, running_cluster
 from kafkalint.cli.configured import Command, config_options, configuration_of
+from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.options import Output
 from kafkalint.cli.outcome import Arguments, baseline_of, baseline_options
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
-from kafkalint.core import crashes
+from kafkalint.core import crashes, paths
 from kafkalint.core.errors import InputError, KafkalintError, UsageError
 from kafkalint.core.limits import limited_memory
 from kafkalint.core.notices import Notice
@@ -98,7 +98,7 @@ class _LiveCommand(Command):
 @click.option(
     "--against",
     metavar="PATH",
-    type=click.Path(),
+    type=LocalPath(),
     multiple=True,
     help="Files that describe this cluster: report where they differ from it. Repeatable.",
 )
@@ -112,14 +112,14 @@ class _LiveCommand(Command):
     "--snapshot",
     "snapshot_file",
     metavar="FILE",
-    type=click.Path(),
+    type=LocalPath(),
     envvar="KAFKALINT_SNAPSHOT",
     help="Save a snapshot of the cluster to FILE, without secrets. With --all: a directory.",
 )
 @click.option(
     "--since",
     metavar="SNAPSHOT",
-    type=click.Path(),
+    type=LocalPath(),
     help="Report what changed since this snapshot. With --all: a directory.",
 )
 @options.environment_option
@@ -272,7 +272,7 @@ def _audit_with_history(
     base = None
     since = args.since
     saved = args.snapshot_file
-    is_replaced = since and saved and Path(since).resolve() == Path(saved).resolve()
+    is_replaced = since and saved and paths.resolve(since) == paths.resolve(saved)
     if since and (disk.exists(since) or not (is_replaced or args.all)):
         base = running_cluster.load_snapshot(since)
         if not is_same_cluster(base, snapshot):
@@ -327,7 +327,7 @@ def _audit_cluster(
         return audit_against(running, notices, against, chosen, rules)
     configuration = chosen.configuration
     if name and configuration.clusters[name].paths:
-        root = os.path.relpath(configuration.directory)
+        root = paths.relative(configuration.directory)
         return audit_against(running, notices, [root], replace(chosen, cluster=name), rules)
     return audit_clusters([running], notices, chosen, rules)
 
@@ -361,7 +361,7 @@ def _configured_clusters(args: Arguments, chosen: Options) -> Iterator[tuple[Arg
             "msk": configured.get("msk"),
             "region": configured.get("region", args.region),
             "profile": configured.get("profile", args.profile),
-            **{key: str(Path(path, file)) for key, path in directories.items()},
+            **{key: paths.normalize(paths.join(path, file)) for key, path in directories.items()},
         }
         audit = chosen
         if chosen.environment_chosen_by == "default" and "environment" in configured:

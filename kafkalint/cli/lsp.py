@@ -111,7 +111,7 @@ def _register_diagnostics(server: LanguageServer, answers: dict[str, Answer]) ->
                 line = max(0, problem.line - 1)
                 place = types.Range(types.Position(line, 0), types.Position(line + 1, 0))
                 wrong = types.Diagnostic(place, problem.message.split("\n")[0], source="kafkalint")
-                file = Path(problem.path).absolute().as_uri()
+                file = _uri(problem.path, server)
                 invalid_uris.add(file)
                 by_uri[file].append(wrong)
         for name, diagnostics in by_uri.items():
@@ -248,12 +248,20 @@ def _title(finding: Finding) -> str:
     return f"{mark}{summary.rstrip('.')} ({finding.rule.written_in or finding.rule.id})"
 
 
+def _uri(path: str, server: LanguageServer) -> str:
+    """Return a file's URI, in the editor's spelling if it is open: drive letters have several."""
+    for uri, document in server.workspace.text_documents.items():
+        if document.path and report_path(document.path) == report_path(path):
+            return str(uri)
+    return Path(path).absolute().as_uri()
+
+
 def _changes(edits: tuple[Edit, ...], server: LanguageServer) -> dict[str, Any]:
     from lsprotocol import types
 
     changes: defaultdict[str, list[types.TextEdit]] = defaultdict(list)
     for edit in edits:
-        uri = Path(edit.path).absolute().as_uri()
+        uri = _uri(edit.path, server)
         lines = server.workspace.get_text_document(uri).lines
         text = "".join(f"{line}\n" for line in edit.new)
         if edit.line > len(lines) and lines and not lines[-1].endswith("\n"):

@@ -9,6 +9,8 @@ from typing import Any, NamedTuple, TypeVar
 import click
 
 from kafkalint import reporters
+from kafkalint.cli.local_path import LocalPath
+from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import ENVIRONMENT_CHOICES
 from kafkalint.core.errors import did_you_mean
 from kafkalint.engine.findings import AUTO
@@ -55,7 +57,7 @@ def outputs(
         if name not in known:
             remedy = did_you_mean(name, known) or f"choose from {', '.join(known)}"
             raise click.BadParameter(f"unknown format '{name}': {remedy}")
-        chosen.append(Output(name, "" if file == "-" else file))
+        chosen.append(Output(name, "" if file == "-" else local_paths.with_slashes(file)))
     if sum(not output.file for output in chosen) > 1:
         raise click.BadParameter(
             "only one format can go to standard output; write the others to files: json=FILE"
@@ -138,7 +140,7 @@ paths_argument = click.argument(
     "paths",
     metavar="[PATH]...",
     nargs=-1,
-    type=click.Path(),
+    type=LocalPath(),
     is_eager=True,
     callback=lambda ctx, param, paths: paths or (".",),
 )
@@ -159,7 +161,7 @@ rules_option = click.option(
     "--rules",
     "rules_dirs",
     metavar="DIR",
-    type=click.Path(),
+    type=LocalPath(),
     multiple=True,
     envvar="KAFKALINT_RULES",
     help="Directory with custom rules. Repeatable.",
@@ -191,7 +193,7 @@ input_options = combine_options(
         "--var-file",
         "var_files",
         metavar="FILE",
-        type=click.Path(),
+        type=LocalPath(),
         multiple=True,
         envvar="KAFKALINT_VAR_FILE",
         help="Values for unset variables: NAME=value lines or .tfvars. Repeatable.",
@@ -199,7 +201,7 @@ input_options = combine_options(
     click.option(
         "--values",
         metavar="FILE",
-        type=click.Path(exists=True, dir_okay=False),
+        type=LocalPath(exists=True, dir_okay=False),
         multiple=True,
         help="Check local Helm charts with this values file. Repeatable; the last file wins.",
     ),
@@ -262,7 +264,7 @@ def format_option_with(*extra: str) -> Callable[[F], F]:
         "--output",
         "-o",
         metavar="FILE",
-        type=click.Path(allow_dash=True),
+        type=LocalPath(allow_dash=True),
         is_eager=True,  # --format needs it
         expose_value=False,
         callback=_keep_output_file,

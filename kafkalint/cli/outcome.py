@@ -22,9 +22,10 @@ from kafkalint.audit.options import with_variables
 from kafkalint.cli import BUG
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.invocation import invocation_of
+from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.options import NEVER, Output, combine_options
 from kafkalint.cli.terminal import prepare_stdout, stdout_style, write_stdout
-from kafkalint.core import log
+from kafkalint.core import log, paths
 from kafkalint.core.crashes import contained
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
@@ -59,13 +60,13 @@ baseline_options = combine_options(
     click.option(
         "--baseline",
         metavar="FILE",
-        type=click.Path(),
+        type=LocalPath(),
         help="Report only findings that are not in FILE.",
     ),
     click.option(
         "--write-baseline",
         metavar="FILE",
-        type=click.Path(),
+        type=LocalPath(),
         envvar="KAFKALINT_WRITE_BASELINE",
         help="Accept all current findings by writing them to FILE.",
     ),
@@ -159,8 +160,8 @@ def chosen_by(ctx: click.Context) -> str:
 def check_output_directories(outputs: Sequence[Output]) -> None:
     """Raise UsageError if the directory of an output file does not exist."""
     for output in outputs:
-        directory = Path(output.file).parent
-        if output.file and not directory.is_dir():
+        directory = paths.parent(paths.normalize(output.file)) or "."
+        if output.file and not Path(directory).is_dir():
             raise UsageError(
                 f"cannot be written: directory '{directory}' does not exist", path=output.file
             )

@@ -9,8 +9,10 @@ import click
 
 from kafkalint.audit import audit_clusters, read_clusters
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.cli import BUG, options, outcome, running_cluster
+from kafkalint.cli import BUG, options, outcome, running_cluster, terminal
 from kafkalint.cli.configured import Command
+from kafkalint.cli.local_path import LocalPath
+from kafkalint.core import paths
 from kafkalint.core.errors import UsageError
 from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
@@ -24,7 +26,7 @@ from kafkalint.readers.assembly.identity import matching_cluster
 @click.option(
     "--out",
     metavar="DIR",
-    type=click.Path(file_okay=False, path_type=Path),
+    type=LocalPath(file_okay=False),
     required=True,
     help="Directory for README.md and the reassignment files.",
 )
@@ -38,14 +40,14 @@ from kafkalint.readers.assembly.identity import matching_cluster
 @click.option(
     "--against",
     metavar="PATH",
-    type=click.Path(),
+    type=LocalPath(),
     multiple=True,
     help="Files that manage this cluster's topics: plan edits to them. Repeatable.",
 )
 @running_cluster.cluster_options
 @click.pass_context
 def command(
-    ctx: click.Context, /, out: Path, throttle: int, against: tuple[str, ...], **_: Any
+    ctx: click.Context, /, out: str, throttle: int, against: tuple[str, ...], **_: Any
 ) -> int:
     """Write the steps that make a running cluster ready. Nothing in the cluster is changed.
 
@@ -70,19 +72,19 @@ def command(
     serious = [finding for finding in report.active if finding.severity >= Severity.HIGH]
     plan = procedure.build(cluster, report.checklist_of(report.clusters[0]), serious)
     try:
-        archive = files.write(files.render(plan, throttle, ctx.params["connect_to"]), out)
+        archive = files.write(files.render(plan, throttle, ctx.params["connect_to"]), Path(out))
     except OSError as problem:
-        raise UsageError(f"cannot be written: {problem.strerror}", path=str(out)) from None
+        raise UsageError(f"cannot be written: {problem.strerror}", path=out) from None
     summary = {
-        "Plan": out / files.README,
+        "Plan": paths.normalize(paths.join(out, files.README)),
         "Partitions to move": f"{len(plan.placement.moves):,}",
         "Replicas to copy": f"{sum(batch.copies for batch in plan.batches):,}",
         "Partitions left out": sum(map(len, plan.placement.deferred.values())),
         "Uncovered findings": len(plan.uncovered),
-        "Earlier plan": archive,
+        "Earlier plan": archive and archive.as_posix(),
         "Incomplete": str(plan.incomplete),
     }
     for label, value in summary.items():
         if value:
-            click.echo(visible(f"{label:<21}{value}"))
+            terminal.show([visible(f"{label:<21}{value}")])
     return 3 if plan.incomplete else 0

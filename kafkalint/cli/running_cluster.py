@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from kafkalint.audit.configuration import Configuration
 from kafkalint.cli import options
 from kafkalint.cli.configured import config_options, configuration_of
+from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import log
@@ -47,7 +48,7 @@ client_options = options.combine_options(
     click.option(
         "--command-config",
         metavar="FILE",
-        type=click.Path(),
+        type=LocalPath(),
         help="client.properties file, as for Kafka's own tools.",
     ),
     click.option(
@@ -68,7 +69,7 @@ client_options = options.combine_options(
     click.option(
         "--controller-command-config",
         metavar="FILE",
-        type=click.Path(),
+        type=LocalPath(),
         help="Client settings for the controllers. Default: those for the brokers.",
     ),
     click.option(
@@ -103,7 +104,7 @@ source_options = options.combine_options(
     click.option(
         "--from-snapshot",
         metavar="FILE",
-        type=click.Path(),
+        type=LocalPath(),
         help="Use a saved snapshot instead of a cluster.",
     ),
 )

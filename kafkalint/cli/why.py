@@ -11,6 +11,7 @@ from kafkalint.audit import audit_with_sources, with_edits
 from kafkalint.cli import options, running_cluster
 from kafkalint.cli.configured import GroupedCommand, config_options
 from kafkalint.cli.live import audit_snapshot
+from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.outcome import Arguments, audit_options
 from kafkalint.cli.pages import error_page
 from kafkalint.cli.terminal import show, stdout_style
@@ -28,7 +29,7 @@ _MOST_TEXT = 300_000  # characters of a pasted log
 
 @click.command(cls=GroupedCommand, context_settings=options.SETTINGS)
 @click.argument("error", metavar="ERROR")
-@click.argument("paths", metavar="[PATH]...", nargs=-1, type=click.Path())
+@click.argument("paths", metavar="[PATH]...", nargs=-1, type=LocalPath())
 @running_cluster.bootstrap_option
 @running_cluster.client_options
 @options.cluster_option

@@ -11,6 +11,7 @@ from itertools import islice
 from typing import TypeVar
 
 from kafkalint import __version__
+from kafkalint.core import paths
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 
@@ -28,7 +29,8 @@ _PROPAGATED = (UsageError, KeyboardInterrupt, SystemExit, GeneratorExit)
 T = TypeVar("T")
 R = TypeVar("R")
 
-_PACKAGE = __file__.removesuffix(f"core{os.sep}crashes.py")
+_MODULE = paths.with_slashes(__file__)
+_PACKAGE = _MODULE.removesuffix("core/crashes.py")
 
 
 def notice(error: BaseException, part: str, path: str = "", line: int = 0) -> Notice:
@@ -57,9 +59,9 @@ def _frame(error: BaseException) -> str:
     place = "an unknown place"
     trace = error.__traceback__
     while trace is not None:
-        path = trace.tb_frame.f_code.co_filename
-        if path.startswith(_PACKAGE) and path != __file__:  # this module only re-raises
-            name = path.removeprefix(_PACKAGE).replace(os.sep, "/")
+        path = paths.with_slashes(trace.tb_frame.f_code.co_filename)
+        if path.startswith(_PACKAGE) and path != _MODULE:  # this module only re-raises
+            name = path.removeprefix(_PACKAGE)
             place = f"{name}:{trace.tb_lineno}"
         trace = trace.tb_next
     return place

@@ -4,13 +4,16 @@ This is the only module that knows the system's separator. A path that comes fro
 command line, an editor, the operating system) passes through `with_slashes` once. Windows accepts
 "/" in its calls, so nothing is converted back. There, an absolute path is like "C:/infra".
 
-Use `posixpath` for paths in containers and on other machines.
+The functions of `posixpath` that only split, join or normalize text work on these paths too. Those
+that use the working directory do not. Paths in containers and on other machines are POSIX paths.
 """
 
 from __future__ import annotations
 
 import os
 from collections.abc import Iterable
+from functools import cache
+from pathlib import PurePath
 
 StrPath = str | os.PathLike[str]
 
@@ -21,8 +24,15 @@ def with_slashes(path: StrPath) -> str:
 
 
 def working_directory() -> str:
-    """Return the absolute path of the working directory."""
-    return with_slashes(os.getcwd())
+    """Return the absolute path of the working directory, with its links resolved."""
+    directory = os.getcwd()
+    return _canonical(directory) if os.name == "nt" else directory
+
+
+@cache
+def _canonical(directory: str) -> str:
+    """Resolve what Windows keeps as it was typed: case, short names, links and mapped drives."""
+    return resolve(directory)
 
 
 def is_absolute(path: str) -> bool:
@@ -42,7 +52,20 @@ def normalize(path: str) -> str:
 
 def absolute(path: str) -> str:
     """Return the normalized absolute form of a path, without resolving links."""
-    return with_slashes(os.path.abspath(path))
+    if not os.path.isabs(path):
+        path = os.path.join(working_directory(), path)
+    path = with_slashes(os.path.abspath(path))
+    return _in_case_of_working_directory(path) if os.name == "nt" else path
+
+
+def _in_case_of_working_directory(path: str) -> str:
+    """Respell the directories that a path shares with it: editors write "c:" for "C:"."""
+    names = path.split("/")
+    for index, name in enumerate(working_directory().split("/")[: len(names)]):
+        if os.path.normcase(name) != os.path.normcase(names[index]):
+            break
+        names[index] = name
+    return "/".join(names)
 
 
 def resolve(path: str, *, strict: bool = False) -> str:
@@ -56,7 +79,7 @@ def relative(path: str, start: str = ".") -> str:
     "" is the working directory.
     """
     try:
-        return with_slashes(os.path.relpath(path or ".", start or "."))
+        return with_slashes(os.path.relpath(absolute(path), absolute(start)))
     except ValueError:
         return absolute(path)
 
@@ -64,6 +87,11 @@ def relative(path: str, start: str = ".") -> str:
 def parent(path: str) -> str:
     """Return the directory part of a path: "" for a plain name, and a root for itself."""
     return os.path.dirname(path)
+
+
+def parents(path: str) -> list[str]:
+    """Return the directories in a path, innermost first; a relative path ends with "."."""
+    return [directory.as_posix() for directory in PurePath(path).parents]
 
 
 def with_parents(path: str) -> list[str]:
@@ -83,7 +111,8 @@ def as_prefix(directory: str) -> str:
 
 def is_within(path: str, directory: str) -> bool:
     """Return whether `path` is `directory` or lies below it, without resolving links."""
-    return as_prefix(absolute(path)).startswith(as_prefix(absolute(directory)))
+    prefix = os.path.normcase(as_prefix(absolute(directory)))
+    return os.path.normcase(as_prefix(absolute(path))).startswith(prefix)
 
 
 def common_directory(directories: Iterable[str]) -> str:

@@ -7,13 +7,12 @@ The file may be that of the input which supplies the offending value, or that of
 
 from __future__ import annotations
 
-import os
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
-from pathlib import Path
 
 import msgspec
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, joined, phrase
@@ -107,7 +106,7 @@ class Baseline(Record):
             yield Notice("suppression", self.path, 0, message)
 
     def _is_gone(self, place: str) -> bool:
-        return place in self.files and not disk.exists(str(Path(self.directory, place)))
+        return place in self.files and not disk.exists(local_paths.join(self.directory, place))
 
     def _moved(self, report: Report) -> dict[str, str]:
         """Map new files to deleted files that had the same findings."""
@@ -224,12 +223,11 @@ def known(report: Report, empty: Baseline) -> Baseline:
 
 def empty(path: str, mandatory: Container[str] = ()) -> Baseline:
     """Return a baseline without findings for the file at `path`."""
-    name = path.replace(os.sep, "/")
-    directory = str(Path(path).parent)
+    directory = local_paths.parent(path) or "."
     return Baseline(
-        phrase("finding.in-baseline", path=name),
+        phrase("finding.in-baseline", path=path),
         directory=directory,
-        path=name,
+        path=path,
         mandatory=mandatory,
     )
 
@@ -313,7 +311,7 @@ def _files(report: Report, directory: str) -> frozenset[str]:
 
 
 def _relative(directory: str, path: str) -> str:
-    return os.path.relpath(path, directory).replace(os.sep, "/") if directory else path
+    return local_paths.relative(path, directory) if directory else path
 
 
 def _common_suffix_length(one: str, other: str) -> int:

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import json
-import os
 import posixpath
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.phrases import Reason, phrase
@@ -261,7 +261,7 @@ def _plan_pipeline(cluster: Cluster) -> str:
     if unit := cluster.unit:
         directory = cluster.entry_point
         for path in unit.var_files:
-            var_files.append(posixpath.relpath(path, directory or "."))
+            var_files.append(local_paths.relative(path, directory))
     command = render_commands.plan_command(_plan_program(cluster), var_files)
     return render_commands.pipeline(command, directory)
 
@@ -304,8 +304,7 @@ def _yaml_paths(key: str, paths: Sequence[str], directory: str) -> str:
 
 
 def _yaml_path(path: str, directory: str) -> str:
-    relative_path = os.path.relpath(path or ".", directory or ".")
-    return _yaml_scalar(relative_path.replace(os.sep, "/"))
+    return _yaml_scalar(local_paths.relative(path, directory))
 
 
 def _yaml_scalar(text: str) -> str:

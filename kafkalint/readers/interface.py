@@ -8,6 +8,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple, Protocol
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import Reason
@@ -215,7 +216,8 @@ class Selection:
 
     def includes(self, path: str) -> bool:
         """Return whether a file is at or below one of the paths and is not excluded."""
-        is_here = "." in self.paths and not path.startswith(("/", "../"))
+        is_outside = local_paths.is_absolute(path) or path.startswith("../")
+        is_here = "." in self.paths and not is_outside
         is_below = is_here or any(f"{path}/".startswith(f"{start}/") for start in self.paths)
         return is_below and not self.excluded.ignores(path)
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Iterator
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax.text import Text
 
@@ -30,6 +30,6 @@ def referring_files(path: str, candidates: re.Pattern[str], workspace: Workspace
 
 def _nearby_files(path: str, workspace: Workspace) -> Iterator[str]:
     """Yield the files of the three directories above a file, and of their subdirectories."""
-    for parent in map(str, PurePosixPath(path).parents[:_MAX_PARENTS]):
+    for parent in paths.parents(path)[:_MAX_PARENTS]:
         for directory in (parent, *workspace.directories(parent)):
             yield from workspace.list(directory)

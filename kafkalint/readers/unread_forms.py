@@ -7,8 +7,8 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
@@ -73,9 +73,10 @@ class _Format:
         if not self.project or workspace is None:
             return render_commands.run(command)
         projects = (
-            str(parent)
-            for parent in PurePosixPath(path).parents
-            if str(parent / self.project) in workspace.list(str(parent))
+            parent
+            for parent in local_paths.parents(path)
+            if local_paths.normalize(local_paths.join(parent, self.project))
+            in workspace.list(parent)
         )
         return render_commands.run(command, next(projects, posixpath.dirname(path)))
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import os
 import re
-from pathlib import Path
 from typing import NamedTuple
 
+from kafkalint.core import paths
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, MASK, Origin, Span, is_piped
 from kafkalint.core.visible import visible, visible_name
@@ -25,15 +25,17 @@ class Repository:
     """The repository around the working directory, which paths of a report start from."""
 
     def __init__(self) -> None:
-        self._here = Path.cwd()
-        around = os.environ.get("GITHUB_WORKSPACE", "")
-        is_inside = bool(around) and self._here.is_relative_to(around)
-        self._root = disk.repository(str(self._here)) or (around if is_inside else str(self._here))
+        self._here = paths.working_directory()
+        around = paths.with_slashes(os.environ.get("GITHUB_WORKSPACE", ""))
+        is_inside = paths.is_absolute(around) and paths.is_within(self._here, around)
+        self._root = disk.repository(self._here) or (around if is_inside else self._here)
 
     def path(self, path: str) -> str:
         """Return the POSIX path relative to the repository root; "" if it is outside."""
-        relative = Path(os.path.relpath(self._here / path, self._root))
-        return "" if is_piped(path) or relative.parts[:1] == ("..",) else relative.as_posix()
+        absolute = paths.join(self._here, path)
+        if is_piped(path) or not paths.is_within(absolute, self._root):
+            return ""
+        return paths.relative(absolute, self._root)
 
 
 def origins(finding: Finding) -> list[Origin]:

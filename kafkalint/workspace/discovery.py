@@ -5,11 +5,11 @@ Every file is read once, and is kept only if a reader claims it by its name and 
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, LimitExceeded, UsageError
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import Reason
@@ -249,7 +249,7 @@ class _Search:
         """
         wanted: dict[str, set[str] | None] = {}
         for path in self.named_files:
-            directory = os.path.dirname(path)
+            directory = local_paths.parent(path)
             if path in self.claimed:
                 others = wanted.setdefault(directory, set())
                 if others is not None:
@@ -309,9 +309,9 @@ class _Search:
     def _identity(self, path: str) -> tuple[str, str, str]:
         """Return a key that is equal for a file and the links that deploy it identically."""
         real = disk.real_path(path)
-        values_directory = os.path.dirname(real)
+        values_directory = local_paths.parent(real)
         if any(platform.takes_values_from_directory(path) for platform in self.conventions):
-            values_directory = disk.real_path(os.path.dirname(path) or ".")
+            values_directory = disk.real_path(local_paths.parent(path) or ".")
         return real, self.purpose(path), values_directory
 
     def report_ignored(self) -> None:

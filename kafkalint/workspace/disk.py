@@ -75,7 +75,12 @@ class _WorkingTree:
     """The files of this machine."""
 
     def open(self, path: str) -> IO[bytes]:
-        descriptor = os.open(path, os.O_RDONLY | _BINARY | _NONBLOCKING)
+        try:
+            descriptor = os.open(path, os.O_RDONLY | _BINARY | _NONBLOCKING)
+        except PermissionError:
+            if os.path.isdir(path):  # Windows opens no directory.
+                raise not_regular_error(path) from None
+            raise
         if not stat.S_ISREG(os.fstat(descriptor).st_mode):
             os.close(descriptor)
             raise not_regular_error(path)

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import Literal
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.regex import regex
 
@@ -60,7 +61,7 @@ def environment_word(path: str) -> str:
 
     Directories above the working directory are ignored: they only locate the checkout.
     """
-    if path.startswith(("/", "..")):
+    if local_paths.is_absolute(path) or path.startswith(".."):
         path = path.rpartition("/")[2]
     words = [word for word in reversed(_WORDS.findall(path)) if environment_of(word)]
     # Production wins, because mistaking it for development would hide findings.
@@ -80,7 +81,7 @@ def development_directory(path: str) -> str:
     Directories above the working directory are ignored: they only locate the checkout.
     """
     names = path.split("/")
-    if path.startswith(("/", "..")):
+    if local_paths.is_absolute(path) or path.startswith(".."):
         names = names[-1:]
     return next((name for name in names if name.lower() in _DEVELOPMENT_DIRECTORIES), "")
 

@@ -6,11 +6,11 @@ skipped only next to a build file, because people also keep deployments under th
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Container, Iterable, Sequence
 from typing import TYPE_CHECKING, Protocol
 
+from kafkalint.core import paths
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.regex import regex
 from kafkalint.workspace import disk
@@ -170,7 +170,7 @@ class PathPatterns:
                     f"'{line}' is not a valid path pattern", remedy="use .gitignore syntax"
                 )
         self._spec = _spec(lines)
-        self._directory = "" if directory == os.getcwd() else directory
+        self._directory = "" if directory == paths.working_directory() else directory
         self._lines = lines
 
     def __str__(self) -> str:
@@ -180,7 +180,7 @@ class PathPatterns:
         """Return whether the patterns match a report path or one of its parents."""
         if self._directory:
             end = "/" if path.endswith("/") else ""
-            path = os.path.relpath(path, self._directory).replace(os.sep, "/") + end
+            path = paths.relative(path, self._directory) + end
         return self._spec.match_file(path)
 
 

@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple, Protocol
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
@@ -35,18 +36,17 @@ _WORD = regex(r"""[^\s"'\\/:=,;@?&\[\]{}]{5,}""")
 
 def report_path(path: str) -> str:
     """Normalize `path` for reports: relative to the working directory, with "/"."""
-    path = os.path.normpath(path)
-    if os.path.isabs(path):
-        here = os.getcwd()
-        if path == here:
-            return "."
-        if not path.startswith(here):  # it may lead here through a link: /tmp is one on macOS
-            directory, name = os.path.split(path)
-            real = os.path.join(disk.real_path(directory), name)
-            path = real if real.startswith(os.path.join(here, "")) else path
-        if path.startswith(os.path.join(here, "")):
-            path = path[len(os.path.join(here, "")) :]
-    return path.replace(os.sep, "/")
+    path = local_paths.normalize(path)
+    if not local_paths.is_absolute(path):
+        return path
+    here = local_paths.working_directory()
+    if local_paths.absolute(path) == here:
+        return "."
+    prefix = local_paths.as_prefix(here)
+    if not path.startswith(here):  # it may lead here through a link: /tmp is one on macOS
+        real = local_paths.join(disk.real_path(local_paths.parent(path)), os.path.basename(path))
+        path = real if real.startswith(prefix) else path
+    return path.removeprefix(prefix)
 
 
 class ChartCoverage(Protocol):
@@ -166,16 +166,16 @@ class Files:
 
     def enclosing_chart(self, path: str) -> str | None:
         """Return the directory of the outermost Helm chart that contains a file, or None."""
-        directory = os.path.dirname(path)
+        directory = local_paths.parent(path)
         chart = None
         while True:
-            if os.path.join(directory, "Chart.yaml") in self.list(directory):
+            if local_paths.join(directory, "Chart.yaml") in self.list(directory):
                 chart = directory
             elif chart is not None and os.path.basename(directory) != "charts":
                 return chart
-            if directory == os.path.dirname(directory):
+            if directory == local_paths.parent(directory):
                 return chart
-            directory = os.path.dirname(directory)
+            directory = local_paths.parent(directory)
 
     def refusal(self, path: str) -> str:
         """Return why `path` may not be read, or "", and record a refusal for the report."""
@@ -196,7 +196,7 @@ class Files:
 
     def repository(self, path: str) -> str:
         """Return the root of a file's repository, or else the working directory."""
-        return disk.repository(os.path.dirname(path) or ".") or os.getcwd()
+        return disk.repository(local_paths.parent(path) or ".") or local_paths.working_directory()
 
     def is_ignored(self, path: str) -> bool:
         """Return whether Git ignores `path`."""
@@ -204,9 +204,9 @@ class Files:
 
     def is_in_repository(self, path: str) -> bool:
         """Return whether every checkout has a file: it is neither outside nor ignored by Git."""
-        root = os.path.join(self.repository("."), "")
+        root = self.repository(".")
         boundaries = (files._boundary for files in (self, *self._absorbed))
-        is_inside = os.path.abspath(path).startswith(root) or any(
+        is_inside = local_paths.is_within(path, root) or any(
             boundary.surrounds(path) for boundary in boundaries
         )
         return is_inside and not self.is_ignored(path)
@@ -324,7 +324,7 @@ class Files:
     def _scan(self, directory: str) -> tuple[str, ...]:
         inside = "" if directory == "." else directory
         in_memory = (*self._contents, *self._archives.around(directory))
-        here = {path for path in in_memory if os.path.dirname(path) == inside}
+        here = {path for path in in_memory if local_paths.parent(path) == inside}
         paths = here.union(self._boundary.files_in(directory))
         return tuple(sorted(paths))
 

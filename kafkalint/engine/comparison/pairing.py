@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import os
 import posixpath
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import REMOTE_CHART
 from kafkalint.engine.comparison.states import is_deployed
@@ -161,7 +161,7 @@ def _identify(cluster: Cluster, report: Report, renames: Mapping[str, str]) -> _
 
 
 def _base_paths(paths: Iterable[str], renames: Mapping[str, str]) -> list[str]:
-    relative = (os.path.relpath(path or ".").replace(os.sep, "/") for path in paths)
+    relative = map(local_paths.relative, paths)
     return [renames.get(path) or path for path in relative]
 
 

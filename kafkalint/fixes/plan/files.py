@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.errors import UsageError
 from kafkalint.core.regex import regex
@@ -70,7 +71,7 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
     missing_config = "" if admin_file == running.command_config else admin_file
     audit_file = ""
     if running.command_config:
-        audit_file = str(Path(running.command_config).absolute())  # The steps run elsewhere.
+        audit_file = local_paths.absolute(running.command_config)  # The steps run elsewhere.
     elif client_file(plan.cluster):
         audit_file = missing_config
     environment = Environment(
@@ -133,7 +134,7 @@ def write(files: Mapping[str, str], directory: Path) -> Path | None:
         if not (_GENERATED.fullmatch(name) and existing.get(README, "").startswith(_MARKER)):
             raise UsageError(
                 "is not part of an earlier plan",
-                path=str(directory / name),
+                path=local_paths.with_slashes(directory / name),
                 remedy="choose another directory with --out",
             )
     archive = None
@@ -144,5 +145,5 @@ def write(files: Mapping[str, str], directory: Path) -> Path | None:
         for name in existing:
             (directory / name).rename(archive / name)
     for name, text in files.items():
-        disk.write(str(directory / name), text)
+        disk.write(local_paths.with_slashes(directory / name), text)
     return archive

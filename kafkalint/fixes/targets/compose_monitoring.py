@@ -5,7 +5,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import count
-from posixpath import basename, dirname, join, normpath, relpath
+from posixpath import basename, dirname, join, normpath
 from typing import Any
 
 import yaml
@@ -13,7 +13,7 @@ import yaml
 from kafkalint.advice import lag_exporter
 from kafkalint.advice.lag_exporter import Connection
 from kafkalint.checks.monitoring.alerts import is_monitored
-from kafkalint.core import shell_words
+from kafkalint.core import paths, shell_words
 from kafkalint.core.regex import regex
 from kafkalint.fixes.changes import Process
 from kafkalint.fixes.editing.draft import Draft, EditError, Step
@@ -102,14 +102,14 @@ class _Service:
         """Mount a file at `target` unless a mount has it, and return its path in the container."""
         if mounted := _translate(path, dict(self._binds())):
             return mounted
-        self.append("volumes", f"./{relpath(path, self.directory or '.')}:{target}:ro")
+        self.append("volumes", f"./{paths.relative(path, self.directory)}:{target}:ro")
         return target
 
 
 def _translate(path: str, directories: Mapping[str, str]) -> str:
     for prefix in sorted(directories, key=len, reverse=True):
-        if not (rest := relpath(path, prefix)).startswith(".."):
-            return normpath(join(directories[prefix], rest))
+        if paths.is_within(path, prefix):
+            return normpath(join(directories[prefix], paths.relative(path, prefix)))
     return ""
 
 

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from fnmatch import fnmatchcase
 from functools import partial
-from posixpath import basename, commonpath, dirname, join, normpath, relpath
+from posixpath import basename, commonpath, dirname, join, normpath
 
 import yaml
 
@@ -15,6 +15,7 @@ from kafkalint.advice.lag_exporter import Connection, host_of
 from kafkalint.advice.security_plan import compose_tool
 from kafkalint.checks.monitoring.alerts import is_monitored
 from kafkalint.checks.monitoring.emission import runs_exporter
+from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.shell_words import quote
 from kafkalint.fixes.editing.draft import Draft, EditError, Step
@@ -181,7 +182,7 @@ def load_rules(config: YamlDocument, config_path: str, rule_path: str) -> None:
     directory = dirname(config_path) or "."
     patterns = (normpath(join(directory, str(entry))) for entry in config.get(("rule_files",), []))
     if not any(fnmatchcase(rule_path, pattern) for pattern in patterns):
-        config.append(("rule_files",), relpath(rule_path, directory))
+        config.append(("rule_files",), local_paths.relative(rule_path, directory))
 
 
 def ask_for_prometheus(config: YamlDocument, rule_files: Sequence[str], draft: Draft) -> None:

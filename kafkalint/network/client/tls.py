@@ -26,6 +26,7 @@ from cryptography.hazmat.primitives.serialization.pkcs12 import (
     load_pkcs12,
 )
 
+from kafkalint.core import paths
 from kafkalint.core.regex import regex
 from kafkalint.network.client.connection_settings import Tls
 from kafkalint.network.client.properties import Properties, read_limited
@@ -165,9 +166,9 @@ def _from_file(properties: Properties, key: str, read: Callable[[str], T]) -> T:
         return read(path)
     except KeystoreProblem as problem:
         remedy = problem.remedy
-        beside = Path(properties.file).parent / path
+        beside = paths.join(paths.parent(properties.file), path)
         with suppress(OSError):  # a key pasted as the path exceeds the file name limit
-            if not Path(path).exists() and properties.file and beside.exists():
+            if not Path(path).exists() and properties.file and Path(beside).exists():
                 remedy = f"Relative paths start at the current directory. Did you mean {beside}?"
         raise properties.problem(key, f"{path}: {problem.message}", remedy) from None
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import posixpath
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.model.cluster import MonitoringResource
 from kafkalint.model.kubernetes.objects import KubernetesObject, root
@@ -62,7 +62,7 @@ def _unapplied_kustomization(file: SourceFile, workspace: Workspace) -> str:
     """Return the closest kustomization around a file that was neither built nor rendered."""
     if file.chart is not None or file.unit is not None:
         return ""
-    for directory in PurePosixPath(file.path).parents[:PATCH_DEPTH]:
-        for path in filter(is_kustomization, workspace.list(str(directory))):
+    for directory in paths.parents(file.path)[:PATCH_DEPTH]:
+        for path in filter(is_kustomization, workspace.list(directory)):
             return path
     return ""

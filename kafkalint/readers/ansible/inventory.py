@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from functools import cache, cached_property
-from os.path import relpath
 from posixpath import basename, dirname, join, normpath
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
@@ -258,7 +258,7 @@ class Projects:
         directory = dirname(path) or "."
         for _ in range(_MAX_LEVELS):
             yield directory
-            if relpath(directory, root) == ".":
+            if local_paths.relative(directory, root) == ".":
                 return
             directory = normpath(join(directory, ".."))
 
@@ -291,7 +291,7 @@ class Projects:
         playbooks = dict(self._playbooks(paths))
         if not playbooks:
             return None
-        if relpath(root, self._workspace.repository(join(root, "ansible.cfg"))) != ".":
+        if local_paths.relative(root, self._workspace.repository(join(root, "ansible.cfg"))) != ".":
             paths = [*paths, *self._below(normpath(join(root, "../roles")))]
         candidates = frozenset(
             path

@@ -49,7 +49,7 @@ class RoleVariables(Variables):
         directory = path.rpartition("/")[0]
         role, templates, _ = f"/{path}".rpartition("/templates/")
         self.is_ansible = bool(templates) and path.endswith(".j2")
-        self._role = role.lstrip("/") if templates else directory
+        self._role = role.removeprefix("/") if templates else directory
         parent, _, last = self._role.rpartition("/")[0].rpartition("/")
         names = ("", *environment_files.PRODUCTION_NAMES)
         inventories = [f"{base}/{name}".rstrip("/") for base in _INVENTORIES for name in names]

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths
 from kafkalint.core.record import replace
 from kafkalint.model import Cluster
 
@@ -16,9 +16,9 @@ def with_mounting_service(cluster: Cluster, mounted_paths: Mapping[str, str]) ->
     for node in cluster.nodes:
         if node.software != "kafka" or node.container is not None:
             continue
-        file = PurePosixPath(node.anchor.path)
-        for path in (file, *file.parents):
-            if service := mounted_paths.get(str(path)):
+        file = node.anchor.path
+        for path in (file, *paths.parents(file)):
+            if service := mounted_paths.get(path):
                 surroundings = replace(cluster.surroundings, mounted_by=service)
                 return replace(cluster, surroundings=surroundings)
     return cluster

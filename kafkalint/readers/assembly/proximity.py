@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.values import Value
@@ -123,7 +123,7 @@ def undeployed_reason(observer: Observer, cluster: Cluster) -> Reason:
         return NO_REASON
     if not _is_overlay(overlay) or not _is_overlay(unit):
         return NO_REASON
-    is_below = PurePosixPath(unit.path) in PurePosixPath(overlay.path).parents
+    is_below = local_paths.normalize(unit.path) in local_paths.parents(overlay.path)
     is_unused_base = overlay.uses_defaults and not unit.uses_defaults
     if is_below or is_unused_base:
         return phrase("monitoring.omitted", kustomization=unit.files[0], path=overlay.path)

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
@@ -297,8 +298,8 @@ def _listed_root(path: str, documents: Documents) -> Mapping | None:
 
 
 def _parent_directories(path: str) -> Iterator[str]:
-    while path not in ("", "/", ".."):
-        path = posixpath.dirname(path)
+    while path not in ("..", local_paths.parent(path)):
+        path = local_paths.parent(path)
         yield path
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from pathlib import PurePosixPath
 from posixpath import basename
 
+from kafkalint.core import paths
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
@@ -139,7 +139,7 @@ def _referrers(project: Project, cluster: Cluster) -> Iterator[str]:
 def _record_mounts(reader: Reader) -> None:
     """Record the mounted paths, except a whole project, which tools and editors mount."""
     file = reader.anchor.path
-    whole_project = {str(parent) for parent in PurePosixPath(file).parents}
+    whole_project = paths.parents(file)
     for mount in reader.mounts:
         source = mount.source.or_else("")
         if mount.kind != "volume" and source not in ("", *whole_project):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 
+from kafkalint.core import paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.notices import Notice
@@ -127,7 +128,7 @@ def _as_variables(values: dict[str, Value[str]]) -> Variables:
 
 def _is_unrelated_host_file(project: Project, service: str, path: str) -> bool:
     """Return whether `path` is on the target host and nothing links its service to Kafka."""
-    if not path.startswith("/") or project.documents.has(path):
+    if not paths.is_absolute(path) or project.documents.has(path):
         return False
     node = project.services[service].value
     words = (service, path, project.plain(node.get("image")))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from posixpath import dirname
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
@@ -330,11 +331,15 @@ def _mounted_from_elsewhere(
     targets = {
         mount.target.or_else("").rstrip("/")
         for mount in described.mounts
-        if mount.kind == "bind" and literal(mount.source).or_else("/").startswith(("/", "~"))
+        if mount.kind == "bind" and _is_outside_project(literal(mount.source).or_else("/"))
     }
     for path, effect in effects.items():
         if effect != "overwritten" and targets & {path, dirname(path)}:
             yield path
+
+
+def _is_outside_project(source: str) -> bool:
+    return local_paths.is_absolute(source) or source.startswith("~")
 
 
 def _exported(start: Start) -> dict[str, Value[str]]:

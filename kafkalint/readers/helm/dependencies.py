@@ -8,6 +8,7 @@ from fnmatch import fnmatchcase
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.readers.helm import chart_values
@@ -194,7 +195,9 @@ class ChartIndex:
         for _ in range(_SEARCH_LEVELS):
             charts = self._by_name(around).get(name, ())
             yield [
-                chart for chart in charts if posixpath.abspath(chart) != posixpath.abspath(parent)
+                chart
+                for chart in charts
+                if local_paths.absolute(chart) != local_paths.absolute(parent)
             ]
             around = _join(around, "..")
 
@@ -288,6 +291,6 @@ def _ignored_files(
     return frozenset(
         path
         for path in files
-        for name in [posixpath.relpath(path, directory or ".")]
+        for name in [local_paths.relative(path, directory)]
         if any(matches(name, pattern) for pattern in patterns)
     )

@@ -11,6 +11,7 @@ import posixpath
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
@@ -356,7 +357,7 @@ class ApplicationSet:
         return sorted(included - excluded)
 
     def _path_parameters(self, directory: str, filename: str) -> Parameters:
-        path = posixpath.relpath(directory or ".", self._root or ".")
+        path = local_paths.relative(directory, self._root)
         names = {"basename": posixpath.basename(path), "filename": filename}
         names |= {f"{k}Normalized": _NOT_IN_NAMES.sub("-", v.lower()) for k, v in names.items()}
         return {"path": path, "segments": path.split("/"), **names}

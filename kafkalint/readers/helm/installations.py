@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import fnmatch
-import os
 import posixpath
 import re
 from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
 from functools import cache, cached_property, lru_cache, reduce
 from itertools import islice, product
-from pathlib import Path
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.notices import REMOTE_CHART, Notice
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, joined, phrase
 from kafkalint.core.regex import regex
@@ -243,7 +242,9 @@ class _Directory:
         return None
 
     def _says_kafka(self, text: Text, written: Mapping) -> bool:
-        location = os.path.relpath(text.path, Path(self._workspace.repository(text.path)).parent)
+        location = local_paths.relative(
+            text.path, local_paths.parent(self._workspace.repository(text.path))
+        )
         names = (location, written.word("image", "repository"))
         return any(map(_KAFKA_NAME.search, names)) or bool(_CHART_NAME.search(text.plain))
 
@@ -316,9 +317,10 @@ class _Directory:
         for name in names:
             path = releases.resolve(self._path, name)
             pattern = self._join(_VARIABLE.sub("*", posixpath.basename(name)))
+            matches = [file for file in listed if fnmatchcase(file, pattern)]
             if releases.exists(path, self._workspace):
                 choices.append([path])
-            elif not pattern.endswith("*") and (matches := fnmatch.filter(listed, pattern)):
+            elif matches and not pattern.endswith("*"):
                 choices.append(matches)
         combinations = islice(product(*choices), MAX_RELEASES + 1)
         return [paths for paths in combinations if len(set(paths)) == len(paths)]

@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
@@ -276,4 +277,4 @@ def _suffix(name: str) -> str:
 
 def _may_be(name: str, path: str) -> bool:
     suffix = _suffix(name)
-    return suffix != "*" and fnmatchcase(posixpath.abspath(path), f"*/{suffix}")
+    return suffix != "*" and fnmatchcase(local_paths.absolute(path), f"*/{suffix}")

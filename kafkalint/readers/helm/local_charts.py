@@ -9,6 +9,7 @@ from fnmatch import fnmatchcase
 from functools import cache, lru_cache, reduce
 from typing import Any, NamedTuple
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
@@ -134,7 +135,7 @@ class _Chart(NamedTuple):
 
     def named(self, path: str) -> str:
         """Return Helm's name for a file of the chart."""
-        return f"{self.name}/{posixpath.relpath(path, self.directory or '.')}"
+        return f"{self.name}/{local_paths.relative(path, self.directory)}"
 
 
 class RenderedChart(NamedTuple):

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-import os
 import posixpath
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from functools import cache, cached_property, reduce
-from pathlib import Path
 from typing import NamedTuple
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
@@ -201,18 +200,16 @@ def parameter(path: str, value: Node, is_text: bool = False) -> Layer:
 
 def resolve(directory: str, path: str) -> str:
     """Return the report path of `path` relative to `directory`; "" is the working directory."""
-    joined = posixpath.normpath(posixpath.join(directory, path))
+    joined = local_paths.normalize(local_paths.join(directory, path))
     if joined.startswith(".."):
-        joined = os.path.relpath(joined).replace(os.sep, "/")
+        joined = local_paths.relative(joined)
     return "" if joined == "." else joined
 
 
 def repository_root(path: str, workspace: Workspace) -> str:
     """Return the root of a file's repository, relative if `path` is."""
     root = workspace.repository(path)
-    return resolve(
-        "", (root if Path(path).is_absolute() else os.path.relpath(root)).replace(os.sep, "/")
-    )
+    return resolve("", root if local_paths.is_absolute(path) else local_paths.relative(root))
 
 
 def exists(path: str, workspace: Workspace) -> bool:
@@ -337,9 +334,9 @@ class ValuesFiles:
 
 def ancestors(path: str, files: Files) -> Iterator[str]:
     """Yield the nearest directories above `path` within its repository."""
-    top = posixpath.abspath(repository_root(posixpath.join(path, "Chart.yaml"), files))
+    top = local_paths.absolute(repository_root(posixpath.join(path, "Chart.yaml"), files))
     for _ in range(_MAX_LEVELS_UP):
-        if not posixpath.abspath(path).startswith(f"{top}/"):
+        if not local_paths.absolute(path).startswith(f"{top}/"):
             return
         yield (path := resolve(path, ".."))
 

@@ -11,6 +11,7 @@ from itertools import chain, islice, product
 from typing import Any, NamedTuple
 
 from kafkalint.core import crashes, render_commands
+from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
@@ -402,7 +403,7 @@ class Units:
         return any(map(selection.includes, paths))
 
     def _release(self, directory: str, stack: Sequence[Layer]) -> Release:
-        chart = directory or posixpath.basename(posixpath.abspath("."))
+        chart = directory or posixpath.basename(local_paths.working_directory())
         files = releases.layer_files(stack, *self._known.files(directory))
         unit = Unit(chart, directory or ".", files, uses_defaults=True)
         if stack:

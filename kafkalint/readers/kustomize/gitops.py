@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from fnmatch import fnmatchcase
 from functools import cache
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.inputs import Caveat, GitOps
@@ -73,43 +73,45 @@ class Applications:
             if not is_built:
                 yield from source.patch_keys()
 
-    def _overrides(self, directory: PurePosixPath) -> Iterator[Source]:
+    def _overrides(self, directory: str) -> Iterator[Source]:
         """Yield the files whose options Argo CD merges into every source of their directory."""
-        for path in self._workspace.list(str(directory)):
+        for path in self._workspace.list(directory):
             if not fnmatchcase(posixpath.basename(path), ".argocd-source*.yaml"):
                 continue
             if options := yaml.mapping(read_or_none(self._workspace, path)):
                 yield Source(options, application="", is_flux=False)
 
-    def _is_root(self, directory: PurePosixPath) -> bool:
-        return posixpath.abspath(directory) == self._workspace.repository(f"{directory}/")
+    def _is_root(self, directory: str) -> bool:
+        return local_paths.absolute(directory) == self._workspace.repository(f"{directory}/")
 
-    def _directory(self, cluster: Cluster) -> PurePosixPath:
+    def _directory(self, cluster: Cluster) -> str:
         """Return the directory that a source names to apply a cluster, or its release."""
         path = cluster.entry_point if cluster.unit else cluster.anchor.path
         if path in cluster.files:
-            return PurePosixPath(path).parent
-        return PurePosixPath(path)
+            path = local_paths.parent(path)
+        return local_paths.normalize(path)
 
-    def _candidates(self, directory: PurePosixPath) -> Iterator[Source]:
+    def _candidates(self, directory: str) -> Iterator[Source]:
         yield from self._rendered
         is_root = self._is_root(directory)
-        ancestors = [posixpath.abspath(path) for path in (directory, *directory.parents)]
+        ancestors = [
+            local_paths.absolute(path) for path in (directory, *local_paths.parents(directory))
+        ]
         for file in self._files:
             if is_root or any(_mentions(file, path) for path in ancestors):
                 yield from self._sources(file)
             if b"ApplicationSet" in file.content:
                 yield from self._generated_sources(file)
 
-    def _reaches(self, source: Source, directory: PurePosixPath) -> bool:
+    def _reaches(self, source: Source, directory: str) -> bool:
         if source.path == ".":  # Below the root, it is more likely that of another repository.
             return self._is_root(directory)
-        if source.names(str(directory)):
+        if source.names(directory):
             return True
-        for parent in directory.parents if source.is_recursive else ():
-            if source.names(str(parent)):
+        for parent in local_paths.parents(directory) if source.is_recursive else ():
+            if source.names(parent):
                 # With a kustomization, the source applies only what that lists.
-                return not any(map(is_kustomization, self._workspace.list(str(parent))))
+                return not any(map(is_kustomization, self._workspace.list(parent)))
         return False
 
     def flux_documents(self, path: str) -> list[tree_node.Node]:
@@ -117,7 +119,7 @@ class Applications:
         directory = posixpath.dirname(path) or "."
         if not path.endswith((".yaml", ".yml")) or not self.flux_applies(directory):
             return []
-        is_template = "templates" in PurePosixPath(directory).parts
+        is_template = "templates" in directory.split("/")
         if is_template or any(map(is_kustomization, self._workspace.list(directory))):
             return []
         text = read_or_none(self._workspace, path)
@@ -125,7 +127,7 @@ class Applications:
 
     def _flux_applies(self, directory: str) -> bool:
         """Return whether a Flux Kustomization is known to apply an overlay or a plain directory."""
-        path = PurePosixPath(directory)
+        path = local_paths.normalize(directory)
         for source in self._candidates(path):
             is_literal = not has_parameter(source.path)
             if source.is_flux and is_literal and self._reaches(source, path):
@@ -162,7 +164,7 @@ class Applications:
         if unit and file.path in unit.files:
             return True
         directory = cluster.entry_point if unit else posixpath.dirname(cluster.anchor.path)
-        absolute = posixpath.abspath(directory)
+        absolute = local_paths.absolute(directory)
         if not _mentions(file, absolute):
             return False
         return any(absolute.endswith(f"/{source.path}") for source in self._sources(file))

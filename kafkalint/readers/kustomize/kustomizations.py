@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache, cached_property
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
@@ -139,11 +139,13 @@ def of_source(source: Source, loader: Loader) -> Kustomization | None:
     if path == ".":  # usually the root of another repository
         return None
     repository = workspace.repository(spec.path)
-    for parent in reversed(PurePosixPath(spec.path).parents):
-        if parent.is_absolute() and not parent.is_relative_to(repository):
+    for parent in reversed(local_paths.parents(spec.path)):
+        if local_paths.is_absolute(parent) and not local_paths.is_within(parent, repository):
             continue
-        directory = posixpath.normpath(parent / path)
-        if names := [posixpath.relpath(name, directory) for name in _contents(directory, loader)]:
+        directory = posixpath.normpath(posixpath.join(parent, path))
+        if names := [
+            local_paths.relative(name, directory) for name in _contents(directory, loader)
+        ]:
             root = mapping(spec, source.changes)
             root = with_field(root, "namespace", spec.get("targetNamespace"))
             resources = sequence(spec, (string(name, spec) for name in names))

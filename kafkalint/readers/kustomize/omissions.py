@@ -11,8 +11,8 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
-from pathlib import PurePosixPath
 
+from kafkalint.core import paths
 from kafkalint.model import Unit
 from kafkalint.readers.interface import Selection, Workspace, read_or_none
 from kafkalint.readers.kustomize.sources import Source
@@ -33,7 +33,7 @@ class Omissions:
         files: Sequence[ClaimedFile],
         selection: Selection,
         workspace: Workspace,
-        sources_near: Callable[[PurePosixPath], Iterable[Source]],
+        sources_near: Callable[[str], Iterable[Source]],
     ) -> None:
         """`sources_near` yields at least the sources that refer to a directory or its parents."""
         self._kustomizations = {
@@ -94,7 +94,7 @@ class Omissions:
         directory = entry if is_directory else _parent(entry)
         if not is_directory and directory in self._kustomizations:
             return users  # A source applies only what that kustomization lists.
-        for source in self._sources_near(PurePosixPath(directory)):
+        for source in self._sources_near(directory):
             if self._applies(source, directory) and source.spec.path != entry:
                 users.append(source.spec.path)
         return list(dict.fromkeys(users))
@@ -102,7 +102,7 @@ class Omissions:
     def _applies(self, source: Source, directory: str) -> bool:
         if self._names(source, directory) or source.has_component(directory):
             return True
-        for parent in _ancestors(directory) if source.is_recursive else ():
+        for parent in paths.parents(directory) if source.is_recursive else ():
             if parent in self._kustomizations:
                 return False
             if self._names(source, parent):
@@ -111,7 +111,7 @@ class Omissions:
 
     def _names(self, source: Source, directory: str) -> bool:
         if source.path == ".":
-            return posixpath.abspath(directory) == self._workspace.repository(f"{directory}/")
+            return paths.absolute(directory) == self._workspace.repository(f"{directory}/")
         return source.names(directory)
 
     def _is_left_out(self, entry: str) -> bool:
@@ -119,7 +119,7 @@ class Omissions:
         if self._is_component(entry):
             # A check of the components alone does not see their users.
             return self._selection.includes(_parent(_parent(entry)))
-        above = next((path for path in _ancestors(entry) if path in self._kustomizations), None)
+        above = next((path for path in paths.parents(entry) if path in self._kustomizations), None)
         if above is None:
             return False
         is_above_applied = any(map(self._is_gitops_object, self._with_all_users(above)))
@@ -133,7 +133,7 @@ class Omissions:
 
     def _mentions(self, directory: str, entry: str) -> bool:
         """Return whether a kustomization has the path of an entry, such as in a comment."""
-        path = posixpath.relpath(entry, directory).encode(errors="replace")
+        path = paths.relative(entry, directory).encode(errors="replace")
         return path in self._kustomizations[directory].content
 
     def _is_component(self, directory: str) -> bool:
@@ -169,7 +169,3 @@ class Omissions:
 
 def _parent(path: str) -> str:
     return posixpath.dirname(path) or "."
-
-
-def _ancestors(path: str) -> Iterator[str]:
-    return map(str, PurePosixPath(path).parents)

@@ -5,9 +5,9 @@ from __future__ import annotations
 import posixpath
 from dataclasses import replace
 from functools import cache
-from pathlib import PurePosixPath
 
 from kafkalint.core import crashes
+from kafkalint.core import paths as local_paths
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Selection, Traits, Workspace, read_or_none
@@ -36,9 +36,9 @@ def render(
     """Build the overlays that concern Kafka."""
     notices: list[Notice] = []
     around = {
-        str(directory)
+        directory
         for path in discovered.named_files
-        for directory in PurePosixPath(path).parents[:PATCH_DEPTH]
+        for directory in local_paths.parents(path)[:PATCH_DEPTH]
     }
     paths = [file.path for file in discovered.files]
     paths += [path for directory in around for path in workspace.list(directory)]

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from kafkalint.core import paths
 from kafkalint.core.regex import regex
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers.key_tables import has_effect, key_table
@@ -81,7 +82,7 @@ def _may_be(path: str, directory: str) -> bool:
     pattern = "*/" + _PARAMETER.sub("*", path)
     if not pattern.strip("*/"):
         return False  # Nothing shows what it applies.
-    return fnmatchcase(posixpath.abspath(directory), pattern)
+    return fnmatchcase(paths.absolute(directory), pattern)
 
 
 def sources_of(document: Node) -> Iterator[Source]:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from pathlib import PurePosixPath
 
 from kafkalint.core import crashes, render_commands
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
@@ -195,7 +195,9 @@ def _build(
         path=own,
         files=(path, *sorted({file for _, _, files in claimed for file in files} - {path})),
         uses_defaults=top.source is None and not _BASES.isdisjoint(top.directory.split("/")),
-        inherited=tuple(file for file in inputs if posixpath.relpath(file, own).startswith("../")),
+        inherited=tuple(
+            file for file in inputs if local_paths.relative(file, own).startswith("../")
+        ),
     )
     return [(reader, SourceFile(text.path, text, unit=unit)) for reader, text, _ in claimed]
 
@@ -304,7 +306,7 @@ def _find_entry_points(discovered: Discovery, loader: Loader) -> list[Kustomizat
 
 def _owning_directories(discovered: Discovery, loader: Loader) -> Iterator[str]:
     for path in discovered.named_files:
-        for directory in map(str, PurePosixPath(path).parents[:PATCH_DEPTH]):
+        for directory in local_paths.parents(path)[:PATCH_DEPTH]:
             owner = loader.kustomization(directory)
             if owner and (path in owner.files or path in owner.includes):
                 yield directory
@@ -347,7 +349,7 @@ def _only_lists(kustomization: Kustomization) -> bool:
 def _environment(kustomization: Kustomization, other: Kustomization) -> str:
     """Return the environment in the part of a directory's path that the other does not share."""
     word = environment_word(
-        posixpath.relpath(kustomization.directory, other.directory).lstrip("./")
+        local_paths.relative(kustomization.directory, other.directory).lstrip("./")
     )
     return environment_of(word)
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from kafkalint.core import render_commands
+from kafkalint.core import paths, render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind
@@ -157,13 +157,13 @@ class RootModule:
 
     def path_from_here(self, directory: str) -> str:
         """Return `path.module`: a module's directory relative to the root module."""
-        return posixpath.relpath(directory or ".", self.directory or ".")
+        return paths.relative(directory, self.directory)
 
     def resolve(self, path: str) -> str | None:
         """Resolve a path against the root module; return None for `~` or an invalid path."""
         if path.startswith("~") or "\0" in path:
             return None
-        return posixpath.normpath(posixpath.join(self.directory or ".", path))
+        return paths.normalize(paths.join(self.directory, path))
 
     def file(self, path: str) -> Text | None:
         """Return a file's text and record it as an input, or None if it is unreadable."""

@@ -6,6 +6,7 @@ import posixpath
 from collections.abc import Iterable, Sequence
 from typing import TypeVar
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
@@ -229,7 +230,7 @@ def call_source(block: Block) -> str:
 
 def resolve_directory(base: str, named: str) -> str:
     """Resolve a local module source against the directory `base`."""
-    path = posixpath.normpath(posixpath.join(base or ".", named))
+    path = local_paths.normalize(local_paths.join(base, named))
     return "" if path == "." else path
 
 

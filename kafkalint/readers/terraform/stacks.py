@@ -8,6 +8,7 @@ from collections.abc import Collection, Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial, reduce
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_loopback
@@ -119,7 +120,7 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
         unit = new_unit(directory, directory, (entry,), root.unit.environment or environment)
         return replace(cluster, files=(entry, *cluster.files)).in_unit(unit)
     if files := root.supplied.files:
-        name = posixpath.relpath(files[-1], directory)
+        name = local_paths.relative(files[-1], directory)
         name = f"{directory} + {name}" if root.directory else name
         return cluster.in_unit(
             new_unit(name, files[-1], files, environment, entry=directory, var_files=files)

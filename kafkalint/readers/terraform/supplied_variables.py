@@ -6,6 +6,7 @@ import posixpath
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
@@ -239,7 +240,7 @@ def _shared_files(directory: str, layout: TfvarsLayout) -> Iterator[str]:
         *TFVARS_DIRECTORIES,
     }
     for path in layout.beside(directory):
-        if neighbors.isdisjoint(posixpath.relpath(path, directory).replace(".", "/").split("/")):
+        if neighbors.isdisjoint(local_paths.relative(path, directory).replace(".", "/").split("/")):
             yield path
 
 

@@ -8,15 +8,13 @@ Sources: https://terragrunt.gruntwork.io/docs/reference/hcl/ and plans of Terrag
 
 from __future__ import annotations
 
-import os
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from os.path import relpath
-from pathlib import Path
 from typing import Any, NamedTuple
 
+from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
@@ -270,7 +268,7 @@ class _File(EvaluationContext):
 
     def file(self, path: str) -> Text | None:
         # In an include, only an absolute path is unambiguous.
-        return None if self._by and not Path(path).is_absolute() else self._read(Value(path))
+        return None if self._by and not local_paths.is_absolute(path) else self._read(Value(path))
 
     def environment(self) -> str:
         """Return the environment that a local declares, or ""."""
@@ -297,25 +295,27 @@ class _File(EvaluationContext):
             other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
             return other.exposed() if other else None
         included = self if self._by else next(filter(None, self.included.values()), self)
-        here = _absolute(self.directory)
-        parent = _absolute(posixpath.dirname(included.path))
+        here = local_paths.absolute(self.directory)
+        parent = local_paths.absolute(posixpath.dirname(included.path))
         repository = self._workspace.repository(self.path)
         path = {
             "get_repo_root": repository,
-            "get_path_to_repo_root": relpath(repository, here),
+            "get_path_to_repo_root": local_paths.relative(repository, here),
             "get_terragrunt_dir": here,
             "get_parent_terragrunt_dir": parent,
-            "path_relative_to_include": relpath(here, parent),
-            "path_relative_from_include": relpath(parent, here),
+            "path_relative_to_include": local_paths.relative(here, parent),
+            "path_relative_from_include": local_paths.relative(parent, here),
         }.get(name)
         if name == "find_in_parent_folders" and isinstance(first.data, str):
-            path = next(map(_absolute, self._find_in_parents(first.data, repository)), None)
-        return None if path is None else Value(path.replace(os.sep, "/"))
+            path = next(
+                map(local_paths.absolute, self._find_in_parents(first.data, repository)), None
+            )
+        return None if path is None else Value(path)
 
     def _find_in_parents(self, name: str, repository: str) -> Iterator[str]:
         directory = self.directory
         workspace = self._workspace
-        while Path(repository) in Path(_absolute(directory)).parents:
+        while repository in local_paths.parents(local_paths.absolute(directory)):
             directory = module_files.resolve_directory(directory, "..")
             path = posixpath.join(directory, name)
             if path in workspace.list(directory):
@@ -337,8 +337,8 @@ class _File(EvaluationContext):
         text = value.data
         if not isinstance(text, str) or _NO_PATH.search(text):
             return None
-        if Path(text).is_absolute() and not Path(self.directory).is_absolute():
-            text = relpath(text, self.directory or ".").replace(os.sep, "/")
+        if local_paths.is_absolute(text) and not local_paths.is_absolute(self.directory):
+            text = local_paths.relative(text, self.directory)
         return module_files.resolve_directory(self.directory, text)
 
     def unit_directory(self, value: Value[object]) -> str | None:
@@ -408,11 +408,6 @@ class _File(EvaluationContext):
             *(expression.source for expression in written),
             *(x for x in values if isinstance(x, str)),
         ]
-
-
-def _absolute(path: str) -> str:
-    """Make a path absolute without resolving symlinks, as Terragrunt does."""
-    return os.path.normpath(Path(path).absolute())
 
 
 def modules(file: SourceFile) -> set[str]:

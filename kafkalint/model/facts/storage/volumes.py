@@ -195,7 +195,8 @@ def storage_identity(directory: Directory) -> tuple[str, str, str] | None:
     mount = mount_of(directory)
     if mount is None or mount.kind not in PERSISTENT_MOUNT_KINDS or not mount.source.is_known:
         return None
-    inside = posixpath.relpath(data_file_path(directory), normalize_path(mount.target.data))
+    target = normalize_path(mount.target.data)
+    inside = posixpath.relpath(data_file_path(directory), target)  # noqa: TID251 (in a container)
     if "$" in inside:
         return None
     if mount.kind == "bind":

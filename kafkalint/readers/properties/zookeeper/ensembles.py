@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator, Sequence
 from functools import cached_property
 
+from kafkalint.core import paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
@@ -160,13 +161,13 @@ def read_server(text: Text, workspace: Workspace) -> Server:
     file = read_settings(text, workspace)
     directory = file.path.rpartition("/")[0]
     _read_id(file, directory, workspace)
-    if not file.partial and f"{directory}/Dockerfile".lstrip("/") in workspace.list(directory):
+    if not file.partial and paths.join(directory, "Dockerfile") in workspace.list(directory):
         file.partial = phrase("image.of-file-may-set")
         file.prefixes += _IMAGE_PREFIXES
     dynamic = file.text("dynamicConfigFile")
     if not dynamic:
         return Server(file)
-    beside = read_or_none(workspace, f"{directory}/{_file_name(dynamic)}".lstrip("/"))
+    beside = read_or_none(workspace, paths.join(directory, _file_name(dynamic)))
     if beside is None:  # it has no other keys (QuorumPeerConfig)
         file.partial = file.partial or phrase("quorum.dynamic-file", path=dynamic)
         file.prefixes += _MEMBERSHIP
@@ -186,7 +187,7 @@ def _read_id(file: PropertyFile, directory: str, workspace: Workspace) -> None:
     """Add the setting "myid" that ZooKeeper reads from a file in dataDir."""
     data = _file_name(file.text("dataDir"))
     for name in dict.fromkeys(("myid", f"{data}/myid", "data/myid")):
-        text = read_or_none(workspace, f"{directory}/{name}".lstrip("/"))
+        text = read_or_none(workspace, paths.as_prefix(directory) + name.lstrip("/"))
         digits = text.content.strip() if text else ""
         if text is not None and digits.isascii() and digits.isdecimal() and len(digits) < 12:
             origin = text.origin(1, 1, 1, len(digits) + 1)._replace(logical="myid")
