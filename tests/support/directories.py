@@ -17,7 +17,7 @@ def write(directory: Path, files: Mapping[str, str]) -> None:
     for path, content in files.items():
         target = directory / path
         target.parent.mkdir(parents=True, exist_ok=True)
-        target.write_text(content)
+        target.write_text(content, encoding="utf-8", newline="")
 
 
 def git(*words: str, directory: Path | str = ".") -> str:

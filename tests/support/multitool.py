@@ -5,7 +5,6 @@ It is some 100 MB, so it is kept in the user's cache and installed once.
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
 import re
@@ -14,6 +13,7 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
+from file_locks import wait_for_lock
 from tools import unavailable
 
 VERSION = "5.7.0"
@@ -70,7 +70,7 @@ def install() -> Multitool:
     directory = cache / "kafkalint-tests" / f"sarif-multitool-{VERSION}"
     directory.mkdir(parents=True, exist_ok=True)
     with (directory / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # another run of the tests may be about the same
+        wait_for_lock(lock)  # another run of the tests may be about the same
         if not (directory / "complete").exists():
             _fetch(directory)
     return Multitool(directory)

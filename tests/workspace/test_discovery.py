@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 from directories import git
+from system_features import needs_links, needs_pipes, needs_posix_names
 
 from kafkalint import readers
 from kafkalint.core.errors import UsageError
@@ -74,7 +75,7 @@ class TestBelowADirectory:
         tree({"../other/compose.yml": KAFKA})
 
         assert found("../other") == ["../other/compose.yml"]
-        assert found(str(tmp_path / "other")) == [str(tmp_path / "other" / "compose.yml")]
+        assert found(str(tmp_path / "other")) == [(tmp_path / "other/compose.yml").as_posix()]
 
     def test_an_empty_directory_holds_nothing_and_needs_no_notice(self, tree: Tree) -> None:
         tree({"notes.txt": "nothing"})
@@ -168,6 +169,7 @@ class TestSkippedFiles:
         assert found("node_modules") == ["node_modules/kafka/compose.yml"]
         assert found("README.md") == ["README.md"]
 
+    @needs_pipes
     def test_skips_special_files(self, tree: Tree) -> None:
         here = tree({"compose.yml": KAFKA})
         os.mkfifo(here / "kafka.yml")
@@ -248,6 +250,7 @@ class TestExclude:
             discover(["."], claims, Excluded(["[z-a]"]))
 
 
+@needs_links
 class TestLinks:
     def test_a_circle_of_links_ends(self, tree: Tree) -> None:
         here = tree({"a/b/compose.yml": KAFKA})
@@ -459,6 +462,7 @@ class TestUnreadableFiles:
             ("unreadable", "deploy/kafka.yaml"),
         ]
 
+    @needs_pipes
     def test_a_named_pipe_is_refused_with_a_way_out(self, tree: Tree) -> None:
         here = tree({})
         os.mkfifo(here / "pipe")
@@ -476,6 +480,7 @@ class TestUnreadableFiles:
 
         assert discover(["."], claims)._replace(skipped={}) == Discovery([], [])
 
+    @needs_posix_names
     def test_a_name_that_is_shown_as_that_of_another_file_is_refused(self, tree: Tree) -> None:
         here = tree({"kafka\\xad.yml": KAFKA})
         names = ["kafka\xad.yml", "kafka\n.yml", "kafka##[x].yml", os.fsdecode(b"kafka\xff.yml")]

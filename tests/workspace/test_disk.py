@@ -8,6 +8,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from system_features import needs_links, needs_posix_permissions
 
 from kafkalint.workspace import disk
 
@@ -43,7 +44,21 @@ def test_only_allowed_modules_access_the_file_system(checkout: Path) -> None:
 
 
 class TestWriting:
+    @pytest.mark.parametrize("content", [b"node.id=1\n", b"node.id=1\r\n", b"#\x1a\nnode.id=1"])
+    def test_line_endings_and_control_characters_are_kept(
+        self, tmp_path: Path, content: bytes
+    ) -> None:
+        path = tmp_path / "server.properties"
+
+        disk.write(path.as_posix(), content.decode())
+        assert path.read_bytes() == content
+
+        disk.rewrite(path.as_posix(), content * 2, [tmp_path.as_posix()])
+        assert path.read_bytes() == content * 2
+        assert disk.content(path.as_posix()) == content * 2
+
     @pytest.mark.parametrize("before", [None, 0o644, 0o600])
+    @needs_posix_permissions
     def test_private_file_is_readable_only_by_its_owner(
         self, tmp_path: Path, before: int | None
     ) -> None:
@@ -57,6 +72,7 @@ class TestWriting:
         assert path.read_text() == "{}"
         assert path.stat().st_mode & 0o777 == 0o600
 
+    @needs_posix_permissions
     def test_permissions_of_a_device_stay(self) -> None:
         before = Path("/dev/null").stat().st_mode
 
@@ -64,6 +80,7 @@ class TestWriting:
 
         assert Path("/dev/null").stat().st_mode == before
 
+    @needs_links
     def test_link_in_the_repository_is_not_followed(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -79,6 +96,7 @@ class TestWriting:
                 disk.write(path, "report")
         assert outside.read_text() == "PATH=/bin\n"
 
+    @needs_links
     def test_link_in_a_repository_is_not_followed_from_elsewhere(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -95,6 +113,7 @@ class TestWriting:
 
         assert not (tmp_path / "profile.sh").exists()
 
+    @needs_links
     def test_link_elsewhere_is_the_users_own(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -106,6 +125,7 @@ class TestWriting:
 
         assert (tmp_path / "report.json").read_text() == "{}"
 
+    @needs_links
     def test_link_of_the_system_is_followed_from_its_root(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -129,6 +149,7 @@ def test_rewritten_file_keeps_its_owner(tmp_path: Path) -> None:
     assert (path.stat().st_uid, path.stat().st_gid) == (1234, 1235)
 
 
+@needs_links
 def test_long_chain_of_links_leads_to_no_file(tmp_path: Path) -> None:
     (tmp_path / "0").write_text("node.id=1\n")
     for number in range(1500):
@@ -137,6 +158,7 @@ def test_long_chain_of_links_leads_to_no_file(tmp_path: Path) -> None:
     assert not Path(disk.real_path(str(tmp_path / "1500"))).exists()
 
 
+@needs_posix_permissions
 def test_rewriting_changes_no_file_that_a_link_is_swapped_in_for(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

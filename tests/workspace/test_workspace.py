@@ -7,6 +7,7 @@ import re
 from pathlib import Path
 
 import pytest
+from system_features import needs_links, needs_pipes
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.syntax.text import MAX_BYTES
@@ -46,8 +47,9 @@ class TestReportPath:
     def test_external_absolute_path_is_unchanged(self, here: Path) -> None:
         outside = here.parent / "project-two" / "compose.yml"
 
-        assert report_path(str(outside)) == str(outside)
+        assert report_path(str(outside)) == outside.as_posix()
 
+    @needs_links
     def test_an_absolute_path_that_leads_here_through_a_link_becomes_relative(
         self, here: Path
     ) -> None:
@@ -58,7 +60,7 @@ class TestReportPath:
 
 class TestRead:
     def test_gives_the_text_with_its_path(self, here: Path) -> None:
-        (here / "kafka.env").write_text("KAFKA_BROKER_ID=1\n")
+        (here / "kafka.env").write_bytes(b"KAFKA_BROKER_ID=1\n")
 
         text = Files().read("./kafka.env")
 
@@ -87,6 +89,7 @@ class TestRead:
         with pytest.raises(UnreadableError, match="not a regular file"):
             Files().read("data")
 
+    @needs_pipes
     def test_refuses_a_pipe_without_waiting_for_its_writer(self, here: Path) -> None:
         os.mkfifo(here / "pipe.env")
 
@@ -114,7 +117,7 @@ class TestRead:
     def test_a_file_that_grows_while_it_is_read_is_read_to_its_old_end(
         self, here: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        (here / "a.env").write_text("A=1\nB=2\n")
+        (here / "a.env").write_bytes(b"A=1\nB=2\n")
         slow = os.read
         monkeypatch.setattr(os, "read", lambda descriptor, size: slow(descriptor, min(size, 3)))
 
@@ -131,7 +134,7 @@ class TestRead:
 
     @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
     def test_byte_order_marks_are_understood(self, here: Path, encoding: str) -> None:
-        (here / "kafka.env").write_text("A=가\n", encoding=encoding)
+        (here / "kafka.env").write_bytes("A=가\n".encode(encoding))
 
         text = Files().read("kafka.env")
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import os
-import pwd
 import shutil
 import tempfile
 from collections.abc import Iterator
@@ -44,7 +43,10 @@ def _made() -> Path:
 def _candidates() -> Iterator[Path]:
     """Directories that may be there for whoever runs the tests, and may be written to."""
     yield cache() / "data"
-    with contextlib.suppress(KeyError):  # containers run as users of whom nobody knows
+    # Containers run as users of whom nobody knows, and Windows has no `pwd`.
+    with contextlib.suppress(KeyError, ImportError):
+        import pwd
+
         home = Path(pwd.getpwuid(os.getuid()).pw_dir)  # wherever HOME leads
         yield home / ".cache" / "kafkalint-tests" / "data"
     yield CHECKOUT / ".pytest_cache" / "kafka"

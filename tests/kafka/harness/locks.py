@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import fcntl
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
+
+from file_locks import try_to_lock, wait_for_lock
 
 _held: list[IO[str]] = []
 
@@ -22,16 +23,14 @@ def cache() -> Path:
 def alone(name: str) -> Iterator[None]:
     """Wait until no other process is here under this name."""
     with _file(name) as file:
-        fcntl.flock(file, fcntl.LOCK_EX)
+        wait_for_lock(file)
         yield
 
 
 def try_to_hold(name: str) -> bool:
     """Whether the name is this process's from now on, until it ends."""
     file = _file(name)
-    try:
-        fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except OSError:
+    if not try_to_lock(file):
         file.close()
         return False
     _held.append(file)

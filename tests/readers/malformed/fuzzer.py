@@ -14,7 +14,6 @@ import io
 import os
 import random
 import re
-import resource
 import tempfile
 import time
 from collections import Counter
@@ -194,6 +193,8 @@ def main() -> None:
             crashes[crash] += 1
         slowest = max(slowest, (outcome.seconds, number))
         checked = number + 1
+    import resource  # Windows lacks it, and the tests import this module.
+
     megabytes = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
     print(f"{checked} deployments, {crashes.total()} crashes, slowest {slowest[0]:.2f} s")
     print(f"(number {slowest[1]}), peak memory {megabytes} MB")

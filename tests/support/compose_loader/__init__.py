@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import fcntl
 import hashlib
 import json
 import os
@@ -15,6 +14,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any, NoReturn
 
+from file_locks import wait_for_lock
 from tools import unavailable
 
 HERE = Path(__file__).parent
@@ -60,7 +60,7 @@ def _program() -> Path:
     program = cache / f"compose-loader-{digest[:12]}"
     cache.mkdir(parents=True, exist_ok=True)
     with (cache / "compose-loader.lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # another run of the tests may be about the same
+        wait_for_lock(lock)  # another run of the tests may be about the same
         if not program.exists():
             _build(program)
     return program
