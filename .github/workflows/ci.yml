@@ -40,6 +40,8 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest, macos-15-intel]
+    env:
+      PYTHONUTF8: "1" # the tests read and write their files in the default encoding
     defaults:
       run:
         shell: bash
