@@ -58,14 +58,14 @@ class Budget:
         A few locals that refer to each other can grow too large to traverse. Raises BudgetExceeded
         above MAX_WEIGHT.
         """
-        data = value.data
+        data = value.known_part
         if not isinstance(data, (tuple, dict)):
             return 1
         stack: list[Any] = [data]
         while stack:
             here = stack[-1]
             inner = here.values() if isinstance(here, dict) else here
-            held = [item.data for item in inner if isinstance(item.data, (tuple, dict))]
+            held = [item.known_part for item in inner if isinstance(item.known_part, (tuple, dict))]
             unweighed = [child for child in held if id(child) not in self._weights]
             if unweighed:
                 stack += unweighed

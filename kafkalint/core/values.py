@@ -166,13 +166,15 @@ class Value(Generic[T_co]):
 
     Attributes:
         data: Valid only if `is_known`. `or_else`, `get` and `need` check that.
+        partial: What is known of an unknown value, or None: a text with `${placeholders}` for
+            its unknown parts, or some of the members of a list.
         origins: The locations that determine the value. The first one is the primary location.
         provenance: The source of the data, or the state of a value without data.
         reason: Why the value is unknown, or the source of a default.
         sensitive: Whether reports show `HIDDEN` instead of the data.
     """
 
-    __slots__ = ("data", "origins", "provenance", "reason", "sensitive")
+    __slots__ = ("data", "origins", "partial", "provenance", "reason", "sensitive")
 
     def __init__(
         self,
@@ -181,12 +183,14 @@ class Value(Generic[T_co]):
         provenance: Provenance = Provenance.EXPLICIT,
         reason: Reason = NO_REASON,
         sensitive: bool = False,
+        partial: T_co | None = None,
     ) -> None:
         self.data = data
         self.origins = origins
         self.provenance = provenance
         self.reason = reason
         self.sensitive = sensitive
+        self.partial = partial
 
     @property
     def is_known(self) -> bool:
@@ -202,6 +206,13 @@ class Value(Generic[T_co]):
     def is_unknown(self) -> bool:
         """Whether the inputs do not determine it."""
         return self.provenance is _UNKNOWN
+
+    @property
+    def known_part(self) -> T_co | None:
+        """The data if it is known, and otherwise the partial data, for code that handles both."""
+        if self.provenance is _UNKNOWN or self.provenance is _ABSENT:
+            return self.partial
+        return self.data
 
     @property
     def is_default(self) -> bool:
@@ -250,11 +261,17 @@ class Value(Generic[T_co]):
 
     def at(self, origins: tuple[Origin, ...]) -> Value[T_co]:
         """Return a copy with other origins."""
-        return Value(self.data, origins, self.provenance, self.reason, self.sensitive)
+        return Value(self.data, origins, self.provenance, self.reason, self.sensitive, self.partial)
 
     def with_data(self, data: T) -> Value[T]:
-        """Return a copy with other data."""
+        """Return a copy of a known value with other data."""
         return Value(data, self.origins, self.provenance, self.reason, self.sensitive)
+
+    def with_known_part(self, data: T) -> Value[T]:
+        """Return a copy with other data, which is only partial if the value is not known."""
+        if self.is_known:
+            return self.with_data(data)
+        return Value(_NO_DATA, self.origins, self.provenance, self.reason, self.sensitive, data)
 
     def propagate(self: Value[Any]) -> Value[Never]:
         """Return an absent or unknown value as a value of any type, to pass it on as a result."""
@@ -262,7 +279,14 @@ class Value(Generic[T_co]):
 
     def as_secret(self) -> Value[T_co]:
         """Return a copy that is marked as sensitive."""
-        return Value(self.data, self.origins, self.provenance, self.reason, sensitive=True)
+        return self._with_sensitivity(True)
+
+    def as_public(self) -> Value[T_co]:
+        """Return a copy that is not marked as sensitive."""
+        return self._with_sensitivity(False)
+
+    def _with_sensitivity(self, sensitive: bool) -> Value[T_co]:
+        return Value(self.data, self.origins, self.provenance, self.reason, sensitive, self.partial)
 
     def map(self, function: Callable[[T_co], T]) -> Value[T]:
         """Apply `function` to known data. An absent or unknown value stays absent or unknown."""

@@ -117,7 +117,7 @@ class Redaction:
                         self._spans.setdefault(path, []).append(span)
             self._replacements |= {
                 text: HIDDEN
-                for whole in secret_texts(item.data)
+                for whole in secret_texts(item.known_part)
                 for line in _with_lines(whole)
                 for secret in (line, line.upper(), line.lower())  # as names of listeners, and roles
                 if is_distinct(secret)

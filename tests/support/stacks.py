@@ -30,7 +30,7 @@ class ReadStacks(NamedTuple):
 
 def plain(value: Value[Any]) -> Any:
     """The data without Values inside; "?" for what is not known, None for what is not set."""
-    data = value.data
+    data = value.known_part
     if value.is_unknown:
         return "?"
     if isinstance(data, Reference):

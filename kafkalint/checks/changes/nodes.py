@@ -310,7 +310,7 @@ def _setting_updates(old: Node, new: Node) -> Iterator[Update]:
     has_additions = is_running and (new.definition or new.container or new.defaults)
     for key in sorted({*new.settings, *(() if has_additions else old.settings)} - old.changed):
         written = new.settings.get(key, absent(new.anchor))
-        if old.settings.get(key, absent()).data == written.data:
+        if old.settings.get(key, absent()).known_part == written.known_part:
             continue
         before = _in_base_unit(old, key)
         after = _in_base_unit(new, key)
@@ -332,7 +332,8 @@ def _in_base_unit(node: Node, key: str) -> Value[object]:
     for alternative, factor in kafka_settings.alternatives(key).items():
         value = effective(node, alternative)
         if not value.is_absent:
-            return value.with_data(value.data * factor) if type(value.data) is int else value
+            amount = value.or_else(None)
+            return value.with_data(amount * factor) if type(amount) is int else value
     return effective(node, key)
 
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import replace
-from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
+from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Alert
 from kafkalint.syntax import datadog_query, placeholders, promql
 from kafkalint.syntax.promql import Label, Term
@@ -79,7 +79,7 @@ def exclusions(labels: Iterable[Label]) -> dict[str, str]:
 
 def partial_text(value: Value[object]) -> str:
     """Return a text with placeholders for its unknown parts; "" if nothing of it is known."""
-    return value.data if isinstance(value.data, str) else ""
+    return value.known_part if isinstance(value.known_part, str) else ""
 
 
 def _text(part: str, query: Value[str], origin: Origin) -> Value[str]:
@@ -88,7 +88,7 @@ def _text(part: str, query: Value[str], origin: Origin) -> Value[str]:
     if tag is None:
         return known(part, origin)
     reason = phrase("unknown.no-value", name=tag).with_inputs(query.reason.inputs)
-    return Value(part, (origin,), Provenance.UNKNOWN, reason)
+    return unknown(reason, origin).with_known_part(part)
 
 
 def _threshold(term: Term, place: Origin) -> Value[float]:

@@ -78,7 +78,9 @@ def _selects_managed(alert: Alert, cluster: Cluster, publisher: Publisher) -> Va
         if not placeholder(excluded) and _matches(alert, excluded, cluster.name):
             return known(False)
     selector = cluster_selector(alert)
-    if selector.is_absent or (alert.system != "cloudwatch" and selector.data in ("*", ".*", ".+")):
+    if selector.is_absent or (
+        alert.system != "cloudwatch" and selector.known_part in ("*", ".*", ".+")
+    ):
         return absent()
 
     has_known_name = _address(cluster) not in ("", cluster.name)
@@ -90,7 +92,7 @@ def _selects_managed(alert: Alert, cluster: Cluster, publisher: Publisher) -> Va
             return known(True)
     if selector.is_unknown:
         return selector.propagate()
-    return unknown(phrase("monitoring.maybe-selected", selected=selector.data))
+    return unknown(phrase("monitoring.maybe-selected", selected=str(selector.known_part)))
 
 
 def _matches(alert: Alert, pattern: str, name: str) -> bool:

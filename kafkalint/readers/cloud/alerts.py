@@ -66,8 +66,8 @@ def unread(resource_type: str, address: str, origin: Origin, reason: Reason) -> 
 def _datadog_alerts(resource: Resource) -> Iterator[Alert]:
     if resource.type == _DATADOG_JSON_TYPE:
         monitor = read_json(resource.value("monitor"))
-        if isinstance(monitor.data, dict):
-            resource = replace(resource, arguments=monitor.data)
+        if isinstance(monitor.known_part, dict):
+            resource = replace(resource, arguments=monitor.known_part)
         else:
             resource = replace(resource, partial=monitor.reason)
     if text(resource.value("draft_status")).or_else("") == "draft":

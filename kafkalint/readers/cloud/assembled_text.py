@@ -1,7 +1,7 @@
 """Text assembled from pieces, each with its position in a file.
 
 Unknown parts stay in the text as placeholders (`${KafkaVersion}`). The value is then unknown but
-still has the text as its data, so that the known parts can be checked.
+has the text as its partial data, so that the known parts can be checked.
 """
 
 from __future__ import annotations
@@ -108,7 +108,7 @@ def interpolate(
 
 def value_pieces(value: Value[Any], placeholder: str, origin: Origin) -> Iterable[Piece]:
     """Yield a value's text fragments with origins, or `placeholder` if it is unknown."""
-    data = value.data
+    data = value.known_part
     place = value.origins[0] if value.origins else origin
     if isinstance(data, LocatedText):
         for number, line in enumerate(_lines(data), 1):
@@ -126,9 +126,9 @@ def concatenate(
 
     `origins` precede the origins of the parts. A lone reference is returned as a reference.
     """
-    parts = [(value, placeholder) for value, placeholder in parts if value.data != ""]
-    if len(parts) == 1 and isinstance(parts[0][0].data, Reference):
-        return Value(parts[0][0].data, origins)
+    parts = [(value, placeholder) for value, placeholder in parts if value.known_part != ""]
+    if len(parts) == 1 and isinstance(parts[0][0].known_part, Reference):
+        return Value(parts[0][0].known_part, origins)
     pieces_: list[Piece] = []
     reason = NO_REASON
     how = Provenance.EXPLICIT
@@ -150,7 +150,7 @@ def concatenate(
         where[0] = where[0]._replace(inputs=_inputs_of_line(pieces_))
     if reason:
         reason = reason.with_inputs(item for value, _ in parts for item in value.reason.inputs)
-    return Value(text, tuple(dict.fromkeys(where)), how, reason, hide)
+    return Value(None, tuple(dict.fromkeys(where)), how, reason, hide).with_known_part(text)
 
 
 def is_key_or_blank(text: str) -> bool:
@@ -162,8 +162,10 @@ def map_locations(value: Value[Any], change: Callable[[Origin], Origin]) -> Valu
     """Apply `change` to the primary origin of a value, of all nested values and of their lines."""
 
     def changed(item: Value[Any]) -> Value[Any]:
-        if type(item.data) is LocatedText:
-            item = item.with_data(LocatedText(item.data, tuple(map(change, item.data.lines))))
+        if type(item.known_part) is LocatedText:
+            item = item.with_known_part(
+                LocatedText(item.known_part, tuple(map(change, item.known_part.lines)))
+            )
         if not item.origins:
             return item
         return item.at((change(item.origins[0]), *item.origins[1:]))

@@ -74,28 +74,28 @@ def _put(into: Arguments, name: str, path: str, value: Value[Any], table: Table)
 
 def _converted(path: str, value: Value[Any], table: Table) -> Value[Any]:
     """Return a value with its nested blocks converted."""
-    data = value.data
+    data = value.known_part
     if value.is_known and isinstance(data, dict):
         return value.with_data((value.with_data(_members(data, f"{path}.", table)),))
     if value.is_known and isinstance(data, tuple):
         items = (_converted(path, item, table) for item in data)
         pairs = zip(data, items, strict=True)
         return value.with_data(
-            tuple(new.data[0] if isinstance(old.data, dict) else new for old, new in pairs)
+            tuple(new.data[0] if isinstance(old.known_part, dict) else new for old, new in pairs)
         )
     return value
 
 
 def _pairs(value: Value[Any], conversion: Table) -> Value[Any]:
     """Convert a list of name-value objects to a map; return other values unchanged."""
-    if not isinstance(value.data, tuple):
+    if not isinstance(value.known_part, tuple):
         return value
     members: Arguments = {}
-    for item in value.data:
-        if not isinstance(item.data, dict):
+    for item in value.known_part:
+        if not isinstance(item.known_part, dict):
             return unknown(item.reason or "no name and value", *item.origins)
-        key = item.data.get(conversion["key"])
-        if key is None or not isinstance(key.data, str) or not key.is_known:
+        key = item.known_part.get(conversion["key"])
+        if key is None or not isinstance(key.known_part, str) or not key.is_known:
             return unknown("a name in it is not known", *item.origins)
         members[key.data] = item.data.get(conversion["value"], Value(None, item.origins))
     return value.with_data(members)

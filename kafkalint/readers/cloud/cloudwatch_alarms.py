@@ -8,7 +8,7 @@ from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Provenance, Value, absent, known, unknown
+from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Alert
 from kafkalint.readers.alerts import metric_alerts
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
@@ -88,8 +88,8 @@ def _with_metric(alarm: Alert, metric: Resource) -> Alert:
     """Return the alarm on a metric, whose arguments are those of the alarm or of a block."""
     argument = metric.value("dimensions")
     dimensions = {}
-    if isinstance(argument.data, dict):
-        dimensions = {name: _dimension(value) for name, value in argument.data.items()}
+    if isinstance(argument.known_part, dict):
+        dimensions = {name: _dimension(value) for name, value in argument.known_part.items()}
     unknown_dimensions_reason = NO_REASON
     if argument.is_unknown:
         unknown_dimensions_reason = argument.reason or phrase("monitoring.filled-elsewhere")
@@ -109,18 +109,18 @@ def _with_metric(alarm: Alert, metric: Resource) -> Alert:
 def _dimension(value: Value[object]) -> Value[str]:
     """Return a dimension as text. A reference becomes a placeholder, as it does in a query."""
     converted = text(value)
-    if isinstance(value.data, Reference):
-        return Value(f"${{{value.data}}}", value.origins, Provenance.UNKNOWN, converted.reason)
+    if value.is_known and isinstance(value.data, Reference):
+        return unknown(converted.reason, *value.origins).with_known_part(f"${{{value.data}}}")
     return converted
 
 
 def _with_insights_query(alarm: Alert, expression: Value[str]) -> Alert:
     origin = (*expression.origins, alarm.anchor)[0]
     try:
-        query = metrics_insights.read(expression.data)
+        query = metrics_insights.read(metric_alerts.partial_text(expression))
     except SyntaxProblem:
         reason = phrase("monitoring.query-unread", name=alarm.name)
-        namespace = NAMESPACE if NAMESPACE in expression.data else ""
+        namespace = NAMESPACE if NAMESPACE in metric_alerts.partial_text(expression) else ""
         return _with_unknown_metric(replace(alarm, namespace=known(namespace, origin)), reason)
     statistic = metric_alerts.STATISTICS.get(query.function)
     return replace(
@@ -145,7 +145,11 @@ def _composite(stack: Stack, resource: Resource) -> str:
     alarm = text(resource.value("alarm_name"))
     for other in stack.of_type("aws_cloudwatch_composite_alarm"):
         rule = other.value("alarm_rule")
-        if not alarm.is_known or not isinstance(rule.data, str) or alarm.data in rule.data:
+        if (
+            not alarm.is_known
+            or not isinstance(rule.known_part, str)
+            or alarm.data in rule.known_part
+        ):
             return other.address
     return ""
 
@@ -156,7 +160,9 @@ def _alarm_actions(value: Value[object]) -> Value[tuple[str, ...]]:
     if members is None:
         return unknown(value.reason, *value.origins)
     names = (
-        member.data.address if isinstance(member.data, Reference) else str(member.data or "?")
+        member.known_part.address
+        if isinstance(member.known_part, Reference)
+        else str(member.known_part or "?")
         for member in members
     )
     return known(tuple(names), *value.origins)

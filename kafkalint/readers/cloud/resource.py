@@ -179,20 +179,20 @@ def walk_values(value: Value[Any]) -> Iterator[Value[Any]]:
     while waiting:
         here = waiting.pop()
         yield here
-        if isinstance(here.data, dict):
-            waiting += reversed(here.data.values())
-        elif isinstance(here.data, tuple):
-            waiting += reversed(here.data)
+        if isinstance(here.known_part, dict):
+            waiting += reversed(here.known_part.values())
+        elif isinstance(here.known_part, tuple):
+            waiting += reversed(here.known_part)
 
 
 def map_values(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Value[Any]:
     """Apply `change` recursively to all nested values and then to the value itself."""
-    data = value.data
+    data = value.known_part
     if isinstance(data, dict):
         data = {key: map_values(item, change) for key, item in data.items()}
     elif isinstance(data, tuple):
         data = type(data)(map_values(item, change) for item in data)
-    return change(value.with_data(data))
+    return change(value.with_known_part(data))
 
 
 def used_at(value: Value[Any], *origins: Origin) -> Value[Any]:
@@ -207,8 +207,8 @@ def supplied_to(value: Value[Any], use: Origin, *others: Origin) -> Value[Any]:
 
 def merge_alternatives(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
     """Merge two alternatives: equal parts stay known, others get the unknown reason of `why`."""
-    left = one.data
-    right = other.data
+    left = one.known_part
+    right = other.known_part
     if one.is_known and other.is_known and isinstance(left, bool) == isinstance(right, bool):
         if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
             return one.with_data(
@@ -280,8 +280,8 @@ def referenced_name(value: Value[object]) -> str:
 
     Returns "" if no attribute, variable or other named object is the cause.
     """
-    if isinstance(value.data, Reference):
-        return str(value.data)
+    if isinstance(value.known_part, Reference):
+        return str(value.known_part)
     reason = value.reason.parts[0]
     match reason.key:
         case "terraform.variable":

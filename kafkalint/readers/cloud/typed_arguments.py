@@ -98,7 +98,7 @@ def visible_items(value: Value[object]) -> tuple[Value[object], ...]:
     """Return the members of a list; an unknown list ends with one unknown for all the others."""
     if not value.is_unknown:
         return items(value) or ()
-    members = value.data if isinstance(value.data, tuple) else ()
+    members = value.known_part if isinstance(value.known_part, tuple) else ()
     return (*members, unknown(value.reason, *value.origins))
 
 
@@ -125,8 +125,8 @@ def paths(resources: Iterable[Resource]) -> tuple[str, ...]:
         for argument in resource.arguments.values():
             for value in walk_values(argument):
                 origins += value.origins
-                if isinstance(value.data, LocatedText):
-                    origins += value.data.lines
+                if isinstance(value.known_part, LocatedText):
+                    origins += value.known_part.lines
         files.update(dict.fromkeys(origin.path for origin in origins))
     return tuple(path for path in files if path)
 
@@ -153,11 +153,11 @@ def read_settings(value: Value[Any], what: str) -> Settings:
     """
     if value.is_absent:
         return Settings({})
-    if isinstance(value.data, dict):
+    if isinstance(value.known_part, dict):
         if not value.is_known:
             return Settings(_settings_from_map(value), because(what, value.reason))
         return Settings(_settings_from_map(value))
-    if not isinstance(value.data, str):
+    if not isinstance(value.known_part, str):
         reason = value.reason or phrase("unknown.defined-elsewhere")
         return Settings({}, because(what, reason))
     return _settings_from_text(value, what)
@@ -165,12 +165,13 @@ def read_settings(value: Value[Any], what: str) -> Settings:
 
 def _settings_from_map(value: Value[Any]) -> dict[str, Value[str]]:
     settings = {}
-    for key, item in value.data.items():
+    for key, item in (value.known_part or {}).items():
         shown = text(item)
         if not shown.is_absent:
             origins = tuple(_of_key(o, key) for o in shown.origins or value.origins)
-            hide = shown.sensitive or is_secret(key, shown.data)
-            settings[key] = Value(shown.data, origins, shown.provenance, shown.reason, hide)
+            hide = shown.sensitive or is_secret(key, shown.known_part)
+            located = shown.at(origins)
+            settings[key] = located.as_secret() if hide else located
     return settings
 
 
@@ -178,7 +179,7 @@ def _settings_from_text(value: Value[Any], what: str) -> Settings:
     settings: dict[str, Value[str]] = {}
     partial = NO_REASON
     try:
-        entries = properties.read(Text("", str(value.data)))
+        entries = properties.read(Text("", str(value.known_part)))
     except KafkalintError as error:
         return Settings({}, as_reason(f"{what}: {error}"))
     for entry in entries:
@@ -206,8 +207,8 @@ def _entry(entry: Property, value: Value[Any]) -> Value[str]:
 def _place(entry: Property, value: Value[Any]) -> tuple[Origin, ...]:
     """Return the position of the line, or of the whole value if its lines are not known."""
     whole = value.origins[:1]
-    if isinstance(value.data, LocatedText) and entry.line <= len(value.data.lines):
-        whole = (value.data.lines[entry.line - 1],)
+    if isinstance(value.known_part, LocatedText) and entry.line <= len(value.known_part.lines):
+        whole = (value.known_part.lines[entry.line - 1],)
     return tuple(_of_key(origin, entry.key) for origin in whole)
 
 
@@ -220,19 +221,21 @@ def read_json(value: Value[Any]) -> Value[Any]:
 
     If the whole text is unknown, parts with `${` are unknown and the others are known.
     """
-    if not isinstance(value.data, str):
+    if not isinstance(value.known_part, str):
         return value
-    if isinstance(value.data, Encoded) and isinstance(value.data.value.data, dict):
-        return value.data.value
+    if isinstance(value.known_part, Encoded) and isinstance(
+        value.known_part.value.known_part, dict
+    ):
+        return value.known_part.value
     try:
-        return document(positioned.read(Text("", str(value.data))), value)
+        return document(positioned.read(Text("", str(value.known_part))), value)
     except KafkalintError:
         return unknown(value.reason or "invalid JSON", *value.origins)
 
 
 def document(node: Node | None, text: Value[Any], line: int = 0) -> Value[Any]:
     """Convert a node parsed from `text` to nested Values located at their source lines."""
-    places = text.data.lines if isinstance(text.data, LocatedText) else ()
+    places = text.known_part.lines if isinstance(text.known_part, LocatedText) else ()
     origins = (places[line - 1],) if 0 < line <= len(places) else text.origins
     data: Any = None
     if isinstance(node, Mapping):

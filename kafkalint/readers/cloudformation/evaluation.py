@@ -253,7 +253,7 @@ def evaluate(node: Node, scope: StackContext, place: Location) -> Value[Any]:
             value = evaluate(item, scope, at)
             via = node.via.get(index)
             items.append(value.at((*value.origins, via)) if via else value)
-        return Value(tuple(item for item in items if item.data is not _NO_VALUE), origins)
+        return Value(tuple(item for item in items if item.known_part is not _NO_VALUE), origins)
     members: dict[str, Value[Any]] = {}
     for entry in node if isinstance(node, Mapping) else ():
         name = entry.key.text
@@ -264,7 +264,7 @@ def evaluate(node: Node, scope: StackContext, place: Location) -> Value[Any]:
             (entry.origin._replace(logical=logical), *entry.via), logical, place.depth + 1
         )
         members[name] = evaluate(entry.value, scope, at)
-    return Value({k: v for k, v in members.items() if v.data is not _NO_VALUE}, origins)
+    return Value({k: v for k, v in members.items() if v.known_part is not _NO_VALUE}, origins)
 
 
 def _resolve_name(name: str, scope: StackContext, place: Location) -> Value[Any]:
@@ -318,10 +318,10 @@ def _call_intrinsic(name: str, argument: Node, scope: StackContext, place: Locat
     count, function = _VALUE_FUNCTIONS[name]
     values = [evaluate(argument, scope, Location((), place.logical, place.depth))]
     if count > 1:
-        values = [*values[0].data] if isinstance(values[0].data, tuple) else []
+        values = [*values[0].known_part] if isinstance(values[0].known_part, tuple) else []
     if len(values) != count:
         return unknown(f"{name} needs {count} arguments", *place.origins)
-    texts = [operand.data for operand in values if isinstance(operand.data, str)]
+    texts = [operand.known_part for operand in values if isinstance(operand.known_part, str)]
     if name in _DEFEATS_REDACTION and any(
         secret in text for secret in scope.concealed for text in texts
     ):
@@ -339,19 +339,19 @@ def _call_intrinsic(name: str, argument: Node, scope: StackContext, place: Locat
 
 
 def _join(delimiter: Value[Any], items: Value[Any]) -> Value[Any] | None:
-    if not isinstance(delimiter.data, str) or not isinstance(items.data, tuple):
+    if not isinstance(delimiter.known_part, str) or not isinstance(items.known_part, tuple):
         return None
     parts: list[tuple[Value[Any], str]] = []
-    for item in items.data:
-        parts += [(Value(delimiter.data), "")] if parts else []
-        shown = item.data if isinstance(item.data, (str, Reference)) else "?"
+    for item in items.known_part:
+        parts += [(Value(delimiter.known_part), "")] if parts else []
+        shown = item.known_part if isinstance(item.known_part, (str, Reference)) else "?"
         parts.append((item, f"${{{shown}}}" if isinstance(shown, Reference) else shown))
     return concatenate(parts, (), Origin(""))
 
 
 def _split(delimiter: Value[Any], text: Value[Any]) -> Value[Any] | None:
-    if isinstance(text.data, Reference):
-        return unknown(phrase("stack.after-creation", name=text.data.address), *text.origins)
+    if isinstance(text.known_part, Reference):
+        return unknown(phrase("stack.after-creation", name=text.known_part.address), *text.origins)
     if not text.is_known or not isinstance(text.data, str) or not delimiter.data:
         return None
     items = text.data.split(str(delimiter.data))
@@ -362,8 +362,10 @@ def _select(index: Value[Any], items: Value[Any]) -> Value[Any] | None:
     number = whole_number(index.data) if isinstance(index.data, str) and index.is_known else None
     if number is None or number < 0:
         return None
-    if isinstance(items.data, Reference):  # the zones of a region: their names are unknown here
-        return Value(Reference(items.data.address, f"{items.data.attribute}[{number}]"))
+    if isinstance(
+        items.known_part, Reference
+    ):  # the zones of a region: their names are unknown here
+        return Value(Reference(items.known_part.address, f"{items.known_part.attribute}[{number}]"))
     if not items.is_known or not isinstance(items.data, tuple):
         return None
     if number >= len(items.data):
@@ -373,25 +375,31 @@ def _select(index: Value[Any], items: Value[Any]) -> Value[Any] | None:
 
 
 def _zones(region: Value[Any]) -> Value[Any]:
-    name = region.data if isinstance(region.data, str) and region.is_known else ""
+    name = region.known_part if isinstance(region.known_part, str) and region.is_known else ""
     return Value(Reference(f"data.aws_availability_zones.{name or 'AWS::Region'}", "names"))
 
 
 def _base64(text: Value[Any]) -> Value[Any] | None:
-    if not isinstance(text.data, str):
+    if not isinstance(text.known_part, str):
         return None
-    return text.with_data(Encoded(base64.b64encode(text.data.encode()).decode(), value=text))
+    return text.with_known_part(
+        Encoded(base64.b64encode(text.known_part.encode()).decode(), value=text)
+    )
 
 
 def _json(held: Value[Any]) -> Value[Any] | None:
     try:
-        return held.with_data(json.dumps(plain(held), separators=(",", ":")))
+        return held.with_known_part(json.dumps(plain(held), separators=(",", ":")))
     except ValueError as error:
         return unknown(str(error) or phrase("stack.part-after-deployment"))
 
 
 def _length(items: Value[Any]) -> Value[Any] | None:
-    return items.with_data(str(len(items.data))) if isinstance(items.data, tuple) else None
+    return (
+        items.with_known_part(str(len(items.known_part)))
+        if isinstance(items.known_part, tuple)
+        else None
+    )
 
 
 # Functions with unevaluated arguments.
@@ -401,16 +409,16 @@ def _ref(node: Node, scope: StackContext, place: Location) -> Value[Any]:
     if not isinstance(node, Scalar):
         return unknown("Ref has no name", *place.origins)
     value = supplied_to(_resolve_name(node.text, scope, place), *place.origins)
-    is_open = value.is_unknown and value.data is None
-    return value.with_data(f"${{{node.text}}}") if is_open else value
+    is_open = value.is_unknown and value.known_part is None
+    return value.with_known_part(f"${{{node.text}}}") if is_open else value
 
 
 def _get_att(node: Node, scope: StackContext, place: Location) -> Value[Any]:
     parts = node.items if isinstance(node, Sequence) else [node]
     names = [evaluate(part, scope, place) for part in parts]
-    if not all(isinstance(name.data, str) for name in names):
+    if not all(isinstance(name.known_part, str) for name in names):
         return unknown("the arguments of Fn::GetAtt are unknown", *place.origins)
-    return _resolve_name(".".join(name.data for name in names), scope, place)
+    return _resolve_name(".".join(str(name.known_part) for name in names), scope, place)
 
 
 def _sub(node: Node, scope: StackContext, place: Location) -> Value[Any]:
@@ -434,10 +442,12 @@ def _sub(node: Node, scope: StackContext, place: Location) -> Value[Any]:
         return variables[name] if name in variables else _resolve_name(name, scope, inner)
 
     parts = [
-        part for part in interpolate(text, place.logical, _VARIABLE, value) if part[0].data != ""
+        part
+        for part in interpolate(text, place.logical, _VARIABLE, value)
+        if part[0].known_part != ""
     ]
     if len(parts) == 2 and parts[0][1] == "${AWS::Region}" and parts[0][0].is_unknown:
-        letter = parts[1][0].data  # it identifies a zone, whatever the region will be
+        letter = parts[1][0].known_part  # it identifies a zone, whatever the region will be
         if isinstance(letter, str) and _LETTER.fullmatch(letter):
             zones = "data.aws_availability_zones.AWS::Region"
             return Value(Reference(zones, f"names[{letter}]"), place.origins)
@@ -450,7 +460,7 @@ def _find_in_map(node: Node, scope: StackContext, place: Location) -> Value[Any]
     if len(keys) < 3:
         return unknown("Fn::FindInMap needs a mapping and two keys", *place.origins)
     undecided = next((key for key in keys[:3] if not key.is_known), None)
-    name = str(keys[0].data)
+    name = str(keys[0].known_part)
     entry = scope.template.entry("Mappings", name) if keys[0].is_known else None
     level: list[Node] = [entry.value] if entry is not None else []
     for key in keys[1:3]:
@@ -465,7 +475,7 @@ def _find_in_map(node: Node, scope: StackContext, place: Location) -> Value[Any]
     if undecided is None and not candidates:
         if len(keys) > 3 and isinstance(keys[3].data, dict) and "DefaultValue" in keys[3].data:
             return used_at(keys[3].data["DefaultValue"], *place.origins)
-        shown = ".".join(str(key.data) for key in keys[:3])
+        shown = ".".join(str(key.known_part) for key in keys[:3])
         message = f"Fn::FindInMap finds no {shown} in the template"
         scope.tell(message, place.origins[0], "unreadable")
         return unknown("the mapping has no such key", *place.origins)

@@ -266,7 +266,9 @@ class Program:
             name = entry.key.text
             if name == "fn::secret":
                 secret = self.evaluate(entry.value, *origins, depth=depth + 1)
-                self.secrets.update([secret.data] if isinstance(secret.data, str) else ())
+                self.secrets.update(
+                    [secret.known_part] if isinstance(secret.known_part, str) else ()
+                )
                 return secret.as_secret()
             if name.startswith("fn::"):
                 return unknown(phrase("stack.evaluated-later", name=name), *origins)
@@ -328,7 +330,7 @@ def _option(body: Node, name: str) -> list[str]:
 
 
 def _inner(value: Value[Any], name: str | int, expression: str) -> Value[Any]:
-    data = value.data
+    data = value.known_part
     if isinstance(data, Reference):
         step = f"[{name}]" if isinstance(name, int) else f".{snake(name)}"
         return value.with_data(Reference(data.address, f"{data.attribute}{step}".lstrip(".")))
@@ -497,7 +499,7 @@ def _computed(name: str, origin: Origin, sources: list[State]) -> Value[object]:
     if not name.endswith("s"):  # Pulumi gives lists plural names.
         return reference
     members = (reference,) if snake(name) in _REFERENCED_TYPES else None
-    return Value(members, (origin,), Provenance.UNKNOWN, reason)
+    return unknown(reason, origin).with_known_part(members)
 
 
 # Names and shapes.
@@ -560,7 +562,7 @@ def _terraform_arguments(properties: Value[Any]) -> dict[str, Value[Any]]:
 def _argument_name(key: str, value: Value[Any]) -> str:
     """Return the name of an argument, in the singular for a list of blocks."""
     name = snake(key)
-    return _table("singular").get(name, name) if not isinstance(value.data, dict) else name
+    return _table("singular").get(name, name) if not isinstance(value.known_part, dict) else name
 
 
 def _argument(name: str, value: Value[Any]) -> Value[Any]:
@@ -574,6 +576,6 @@ def _argument(name: str, value: Value[Any]) -> Value[Any]:
 
 
 def _item(item: Value[Any]) -> Value[Any]:
-    if isinstance(item.data, dict) and item.is_known:
+    if isinstance(item.known_part, dict) and item.is_known:
         return item.with_data(_terraform_arguments(item))
     return item

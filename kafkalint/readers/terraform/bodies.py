@@ -62,12 +62,12 @@ def argument(name: str, body: Body, scope: Scope) -> Value[Any]:
 
 def _spliced(expression: tree.Expression, value: Value[Any]) -> Value[Any]:
     """Flatten `["${aws_subnet.all.*.id}"]`, the list syntax before Terraform 0.12."""
-    if not isinstance(expression, tree.List) or not isinstance(value.data, tuple):
+    if not isinstance(expression, tree.List) or not isinstance(value.known_part, tuple):
         return value
     items: list[Value[Any]] = []
-    for item, held in zip(expression.items, value.data, strict=True):
-        is_list = isinstance(held.data, tuple) and isinstance(item, tree.Template)
-        items += held.data if is_list else [held]
+    for item, held in zip(expression.items, value.known_part, strict=True):
+        is_list = isinstance(held.known_part, tuple) and isinstance(item, tree.Template)
+        items += held.known_part if is_list else [held]
     return value.with_data(tuple(items))
 
 

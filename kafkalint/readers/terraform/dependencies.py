@@ -73,7 +73,7 @@ class _UnitGraph:
             return set()
         if platform == _ANY_PLATFORM:
             generated = item.unit.generated_providers
-            if any(_LITERAL_SERVERS.search(str(text.data)) for text in generated):
+            if any(_LITERAL_SERVERS.search(str(text.known_part)) for text in generated):
                 return set()
             targets += generated
         # An address from a data source or the environment does not show which dependency is meant.

@@ -101,9 +101,9 @@ def _layers(release: Resource) -> Iterator[Layer]:
     texts = release.value("values")
     if texts.is_unknown:
         yield Layer("values", None)
-    for text in texts.data if isinstance(texts.data, tuple) else ():
+    for text in texts.known_part if isinstance(texts.known_part, tuple) else ():
         node = _document(text)
-        if text.data != "":
+        if text.known_part != "":
             yield Layer("values", node if isinstance(node, Mapping) else None)
     for block in release.blocks("set"):
         if name := _parameter_name(block):
@@ -114,18 +114,18 @@ def _layers(release: Resource) -> Iterator[Layer]:
 
 
 def _document(text: Value[Any]) -> Node | None:
-    if isinstance(text.data, Encoded):
-        return _node(text.data.value, text.origins[0])
-    if not isinstance(text.data, str):
+    if isinstance(text.known_part, Encoded):
+        return _node(text.known_part.value, text.origins[0])
+    if not isinstance(text.known_part, str):
         return None
     first = (
-        text.data.line(1, text.origins[0])
-        if isinstance(text.data, LocatedText)
+        text.known_part.line(1, text.origins[0])
+        if isinstance(text.known_part, LocatedText)
         else text.origins[0]
     )
     line, column, _, _ = first.span or _ANYWHERE
     try:
-        documents = yaml.read(Text(first.path, str(text.data), line, column, column - 1))
+        documents = yaml.read(Text(first.path, str(text.known_part), line, column, column - 1))
     except InputError:
         return None
     root = documents[0].root if documents else None

@@ -299,8 +299,8 @@ class Module(EvaluationContext):
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""
         for held in walk_values(value):
-            if isinstance(held.data, (str, dict)):
-                names = held.data if isinstance(held.data, dict) else (held.data,)
+            if isinstance(held.known_part, (str, dict)):
+                names = held.known_part if isinstance(held.known_part, dict) else (held.known_part,)
                 self.root.loader.workspace.concealed.update(names)
 
     def secrets_in(self, texts: Iterable[str]) -> list[str]:

@@ -110,7 +110,7 @@ def find_published(release: ModuleRelease) -> tuple[Configuration, str] | None:
 def relocate_to_call(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
     """Drop origins inside a published module; values without others become defaults at `at`."""
     origins = tuple(_in_user_source(origin) for origin in value.origins if is_user_source(origin))
-    data = value.data
+    data = value.known_part
     if isinstance(data, dict):
         data = {key: relocate_to_call(item, name, origins or at) for key, item in data.items()}
     elif isinstance(data, LocatedText):
@@ -125,7 +125,8 @@ def relocate_to_call(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Va
     if not origins and provenance is Provenance.EXPLICIT and is_plain:
         provenance = Provenance.PLATFORM
         reason = phrase("platform.set-by", name=name)
-    return Value(data, origins or at, provenance, reason, value.sensitive)
+    relocated = Value(None, origins or at, provenance, reason, value.sensitive)
+    return relocated.with_known_part(data)
 
 
 def _relocated_line(line: Origin, fallback: Origin) -> Origin:

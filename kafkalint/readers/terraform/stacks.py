@@ -135,7 +135,7 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
 
 def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
     """Return the files included in `server_properties`, which are not standalone broker files."""
-    written = [held.value("server_properties").data for held in stack.resources]
+    written = [held.value("server_properties").known_part for held in stack.resources]
     lines = [line for text in written if isinstance(text, LocatedText) for line in text.lines]
     return {origin.path for origin in lines} & root.read.keys()
 

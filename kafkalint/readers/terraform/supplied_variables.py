@@ -146,26 +146,26 @@ def _without_secrets(name: str, value: Value[Any], is_withheld: bool, key: str =
     In a withheld value, only strings that describe a deployment stay known: an expression could
     leak any other string, if only through comparisons.
     """
-    data = value.data
+    data = value.known_part
     if isinstance(data, dict):
         items = {
             item_key: _without_secrets(name, item, is_withheld, item_key)
             for item_key, item in data.items()
         }
-        return value.with_data(items)
+        return value.with_known_part(items)
     if isinstance(data, tuple):
-        return value.with_data(
+        return value.with_known_part(
             type(data)(_without_secrets(name, item, is_withheld, key) for item in data)
         )
     if not isinstance(data, str):
         is_number = type(data) in (int, float)
         return (
-            value.with_data(placeholder_for(name))
+            value.with_known_part(placeholder_for(name))
             if is_number and is_sensitive(key or name)
             else value
         )
     if placeholder_for(name) == without_secret(name, data) or (key and is_secret(key, data)):
-        return value.with_data(placeholder_for(name))
+        return value.with_known_part(placeholder_for(name))
     if is_withheld and not describes_deployment(data):
         return tf.unknown_from(phrase("terraform.withheld", name=name))
     return value

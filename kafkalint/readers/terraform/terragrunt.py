@@ -174,7 +174,7 @@ def _unit(unit_file: _File, workspace: Workspace) -> Unit:
     paths = [] if is_overridden else [path for path in var_files if path]
     remote = ""
     if module is None or not any(map(is_configuration, workspace.list(module))):
-        named = sources[-1].data if sources else None
+        named = sources[-1].known_part if sources else None
         is_deployed = sources or None in parts  # otherwise other units may only include it
         remote = str(named or posixpath.basename(unit_file.directory)) if is_deployed else ""
     written = unit_file.body.attributes.get("inputs")
@@ -262,8 +262,8 @@ class _File(EvaluationContext):
                 if attribute := block.body.attributes.get(name):
                     value = self.value(attribute.value)
                     self._locals[name] = value.at((*value.origins, attribute.origin))
-                    if is_sensitive(name) and isinstance(value.data, str):
-                        self._workspace.concealed.add(value.data)
+                    if is_sensitive(name) and isinstance(value.known_part, str):
+                        self._workspace.concealed.add(value.known_part)
         return self._locals[name] if root == "local" else elsewhere
 
     def file(self, path: str) -> Text | None:
@@ -306,9 +306,9 @@ class _File(EvaluationContext):
             "path_relative_to_include": local_paths.relative(here, parent),
             "path_relative_from_include": local_paths.relative(parent, here),
         }.get(name)
-        if name == "find_in_parent_folders" and isinstance(first.data, str):
+        if name == "find_in_parent_folders" and isinstance(first.known_part, str):
             path = next(
-                map(local_paths.absolute, self._find_in_parents(first.data, repository)), None
+                map(local_paths.absolute, self._find_in_parents(first.known_part, repository)), None
             )
         return None if path is None else Value(path)
 
@@ -334,7 +334,7 @@ class _File(EvaluationContext):
 
     def path_of(self, value: Value[Any]) -> str | None:
         """Resolve a value to a local path, or None if it is unknown or remote."""
-        text = value.data
+        text = value.known_part
         if not isinstance(text, str) or _NO_PATH.search(text):
             return None
         if local_paths.is_absolute(text) and not local_paths.is_absolute(self.directory):
@@ -357,8 +357,8 @@ class _File(EvaluationContext):
         """Return the input maps in increasing precedence; unknown layers are not dicts."""
         written = self.body.expression("inputs")
         if isinstance(written, Call) and written.name == "merge" and not written.expands:
-            return [self.value(argument).data for argument in written.arguments]
-        return [self.value(written).data] if written else []
+            return [self.value(argument).known_part for argument in written.arguments]
+        return [self.value(written).known_part] if written else []
 
     def arguments(self) -> list[Block]:
         """Return the `extra_arguments` blocks, which replace included ones of the same name."""
@@ -402,7 +402,9 @@ class _File(EvaluationContext):
         written = [attribute.value for attribute in attributes if attribute.name not in _VAR_FILES]
         written += filter(None, [other])
         values = (
-            held.data for expression in written for held in walk_values(self.value(expression))
+            held.known_part
+            for expression in written
+            for held in walk_values(self.value(expression))
         )
         return [
             *(expression.source for expression in written),

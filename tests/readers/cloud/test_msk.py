@@ -198,7 +198,7 @@ class TestSettings:
         text = "min.insync.replicas=2\ndefault.replication.factor=${var.rf}\n"
         origins = tuple(Origin("main.tf", Span(n, 1, n, 9)) for n in (40, 41))
         held: Value[Any] = unknown("var.rf has no value", origins[0])
-        held = Value(LocatedText(text, origins), held.origins, held.provenance, held.reason)
+        held = held.with_known_part(LocatedText(text, origins))
         parts = [part for part in surroundings(None) if part[0] != "aws_msk_configuration"]
         configuration = ("aws_msk_configuration", "this", {"server_properties": held})
         settings = only(stack(*parts, configuration, good_msk())).nodes[0].settings

@@ -87,11 +87,8 @@ class TestConfluentCloud:
         assert {"cc-basic-cluster", "cc-public-endpoint"} <= rules(only(stack(changed)))
 
     def test_acls_in_kafkas_own_words(self) -> None:
-        principal = Value(
-            "User:${confluent_service_account.app.id}",
-            (),
-            unknown("it is known after apply").provenance,
-            "it is known after apply",
+        principal = unknown("it is known after apply").with_known_part(
+            "User:${confluent_service_account.app.id}"
         )
         entry = (
             "confluent_kafka_acl",

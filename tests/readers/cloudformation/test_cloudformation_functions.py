@@ -107,13 +107,13 @@ def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str
 
     assert name.is_unknown
     assert reason in str(name.reason)
-    assert "hunter2" not in f"{name.data}"
+    assert "hunter2" not in f"{name.known_part}"
 
 
 def test_partly_known_string_keeps_literal_parts(read: Read) -> None:
     name = read(named("!Sub '${AWS::StackName}-kafka-${Stage}'", PARAMETERS)).name()
 
-    assert name.data == "${AWS::StackName}-kafka-prod"
+    assert name.known_part == "${AWS::StackName}-kafka-prod"
 
 
 @pytest.mark.parametrize(("macro", "is_known"), [("Opener", False), ("AWS::Serverless", True)])
@@ -226,11 +226,11 @@ def test_properties_know_the_line_of_each(read: Read) -> None:
     text = read(PROPERTIES).resources["Configuration"].value("server_properties")
 
     assert text.is_unknown
-    assert text.data.splitlines()[1:] == [
+    assert text.known_part.splitlines()[1:] == [
         "default.replication.factor=3",
         "min.insync.replicas=${Open}",
     ]
-    assert [origin.line for origin in text.data.lines] == [10, 11, 12]
+    assert [origin.line for origin in text.known_part.lines] == [10, 11, 12]
 
 
 def test_encoded_properties_stay_encoded(read: Read) -> None:

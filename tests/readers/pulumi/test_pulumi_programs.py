@@ -186,8 +186,8 @@ def test_properties_know_their_lines(read: Read) -> None:
     text = read(KAFKA).resources["configuration"].value("server_properties")
 
     assert text.is_unknown
-    assert text.data == "min.insync.replicas=2\ndefault.replication.factor=${nowhere}\n"
-    assert [origin.line for origin in text.data.lines] == [9, 10]
+    assert text.known_part == "min.insync.replicas=2\ndefault.replication.factor=${nowhere}\n"
+    assert [origin.line for origin in text.known_part.lines] == [9, 10]
 
 
 LANGUAGES = {

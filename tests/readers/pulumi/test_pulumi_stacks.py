@@ -125,7 +125,7 @@ def test_only_dependency_is_not_the_whole_list(read: Read) -> None:
 
     subnets = stack.resources["orders"].value("broker_node_group_info", "client_subnets")
     assert subnets.is_unknown
-    assert [plain(item) for item in subnets.data] == ["→a.id"]
+    assert [plain(item) for item in subnets.known_part] == ["→a.id"]
 
 
 def test_exported_stack_includes_outputs(read: Read) -> None:

@@ -235,7 +235,7 @@ variable "unknown" {}
     for name in ("direct", "text", "upper", "lines", "encoded", "hidden", "from_out", "choice"):
         assert arguments[name].sensitive, name
     assert not arguments["shown"].sensitive
-    assert arguments["partly"].sensitive and arguments["partly"].data is None
+    assert arguments["partly"].sensitive and arguments["partly"].known_part is None
     assert "hunter2" not in repr([v for k, v in arguments.items() if k not in ("shown", "list")])
 
 
@@ -267,10 +267,10 @@ def test_heredoc_lines_keep_their_locations(read: Read) -> None:
     value = read({"main.tf": HEREDOC}).value("aws_msk_configuration.x", "server_properties")
 
     assert value.is_unknown and str(value.reason) == "var.unknown is set when Terraform runs"
-    assert isinstance(value.data, LocatedText)
+    assert isinstance(value.known_part, LocatedText)
     lines = {
-        text.strip(): value.data.line(number, value.origins[0])
-        for number, text in enumerate(value.data.split("\n"), 1)
+        text.strip(): value.known_part.line(number, value.origins[0])
+        for number, text in enumerate(value.known_part.split("\n"), 1)
         if text.strip()
     }
     assert {text: origin.line for text, origin in lines.items()} == {

@@ -132,15 +132,15 @@ def _source(description: Description, identified: Identified, parts: Sequence[Re
 
 def _sensitive_texts(resource: Resource) -> Iterator[str]:
     for value in walk_values(Value(resource.arguments)):
-        if value.sensitive and isinstance(value.data, str):
-            yield value.data
+        if value.sensitive and isinstance(value.known_part, str):
+            yield value.known_part
 
 
 def _cluster_names(cluster: Identified, resource: Resource) -> list[Value[str]]:
     """Return the names that the outputs give to a cluster, the most exact first."""
     names = [mention.value.with_data(mention.name) for mention in cluster.mentions if mention.name]
     display_name = resource.value("display_name")
-    if cluster.first.kind is Kind.CONFLUENT_HOST and isinstance(display_name.data, str):
+    if cluster.first.kind is Kind.CONFLUENT_HOST and isinstance(display_name.known_part, str):
         names.insert(0, display_name)
     return names
 

@@ -48,7 +48,7 @@ def topic(
     settings: Value[Any],
 ) -> Topic:
     """Build a topic from resource arguments; `settings` is a map or JSON text."""
-    held = settings if isinstance(settings.data, dict) else read_json(settings)
+    held = settings if isinstance(settings.known_part, dict) else read_json(settings)
     config = read_settings(held, "its settings")
     known_name = text(topic_name)
     return Topic(
@@ -103,10 +103,10 @@ def _name_or_address(value: Value[Any]) -> Value[str]:
     """
     if (
         value.is_unknown
-        and isinstance(value.data, str)
-        and _RESOURCE_PLACEHOLDER.fullmatch(value.data)
+        and isinstance(value.known_part, str)
+        and _RESOURCE_PLACEHOLDER.fullmatch(value.known_part)
     ):
-        return known(str(value.data), *value.origins)
+        return known(str(value.known_part), *value.origins)
     return name(value)
 
 
@@ -243,12 +243,12 @@ def provisioned(resource: Resource) -> Provisioned:
 
 def comparable(value: Value[Any]) -> Value[tuple[str, ...]]:
     """Return the sorted items of an argument, with `UNRESOLVED` for the unknown ones."""
-    if value.data == "":
+    if value.known_part == "":
         return absent(*value.origins)
     return value.map(lambda _: tuple(sorted(map(_comparable_item, items(value) or ()))))
 
 
 def _comparable_item(value: Value[Any]) -> str:
-    if isinstance(value.data, Reference) and "[*]" not in value.data.address:
-        return REFERENCE + value.data.address
+    if isinstance(value.known_part, Reference) and "[*]" not in value.known_part.address:
+        return REFERENCE + value.known_part.address
     return str(text(value).or_else(UNRESOLVED))

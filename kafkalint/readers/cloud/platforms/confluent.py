@@ -227,7 +227,7 @@ def _scope(key: Resource) -> Value[str]:
 
 
 def _address(value: Value[Any]) -> Value[str]:
-    if isinstance(value.data, Reference):
+    if isinstance(value.known_part, Reference):
         return name(value)
     return unknown(_kafka.ELSEWHERE, *value.origins)
 
@@ -249,6 +249,6 @@ def _grants(parts: list[Resource]) -> tuple[Grant, ...]:
 
 def _listed(value: Value[Any]) -> Value[tuple[str, ...]]:
     """Wrap a string in a tuple, treating text with resource placeholders as known."""
-    if value.is_unknown and isinstance(value.data, str):
-        return known((str(value.data),), *value.origins)
+    if value.is_unknown and isinstance(value.known_part, str):
+        return known((str(value.known_part),), *value.origins)
     return name(value).map(lambda shown: (shown,))

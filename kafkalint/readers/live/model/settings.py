@@ -50,7 +50,7 @@ def values(owner: str, configs: Mapping[str, Config]) -> dict[str, Value[str]]:
 def _value(owner: str, key: str, config: Config) -> Value[str]:
     origin = logical_origin(ALL if config.source == FOR_ALL else owner, key)
     if config.value is None:
-        return Value("", (origin,), Provenance.UNKNOWN, _hidden(key), sensitive=True)
+        return unknown(_hidden(key), origin).as_secret()
     if _is_unapplied(key, config):
         return unknown(phrase("live.unapplied-setting", key=key), origin)
     return Value(config.value, (origin,))

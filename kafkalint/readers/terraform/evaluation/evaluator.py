@@ -421,7 +421,7 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
         raise tf.EvaluationError(f"{name}() has invalid arguments") from None
     is_sensitive = any(argument.sensitive for argument in arguments)
     if name in ("min", "max"):  # The chosen argument supplies the result.
-        arguments.sort(key=lambda argument: argument.data != result)
+        arguments.sort(key=lambda argument: argument.known_part != result)
     value = wrap(
         result, *tf.places(arguments), sensitive=is_sensitive and name not in _NONSENSITIVE
     )
@@ -432,7 +432,7 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
                 return tf.unknown_from(phrase("terraform.secret"), *arguments)
             scope.world.conceal(value)
     budget.spend(budget.weigh(value) // 4)
-    budget.write(len(value.data) if isinstance(value.data, str) else 0)
+    budget.write(len(value.known_part) if isinstance(value.known_part, str) else 0)
     if name in _SERIALIZERS:
         is_sensitive = is_sensitive or any(
             held.sensitive for argument in arguments for held in walk_values(argument)
@@ -442,7 +442,10 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
 
 def _texts(values: Iterable[Value[Any]]) -> list[str]:
     return [
-        held.data for value in values for held in walk_values(value) if isinstance(held.data, str)
+        held.known_part
+        for value in values
+        for held in walk_values(value)
+        if isinstance(held.known_part, str)
     ]
 
 

@@ -178,7 +178,7 @@ def _contains(scope: Scope, of: Value[Any], wanted: Value[Any]) -> Any:
 
 def _coalesce(scope: Scope, *values: Value[Any]) -> Value[Any]:
     """Return the first value that is neither null nor empty, whether text or a list."""
-    references = [value.data for value in values if isinstance(value.data, Reference)]
+    references = [value.known_part for value in values if isinstance(value.known_part, Reference)]
     addresses = {reference.address for reference in references}
     if len(references) == len(values) and len(addresses) == 1:
         # The resource is known, but not which of its attributes are empty.
@@ -195,7 +195,7 @@ def _converted(to: Type) -> Any:
 
 
 def _nonsensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
-    return Value(value.data, value.origins, value.provenance, value.reason)
+    return value.as_public()
 
 
 def _sensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
@@ -209,7 +209,7 @@ def _sensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
 def join_parts(parts: Iterable[TextPart], scope: Scope, *around: Origin) -> Value[Any]:
     """Concatenate parts, keeping only their origins that lie outside `around`."""
     text = concatenate(parts, around, *(around or (Origin(""),)))
-    scope.world.budget.write(len(text.data or ""))
+    scope.world.budget.write(len(text.known_part or ""))
     return text.at(text.origins[len(around) :][: tf.MAX_ORIGINS])
 
 
@@ -236,7 +236,7 @@ def _join(scope: Scope, separator: Value[Any], *lists: Value[Any]) -> Value[Any]
     for item in (item for sequence in lists for item in tf.to_list(sequence.data)):
         parts += [between, text_part(item)] if parts else [text_part(item)]
     text = join_parts(parts, scope)
-    if isinstance(text.data, LocatedText):
+    if isinstance(text.known_part, LocatedText):
         # A missing line belongs into the list, not at its first item.
         return text.at(tf.places((*lists, text)))
     return text
@@ -279,13 +279,13 @@ def _format_verb(how: str, verb: str, value: Value[Any]) -> str:
 
 
 def _trimspace(scope: Scope, text: Value[Any]) -> Value[Any]:
-    if not isinstance(text.data, str):
+    if not isinstance(text.known_part, str):
         tf.require_known(text)
-    before = tf.to_text(text.data)
+    before = tf.to_text(text.known_part)
     if not isinstance(before, LocatedText):
-        return text.with_data(before.strip())
+        return text.with_known_part(before.strip())
     blank = before[: len(before) - len(before.lstrip())]
-    return text.with_data(LocatedText(before.strip(), before.lines[blank.count("\n") :]))
+    return text.with_known_part(LocatedText(before.strip(), before.lines[blank.count("\n") :]))
 
 
 # Regular expressions: Go's, as far as Python's mean the same.
@@ -361,14 +361,14 @@ def _jsonencode(scope: Scope, value: Value[Any]) -> Value[Any]:
     if undecided is None:
         return tf.known_from(encoded, value)
     hides = value.sensitive or undecided.sensitive
-    return tf.unknown_from(undecided.reason, undecided, value, data=None if hides else encoded)
+    return tf.unknown_from(undecided.reason, undecided, value, partial=None if hides else encoded)
 
 
 def _encodable(value: Value[Any]) -> Any:
-    if isinstance(value.data, Reference):
-        return f"${{{value.data}}}"
+    if isinstance(value.known_part, Reference):
+        return f"${{{value.known_part}}}"
     if not value.is_known:
-        return value.data if isinstance(value.data, str) else _placeholder_of(value)
+        return value.known_part if isinstance(value.known_part, str) else _placeholder_of(value)
     if isinstance(value.data, dict):
         return {key: _encodable(value.data[key]) for key in sorted(value.data)}
     if isinstance(value.data, tuple):

@@ -54,10 +54,10 @@ def known_from(data: Any, *values: Value[Any]) -> Value[Any]:
     return Value(data, places(values), sensitive=any(value.sensitive for value in values))
 
 
-def unknown_from(reason: Reason | str, *values: Value[Any], data: Any = None) -> Value[Any]:
+def unknown_from(reason: Reason | str, *values: Value[Any], partial: Any = None) -> Value[Any]:
     """Return an unknown value that inherits the origins and sensitivity of `values`."""
     hide = any(value.sensitive for value in values)
-    return Value(data, places(values), Provenance.UNKNOWN, as_reason(reason), hide)
+    return Value(None, places(values), Provenance.UNKNOWN, as_reason(reason), hide, partial)
 
 
 def places(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:
@@ -68,8 +68,8 @@ def places(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:
 def find_unknown(*values: Value[Any]) -> Value[Any] | None:
     """Return the first unknown, absent or reference value as an unknown, or None."""
     for value in values:
-        if isinstance(value.data, Reference):
-            return unknown_from(deferred_reason(value.data), value)
+        if isinstance(value.known_part, Reference):
+            return unknown_from(deferred_reason(value.known_part), value)
         if not value.is_known:
             return value if value.is_unknown else unknown_from(phrase("unknown.not-set"), value)
     return None
@@ -233,8 +233,8 @@ def _hash_key(value: Value[Any]) -> object:
 
 def equal(one: Value[Any], other: Value[Any]) -> bool | None:
     """Return whether two values are the same; None where that cannot be known."""
-    left = one.data
-    right = other.data
+    left = one.known_part
+    right = other.known_part
     if (_is_null_or_empty(one) and _is_never_empty(right)) or (
         _is_never_empty(left) and _is_null_or_empty(other)
     ):

@@ -269,21 +269,21 @@ def apply_mask(
     """Apply `change` to every part of the value where the parallel structure `shape` is true."""
     if shape is True:
         return change(value, path)
-    data = value.data
+    data = value.known_part
     if isinstance(shape, dict) and isinstance(data, dict):
         missing: Value[Any] = Value(None, value.origins)
         for name, inner in shape.items():
             part = apply_mask(data.get(name, missing), inner, change, (*path, name))
             if part is not missing and not part.is_absent:
                 data = {**data, name: part}
-        return value.with_data(data)
+        return value.with_known_part(data)
     if isinstance(shape, (dict, list)) and isinstance(data, tuple):
         by_index = dict(enumerate(shape)) if isinstance(shape, list) else shape
         items = (
             apply_mask(item, by_index.get(index), change, (*path, index))
             for index, item in enumerate(data)
         )
-        return value.with_data(tuple(items))
+        return value.with_known_part(tuple(items))
     return value
 
 
@@ -455,7 +455,7 @@ def _list_of_unknown_length(candidates: list[_Candidate]) -> Value[object]:
     if len(candidates) > 1 and not all(candidate.is_named for candidate in candidates):
         return unknown(_LIST_AFTER_APPLY)
     members = tuple(candidate.reference for candidate in candidates)
-    return Value(members, (), Provenance.UNKNOWN, _LIST_AFTER_APPLY)
+    return unknown(_LIST_AFTER_APPLY).with_known_part(members)
 
 
 def _part_at(mask: object, path: Path) -> object:

@@ -174,7 +174,7 @@ def _remove_aws_defaults(
     """
     mode = held.get("storage_mode")
     blocks = held.get("encryption_info")
-    is_default = mode is not None and mode.data == "LOCAL"
+    is_default = mode is not None and mode.known_part == "LOCAL"
     expression = references.expression(instance, ("storage_mode",))
     is_deployed = bool(instance.values.get("arn"))
     # A variable may be null, and a deployed cluster then keeps the value from AWS.
@@ -201,9 +201,9 @@ def _locate_heredocs(
 ) -> Iterator[tuple[str, Value[Any]]]:
     """Yield the arguments with multi-line strings located at their source heredocs."""
     for name, value in held.items():
-        if isinstance(value.data, LocatedText):
-            at = _source_lines(block, (name,), len(value.data.splitlines()), address)
-            yield name, value.with_data(LocatedText(value.data, at)) if at else value
+        if isinstance(value.known_part, LocatedText):
+            at = _source_lines(block, (name,), len(value.known_part.splitlines()), address)
+            yield name, value.with_known_part(LocatedText(value.known_part, at)) if at else value
         else:
             yield name, value
 

@@ -173,8 +173,10 @@ def _users(
             secret = stack.find(version.value("secret_id"), "aws_secretsmanager_secret")
         if secret is None or not (secret in associated or (alone and _is_scram(secret))):
             continue
-        held = read_json(version.value("secret_string")).data
-        password = text(held.get("password", absent())) if isinstance(held, dict) else absent()
+        held = read_json(version.value("secret_string")).or_else(None)
+        if not isinstance(held, dict):
+            continue
+        password = text(held.get("password", absent()))
         if not password.is_absent:
             user = text(held.get("username", absent())).or_else(version.address)
             place = (password.origins or (version.anchor,))[0]
@@ -190,15 +192,15 @@ def _label(secret: Resource) -> Value[Any]:
 def _is_scram(secret: Resource) -> bool:
     """Return whether the secret's name, even if partly unknown, has MSK's required prefix."""
     value = _label(secret)
-    return isinstance(value.data, str) and value.data.startswith(_SECRET_PREFIX)
+    return isinstance(value.known_part, str) and value.known_part.startswith(_SECRET_PREFIX)
 
 
 def _credential(stack: Stack, secret: Resource, rival: Value[str]) -> Credential:
     label = text(_label(secret))
-    if label.is_unknown and isinstance(label.data, str):
-        begins = label.data.partition("${")[0]
+    if label.is_unknown and isinstance(label.known_part, str):
+        begins = label.known_part.partition("${")[0]
         if begins.startswith(_SECRET_PREFIX) or not _SECRET_PREFIX.startswith(begins):
-            label = known(str(label.data), *label.origins)  # Only the prefix matters.
+            label = known(str(label.known_part), *label.origins)  # Only the prefix matters.
     return Credential(
         str(label.or_else(secret.address)),
         secret.anchor,
@@ -392,8 +394,8 @@ def _statements(stack: Stack, document: Value[Any]) -> Iterator[tuple[Value[Any]
         listed = source.blocks("statement") if source is not None else ()
         names = _HCL_FIELDS
     else:
-        held = document if isinstance(document.data, dict) else read_json(document)
-        statements = held.data.get("Statement") if isinstance(held.data, dict) else None
+        held = document if isinstance(document.known_part, dict) else read_json(document)
+        statements = held.known_part.get("Statement") if isinstance(held.known_part, dict) else None
         listed = items(statements or absent()) or ()
         names = _JSON_FIELDS
     for statement in listed:
@@ -403,13 +405,15 @@ def _statements(stack: Stack, document: Value[Any]) -> Iterator[tuple[Value[Any]
 
 def _narrowing(condition: Value[Any]) -> Iterator[bool]:
     """Yield whether each condition may restrict callers; TLS and wildcard tests do not."""
-    if isinstance(condition.data, dict):
-        for operator, tests in condition.data.items():
-            pairs = tests.data.items() if isinstance(tests.data, dict) else [("?", tests)]
+    if isinstance(condition.known_part, dict):
+        for operator, tests in condition.known_part.items():
+            pairs = (
+                tests.known_part.items() if isinstance(tests.known_part, dict) else [("?", tests)]
+            )
             yield from (_narrows(operator, key, values) for key, values in pairs)
         return
     for block in items(condition) or ([condition] if condition.is_unknown else ()):
-        parts = block.data if isinstance(block.data, dict) else {}
+        parts = block.known_part if isinstance(block.known_part, dict) else {}
         operator, key = (_member_text(parts.get(name, absent())) for name in ("test", "variable"))
         yield _narrows(operator, key, parts.get("values", absent()))
 
@@ -421,12 +425,16 @@ def _narrows(operator: str, key: str, values: Value[Any]) -> bool:
 
 def _principals(value: Value[Any]) -> Value[Any]:
     """Return the names in `{"AWS": […]}`, or in the blocks of a document."""
-    if isinstance(value.data, dict):
-        held = [*value.data.values()]
-    elif isinstance(value.data, tuple) and any(isinstance(b.data, dict) for b in value.data):
+    if isinstance(value.known_part, dict):
+        held = [*value.known_part.values()]
+    elif isinstance(value.known_part, tuple) and any(
+        isinstance(b.known_part, dict) for b in value.known_part
+    ):
         held = [
-            block.data.get("identifiers", block) if isinstance(block.data, dict) else block
-            for block in value.data
+            block.known_part.get("identifiers", block)
+            if isinstance(block.known_part, dict)
+            else block
+            for block in value.known_part
         ]
     else:
         return value
@@ -437,7 +445,7 @@ def _principals(value: Value[Any]) -> Value[Any]:
 
 def _strings(value: Value[Any]) -> Value[tuple[str, ...]]:
     """Convert a string or list to a tuple of strings, with "?" for unknown members."""
-    members = (value,) if value.is_unknown and isinstance(value.data, str) else items(value)
+    members = (value,) if value.is_unknown and isinstance(value.known_part, str) else items(value)
     if members is None:
         return unknown(value.reason, *value.origins)
     if value.is_absent:
@@ -450,4 +458,6 @@ def _member_text(member: Value[Any]) -> str:
     """Return the text of a member; an unknown one is never treated as a wildcard."""
     if member.is_known and isinstance(member.data, Reference):
         return f"${{{member.data.address}.{member.data.attribute or 'id'}}}"
-    return member.data if isinstance(member.data, str) else str(text(member).or_else("?"))
+    return (
+        member.known_part if isinstance(member.known_part, str) else str(text(member).or_else("?"))
+    )

@@ -67,8 +67,8 @@ def _zone(stack: Stack, item: Value[Any], number: int) -> str:
             if zone.is_known and isinstance(zone.data, str):
                 return zone.data
         return subnet.address
-    if isinstance(item.data, Reference):
-        return f"{item.data.address}.{item.data.attribute}".rstrip(".")
+    if isinstance(item.known_part, Reference):
+        return f"{item.known_part.address}.{item.known_part.attribute}".rstrip(".")
     named = item.is_known and _BLANK.search(str(item.data)) is None  # else "subnet-xxxx", twice
     return str(item.data) if named else f"the zone of subnet {number}"
 
@@ -117,7 +117,7 @@ def port_fields(stack: Stack, cluster: Resource, *path: str) -> dict[str, Any]:
             ports = (0, 65535) if is_open else (first.data, last.data)
             ranges.append(known(ports, *first.origins, *last.origins))
             origins += first.origins
-    every = known(tuple(value.data for value in ranges), *origins)
+    every = known(tuple(value.known_part for value in ranges), *origins)
     combined = next((value for value in ranges if value.is_unknown), every)
     return {"open_ports": combined, "port_rules": tuple(ranges)}
 
