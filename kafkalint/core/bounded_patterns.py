@@ -113,8 +113,12 @@ def matches(pattern: str, text: str) -> bool | None:
         return None
     if not all(re.search(character, text, re.ASCII) for character in _required(pieces)):
         return False
-    greedy = "".join([f"{piece[0]}{'+' if piece['repeat'] else ''}" for piece in pieces])
-    return True if re.search(greedy, text, re.ASCII) else None
+    without_backtracking = "".join(map(_possessive, pieces))
+    return True if re.search(without_backtracking, text, re.ASCII) else None
+
+
+def _possessive(piece: re.Match[str]) -> str:
+    return f"{piece[0]}+" if piece["repeat"] else piece[0]
 
 
 def _required(pieces: list[re.Match[str]]) -> Iterator[str]:

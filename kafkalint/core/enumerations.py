@@ -62,7 +62,9 @@ def korean_enumeration(names: Sequence[str], verbatim: Container[str], *, shorte
         listed = _joined(values, shorten, has_kind=True).render("ko")
         return first.form.format_map({**first.fields, field: listed})
 
-    texts = [name if name in verbatim else korean_name(name) for name in names]
+    texts = []
+    for name in names:
+        texts.append(name if name in verbatim else korean_name(name))
     if len(texts) < 2:
         return "".join(texts)
     return _joined(texts, shorten, has_kind=False).render("ko")

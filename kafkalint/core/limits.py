@@ -63,17 +63,19 @@ class Budget:
             return 1
         stack: list[Any] = [data]
         while stack:
-            here = stack[-1]
-            inner = here.values() if isinstance(here, dict) else here
-            held = [item.known_part for item in inner if isinstance(item.known_part, (tuple, dict))]
-            unweighed = [child for child in held if id(child) not in self._weights]
+            collection = stack[-1]
+            members = collection.values() if isinstance(collection, dict) else collection
+            contents = (member.known_part for member in members)
+            children = [content for content in contents if isinstance(content, (tuple, dict))]
+            unweighed = [child for child in children if id(child) not in self._weights]
             if unweighed:
                 stack += unweighed
                 continue
-            weight = len(here) + sum(self._weights[id(child)][1] for child in held)
+            weight = len(collection) + sum(self._weights[id(child)][1] for child in children)
             if weight > MAX_WEIGHT:
                 raise BudgetExceeded("expands to too many values")
-            self._weights[id(here)] = (here, weight)  # kept, or another may get its id
+            # The collection is kept alive, or another one may get its id.
+            self._weights[id(collection)] = (collection, weight)
             stack.pop()
         return self._weights[id(data)][1]
 

@@ -40,8 +40,8 @@ def json_table(*path: str) -> dict[str, Any]:
     return table
 
 
-def load_record(kind: Callable[..., T], directory: str, name: str) -> T:
-    """Load `schemas/data/<directory>/<name>.json` as a named tuple of type `kind`.
+def load_record(record_type: Callable[..., T], directory: str, name: str) -> T:
+    """Load `schemas/data/<directory>/<name>.json` as a named tuple of type `record_type`.
 
     The key `like` inherits from another file. Lists take the type of the field's default.
     Raises FileNotFoundError.
@@ -49,9 +49,9 @@ def load_record(kind: Callable[..., T], directory: str, name: str) -> T:
     data = dict(json_table(directory, f"{name}.json"))
     while "like" in data:
         data = {**json_table(directory, f"{data.pop('like')}.json"), **data}
-    defaults: dict[str, Any] = getattr(kind, "_field_defaults", {})
-    fields = {
-        key: type(defaults.get(key, ()))(value) if isinstance(value, list) else value
-        for key, value in data.items()
-    }
-    return kind(name=name, **fields)
+    defaults: dict[str, Any] = getattr(record_type, "_field_defaults", {})
+    for key, value in data.items():
+        if isinstance(value, list):
+            collection_type = type(defaults.get(key, ()))
+            data[key] = collection_type(value)
+    return record_type(name=name, **data)

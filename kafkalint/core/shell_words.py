@@ -12,11 +12,16 @@ _ESCAPE = regex(r"\\(?=[\\']|\Z)")
 
 
 def quote(text: str) -> str:
-    """Quote text as one shell word. Without quotes, zsh expands `=ls`, and fish `%self`."""
-    return "\\\\".join(
-        f"'{part}'" if part[:1] in ("=", "%") and shlex.quote(part) == part else shlex.quote(part)
-        for part in _ESCAPE.split(text)
-    )
+    """Quote text as one shell word that POSIX shells, zsh and fish read alike."""
+    # Within single quotes, fish takes these backslashes for escapes.
+    return "\\\\".join(map(_quote_part, _ESCAPE.split(text)))
+
+
+def _quote_part(text: str) -> str:
+    quoted = shlex.quote(text)
+    if quoted.startswith(("=", "%")):  # Without quotes, zsh expands `=ls`, and fish `%self`.
+        return f"'{text}'"
+    return quoted
 
 
 def join(words: Iterable[str]) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from kafkalint.core.phrases import Reason, phrase
@@ -28,6 +28,9 @@ _LABEL_WITH_BROKER = {
     "any zone": phrase("failure.broker-or-zone"),
 }
 _ORDER = (Status.NOT_MET, Status.UNKNOWN, Status.MET)
+
+_Effect = tuple[Status, str]
+"""Whether the cluster survives a loss, and what happens in words."""
 
 MAX_TABLE_ROWS = 3
 """The maximum number of rows for harmful losses of one kind."""
@@ -55,7 +58,7 @@ def summary(cluster: Cluster) -> list[tuple[str, Status, str]]:
     return [(localize(_LABEL[name]), *effect) for name, effect in known.items()]
 
 
-def _worst_effects(cluster: Cluster) -> Iterator[tuple[str, tuple[Status, str]]]:
+def _worst_effects(cluster: Cluster) -> Iterator[tuple[str, _Effect]]:
     if cluster.running is not None:
         for failure, kind in (("any broker", "broker"), ("any zone", "rack")):
             of_kind = [loss for loss in losses(cluster) if loss.kind == kind]
@@ -68,36 +71,35 @@ def _worst_effects(cluster: Cluster) -> Iterator[tuple[str, tuple[Status, str]]]
         yield failure, _predicted_effect(group)
 
 
-def _predicted_effect(group: Sequence[Outcome]) -> tuple[Status, str]:
+def _predicted_effect(group: Sequence[Outcome]) -> _Effect:
+    """Return the worst effect that follows from the configuration."""
     topics = [outcome for outcome in group if outcome.topic is not None]
-    effects = {
-        say("loss.cluster-stops"): [outcome.writes for outcome in group if outcome.topic is None],
-        say("loss.offline"): [outcome.reads for outcome in topics],
-        say("loss.writes-stop"): [outcome.writes for outcome in topics],
+    quorums = [outcome for outcome in group if outcome.topic is None]
+    is_avoided = {  # the worst first
+        say("loss.cluster-stops"): all_of(outcome.writes for outcome in quorums),
+        say("loss.offline"): all_of(outcome.reads for outcome in topics),
+        say("loss.writes-stop"): all_of(outcome.writes for outcome in topics),
     }
-    for effect, survivals in effects.items():
-        if not all(survives.or_else(True) for survives in survivals):
+    for effect, avoided in is_avoided.items():
+        if avoided.is_false:
             return Status.NOT_MET, effect
-    durable = all_of(outcome.durable for outcome in topics)
-    is_known = all(survives.is_known for values in effects.values() for survives in values)
-    if not (topics and is_known and durable.is_known):
+
+    is_available = all_of(is_avoided.values())
+    is_durable = all_of(outcome.durable for outcome in topics)
+    if not (topics and is_available.is_known and is_durable.is_known):
         return Status.UNKNOWN, say("status.unknown")
-    return (
-        (Status.MET, say("loss.harmless"))
-        if durable.data
-        else (Status.NOT_MET, say("loss.not-durable"))
-    )
+    if is_durable.data:
+        return Status.MET, say("loss.harmless")
+    return Status.NOT_MET, say("loss.not-durable")
 
 
-def _observed_effect(cluster: Cluster, group: Sequence[Loss]) -> tuple[Status, str]:
-    if any(loss.quorum.or_else(True) is False for loss in group):
+def _observed_effect(cluster: Cluster, group: Sequence[Loss]) -> _Effect:
+    """Return the worst effect that follows from the replicas of a running cluster."""
+    if any(loss.quorum.is_false for loss in group):
         return Status.NOT_MET, say("loss.quorum")
     if harmful := [loss for loss in group if not loss.is_harmless]:
         worst = max(harmful, key=lambda loss: (loss.offline, loss.refusing))
-        offline = say("loss.offline-share", count=worst.offline, total=worst.partitions)
-        rejecting = say("loss.rejecting-share", count=worst.refusing, total=worst.partitions)
-        shares = {offline: worst.offline, rejecting: worst.refusing}
-        return Status.NOT_MET, ", ".join(text for text, count in shares.items() if count)
+        return Status.NOT_MET, _affected_partitions(worst)
     serving = {broker_id(node) for node in serving_brokers(cluster)}
     if any(serving.issubset(loss.brokers) for loss in group):  # even without partitions
         return Status.NOT_MET, say("loss.cluster-stops")
@@ -105,6 +107,15 @@ def _observed_effect(cluster: Cluster, group: Sequence[Loss]) -> tuple[Status, s
     if not group or is_unclear or cluster.gaps.unknown_topics_reason:
         return Status.UNKNOWN, say("status.unknown")
     return Status.MET, say("loss.harmless")
+
+
+def _affected_partitions(loss: Loss) -> str:
+    shares = []
+    if loss.offline:
+        shares.append(say("loss.offline-share", count=loss.offline, total=loss.partitions))
+    if loss.refusing:
+        shares.append(say("loss.rejecting-share", count=loss.refusing, total=loss.partitions))
+    return ", ".join(shares)
 
 
 def _grouped(cluster: Cluster) -> dict[str, list[Outcome]]:
@@ -127,14 +138,14 @@ def _with_caveats(outcome: Outcome, cluster: Cluster) -> Outcome:
     return outcome
 
 
-def by_failure(cluster: Cluster) -> Iterator[tuple[str, list[tuple[Status, str]]]]:
+def by_failure(cluster: Cluster) -> Iterator[tuple[str, list[_Effect]]]:
     """Yield each failure with its effects on the topics and the quorum, the worst first."""
     for failure, group in _grouped(cluster).items():
         yield localize(_LABEL[failure]), [*_effects(group)]
 
 
-def _effects(group: Iterable[Outcome]) -> Iterator[tuple[Status, str]]:
-    subjects: dict[tuple[Status, str], list[Reason]] = {}
+def _effects(group: Iterable[Outcome]) -> Iterator[_Effect]:
+    subjects: dict[_Effect, list[Reason]] = {}
     for outcome in group:
         subjects.setdefault(_effect(outcome), []).append(outcome.subject)
     for status, text in sorted(subjects, key=lambda effect: _ORDER.index(effect[0])):
@@ -152,18 +163,19 @@ def _join_subjects(subjects: list[Reason]) -> str:
         if not names[0].startswith("topics "):
             return say("subject.topics", names=listed(names, 3))
         return listed(names, 3)
-    shown = [
-        name if name.startswith("topics ") else localize(subject)
-        for name, subject in zip(names, subjects, strict=True)
-    ]
-    return listed(shown, 3)
+    return listed(list(map(_subject_text, subjects)), 3)
+
+
+def _subject_text(subject: Reason) -> str:
+    name = _topic_name(subject)
+    return name if name.startswith("topics ") else localize(subject)
 
 
 def _topic_name(subject: Reason) -> str:
     return str(subject.value("name")) if subject.key == "subject.topic" else ""
 
 
-def _effect(outcome: Outcome) -> tuple[Status, str]:
+def _effect(outcome: Outcome) -> _Effect:
     parts = (outcome.writes, outcome.reads, outcome.durable)
     if not (outcome.writes.or_else(True) and outcome.reads.or_else(True)):
         return Status.NOT_MET, localize(outcome.cause) or _worst(outcome)
@@ -191,50 +203,54 @@ class TableRow(NamedTuple):
 def table_rows(cluster: Cluster) -> list[TableRow]:
     """Return the rows below `TABLE_HEAD`: what is unavailable after each kind of loss."""
     all_losses = distinct_losses(losses(cluster))
-    hidden = bool(cluster.gaps.unknown_topics_reason)
-    return [
-        row
-        for kind in ("broker", "host", "rack")
-        for row in _rows_of_kind([loss for loss in all_losses if loss.kind == kind], hidden)
-    ]
+    has_hidden_topics = bool(cluster.gaps.unknown_topics_reason)
+    rows: list[TableRow] = []
+    for kind in ("broker", "host", "rack"):
+        of_kind = [loss for loss in all_losses if loss.kind == kind]
+        harmful = [loss for loss in of_kind if not loss.is_harmless]
+        harmless = [loss for loss in of_kind if loss.is_harmless]
+        rows += _harmful_rows(harmful)
+        if harmless:
+            name = say(f"lost-other.{kind}" if harmful else f"lost-any.{kind}")
+            rows.append(_harmless_row(name, harmless, has_hidden_topics))
+    return rows
 
 
 def distinct_losses(all_losses: Sequence[Loss]) -> list[Loss]:
     """Drop host losses if they all duplicate single-broker losses."""
-    alone = {
-        (loss.brokers, loss.quorum.data is False) for loss in all_losses if loss.kind == "broker"
-    }
-    machines = [loss for loss in all_losses if loss.kind == "host"]
-    if all((loss.brokers, loss.quorum.data is False) in alone for loss in machines):
+    of_brokers = {_extent(loss) for loss in all_losses if loss.kind == "broker"}
+    of_hosts = {_extent(loss) for loss in all_losses if loss.kind == "host"}
+    if of_hosts <= of_brokers:
         return [loss for loss in all_losses if loss.kind != "host"]
     return list(all_losses)
 
 
-def _rows_of_kind(same_kind: Sequence[Loss], hidden: bool) -> Iterator[TableRow]:
-    """Yield rows for the harmful losses, worst first, and one row for the others.
+def _extent(loss: Loss) -> Hashable:
+    return loss.brokers, loss.quorum.is_false
 
-    Where topics are `hidden`, a loss cannot be shown to be harmless.
-    """
-    worst = sorted(
-        (loss for loss in same_kind if not loss.is_harmless),
-        key=lambda loss: (loss.quorum.or_else(True), -loss.offline, -loss.refusing),
+
+def _harmful_rows(harmful: Sequence[Loss]) -> Iterator[TableRow]:
+    """Yield a row for each of the worst losses, and one for all others."""
+    worst_first = sorted(
+        harmful, key=lambda loss: (loss.quorum.or_else(True), -loss.offline, -loss.refusing)
     )
-    for loss in worst[:MAX_TABLE_ROWS]:
+    for loss in worst_first[:MAX_TABLE_ROWS]:
         yield TableRow(_cells(loss_name(loss), loss), Status.NOT_MET)
-    if len(worst) > MAX_TABLE_ROWS:
-        more = worst[MAX_TABLE_ROWS]
-        name = say(f"lost-more.{more.kind}", count=len(worst) - MAX_TABLE_ROWS)
-        yield TableRow(_cells(name, more), Status.NOT_MET)
-    fine = [loss for loss in same_kind if loss.is_harmless]
-    if fine:
-        name = say(f"lost-other.{fine[0].kind}" if worst else f"lost-any.{fine[0].kind}")
-        unclear = [loss for loss in fine if loss.quorum.is_unknown]
-        uncounted = max(loss.uncounted for loss in fine)
-        is_blind = hidden and not fine[0].partitions
-        offline = say("status.unknown") if is_blind else "0"
-        refusing = say("table.uncounted", count=uncounted) if uncounted else offline
-        status = Status.UNKNOWN if hidden or uncounted or unclear else Status.MET
-        yield TableRow((name, offline, refusing, _quorum_cell((unclear or fine)[0])), status)
+    if others := worst_first[MAX_TABLE_ROWS:]:
+        name = say(f"lost-more.{others[0].kind}", count=len(others))
+        yield TableRow(_cells(name, others[0]), Status.NOT_MET)
+
+
+def _harmless_row(name: str, harmless: Sequence[Loss], has_hidden_topics: bool) -> TableRow:
+    """Return one row for losses without a known harm, which hidden topics could still suffer."""
+    unknown_quorum = [loss for loss in harmless if loss.quorum.is_unknown]
+    uncounted = max(loss.uncounted for loss in harmless)
+    sees_no_partition = has_hidden_topics and not harmless[0].partitions
+    offline = say("status.unknown") if sees_no_partition else "0"
+    refusing = say("table.uncounted", count=uncounted) if uncounted else offline
+    quorum = _quorum_cell((unknown_quorum or harmless)[0])
+    is_certain = not (has_hidden_topics or uncounted or unknown_quorum)
+    return TableRow((name, offline, refusing, quorum), Status.MET if is_certain else Status.UNKNOWN)
 
 
 def _cells(name: str, loss: Loss) -> tuple[str, str, str, str]:

@@ -130,18 +130,7 @@ def outline(report: Report, with_low: bool = False) -> Outline:
     names = display_names(report.all_clusters)
     cluster = _only_cluster(report)
     explained = [cluster] if cluster else _readiness.production_clusters(report)
-    broken, violations, others = (list[Finding]() for _ in range(3))
-    for finding in report.active:
-        is_shown = with_low or finding.severity > Severity.LOW
-        if finding.effect:
-            continue
-        if _is_broken(finding):
-            broken.append(finding)
-        elif finding.requirements and finding.cluster.is_kafka:
-            if is_shown or finding.cluster in explained:
-                violations.append(finding)
-        elif is_shown:
-            others.append(finding)
+    broken, violations, others = _shown_findings(report, explained, with_low)
     if cluster:
         checklist = _rows_of_cluster(report, cluster, violations)
     else:
@@ -158,6 +147,27 @@ def outline(report: Report, with_low: bool = False) -> Outline:
         total=total(report),
         conclusion=conclusion(report),
     )
+
+
+def _shown_findings(
+    report: Report, explained: Sequence[Cluster], with_low: bool
+) -> tuple[list[Finding], list[Finding], list[Finding]]:
+    """Return the findings about what is broken, the violations of requirements, and the others."""
+    broken = []
+    violations = []
+    others = []
+    for finding in report.active:
+        if finding.effect:
+            continue
+        is_shown = with_low or finding.severity > Severity.LOW
+        if _is_broken(finding):
+            broken.append(finding)
+        elif finding.requirements and finding.cluster.is_kafka:
+            if is_shown or finding.cluster in explained:
+                violations.append(finding)
+        elif is_shown:
+            others.append(finding)
+    return broken, violations, others
 
 
 def _only_cluster(report: Report) -> Cluster | None:
@@ -302,10 +312,10 @@ def _cause_elsewhere(report: Report, cluster: Cluster, requirement: Requirement)
     """Return the other requirements and the broken rules under which its violations are printed."""
     violations = report.violations_of(cluster, requirement.id)
     counted = [finding for finding in violations if not _why_not_counted(report, finding)]
-    causes = [
-        finding.rule.id if counted and _is_broken(finding) else finding.requirements[0]
-        for finding in counted or violations
-    ]
+    causes = []
+    for finding in counted or violations:
+        is_under_rule = bool(counted) and _is_broken(finding)
+        causes.append(finding.rule.id if is_under_rule else finding.requirements[0])
     return "" if requirement.id in causes else listed(causes)
 
 

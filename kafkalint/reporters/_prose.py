@@ -46,6 +46,9 @@ def first_sentence(text: str) -> str:
 
 def markdown(text: str) -> str:
     """Convert text to Markdown, with configuration in code blocks."""
-    return "\n\n".join(
-        "\n".join(["```", *lines, "```"]) if is_code else lines[0] for is_code, lines in parts(text)
-    )
+    blocks = []
+    for is_code, lines in parts(text):
+        if is_code:
+            lines = ["```", *lines, "```"]
+        blocks.append("\n".join(lines))
+    return "\n\n".join(blocks)

@@ -80,35 +80,47 @@ def all_requirements() -> list[Requirement]:
 def rows(report: Report, cluster: Cluster) -> list[Row]:
     """Return the checklist of a cluster of the report."""
     checklist = report.checklist_of(cluster)
+    if not checklist:
+        return []
+    return [
+        _row(report, cluster, requirement, checklist[requirement.id])
+        for requirement in all_requirements()
+    ]
+
+
+def _row(report: Report, cluster: Cluster, requirement: Requirement, assessment: Assessment) -> Row:
     is_required = report.environment_of(cluster).is_production
-    result = []
-    for requirement in all_requirements() if checklist else ():
-        assessment = checklist[requirement.id]
-        is_violated = assessment.status is Status.NOT_MET
-        violations = report.violations_of(cluster, requirement.id)
-        related = [x for x in report.findings_of(cluster) if requirement.id in x.requirements]
-        is_failing = any(
-            finding.suppressed is None and finding.new and finding.severity >= Severity.HIGH
-            for finding in related
-        )
-        is_tolerated = is_required and is_violated and not (is_failing or assessment.hint)
-        serious = [finding for finding in related if finding.severity >= Severity.HIGH] or related
-        accepted = {x.suppressed is not None or x.is_in_baseline for x in serious}
-        result.append(
-            Row(
-                requirement,
-                assessment.status,
-                violations[0].message if is_violated else _evidence(assessment),
-                with_configuration_name(_hint(assessment.hint, assessment), report),
-                _hint(_BRIEF_HINTS.get(assessment.hint, ""), assessment),
-                tuple(dict.fromkeys(finding.rule.id for finding in violations)),
-                is_required,
-                is_tolerated,
-                is_accepted=is_tolerated and accepted == {True},
-                is_declared=assessment.is_declared,
-            )
-        )
-    return result
+    is_violated = assessment.status is Status.NOT_MET
+    violations = report.violations_of(cluster, requirement.id)
+    related = [
+        finding for finding in report.findings_of(cluster) if requirement.id in finding.requirements
+    ]
+    is_failing = any(map(_fails_check, related))
+    is_tolerated = is_required and is_violated and not (is_failing or assessment.hint)
+    return Row(
+        requirement=requirement,
+        status=assessment.status,
+        evidence=violations[0].message if is_violated else _evidence(assessment),
+        hint=with_configuration_name(_hint(assessment.hint, assessment), report),
+        brief_hint=_hint(_BRIEF_HINTS.get(assessment.hint, ""), assessment),
+        rules=tuple(dict.fromkeys(finding.rule.id for finding in violations)),
+        is_required=is_required,
+        is_tolerated=is_tolerated,
+        is_accepted=is_tolerated and _are_accepted(related),
+        is_declared=assessment.is_declared,
+    )
+
+
+def _fails_check(finding: Finding) -> bool:
+    return finding.suppressed is None and finding.new and finding.severity >= Severity.HIGH
+
+
+def _are_accepted(findings: Sequence[Finding]) -> bool:
+    """Return whether the user accepted all serious findings, or all findings if none is serious."""
+    serious = [finding for finding in findings if finding.severity >= Severity.HIGH]
+    return bool(findings) and all(
+        finding.suppressed is not None or finding.is_in_baseline for finding in serious or findings
+    )
 
 
 def _evidence(assessment: Assessment) -> str:

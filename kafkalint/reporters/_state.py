@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
+from operator import itemgetter
 
+from kafkalint.core.comparison import SnapshotDifference
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
@@ -35,7 +37,11 @@ def rows(cluster: Cluster) -> Iterator[tuple[str, Status | None, str]]:
         yield say("state.source"), None, _source(state)
     for title, parts, (text, is_problem) in _summaries(state, from_brokers):
         reason = localize(next(filter(None, map(state.incomplete.get, parts.split())), ""))
-        status = Status.NOT_MET if is_problem else Status.UNKNOWN if reason or not text else None
+        status = None
+        if is_problem:
+            status = Status.NOT_MET
+        elif reason or not text:
+            status = Status.UNKNOWN
         if reason and text:
             text += f" ({say('state.incomplete')}: {reason})"
         elif reason:
@@ -112,14 +118,15 @@ def _partitions(state: State) -> _Summary:
     has_total = state.partitions is not None
     if not has_counts and not (has_total and state.source == "brokers"):
         return "", False
-    texts = (
-        f"{name} {say('status.unknown')}"
-        if count is None
-        else say("count.with-state", count=count, state=name)
-        for name, count in counts.items()
-    )
+    texts = (_partition_count(name, count) for name, count in counts.items())
     total = f"{say('state.total', count=state.partitions)}: " if has_total else ""
     return total + ", ".join(texts), any(counts.values())
+
+
+def _partition_count(state_name: str, count: int | None) -> str:
+    if count is None:
+        return f"{state_name} {say('status.unknown')}"
+    return say("count.with-state", count=count, state=state_name)
 
 
 def _leaders(state: State) -> _Summary:
@@ -136,11 +143,20 @@ def _leaders(state: State) -> _Summary:
 
 
 def _disks(state: State) -> _Summary:
-    used = {b.id: b.disk_used_percent for b in state.brokers if b.disk_used_percent is not None}
-    fullest = max(used, key=used.__getitem__, default=-1)
-    texts = [say("state.disk-usage", percent=used[fullest], id=fullest)] if used else []
-    failed = [say("state.disk-offline", id=b.id) for b in state.brokers if b.offline_disks]
-    return listed(texts + failed), bool(failed) or used.get(fullest, 0) > _FULL_PERCENT
+    percent_by_broker = {}
+    for broker in state.brokers:
+        if broker.disk_used_percent is not None:
+            percent_by_broker[broker.id] = broker.disk_used_percent
+
+    texts = []
+    is_nearly_full = False
+    if percent_by_broker:
+        fullest, percent = max(percent_by_broker.items(), key=itemgetter(1))
+        texts.append(say("state.disk-usage", percent=percent, id=fullest))
+        is_nearly_full = percent > _FULL_PERCENT
+    failed = [broker for broker in state.brokers if broker.offline_disks]
+    texts += [say("state.disk-offline", id=broker.id) for broker in failed]
+    return listed(texts), bool(failed) or is_nearly_full
 
 
 def canary_lines(cluster: Cluster) -> Iterator[str]:
@@ -163,12 +179,7 @@ def history_sections(report: Report, is_full: bool) -> Iterator[tuple[str, list[
     """Yield a title and its items for each compared cluster."""
     limit = sys.maxsize if is_full else _MAX_HISTORY_ITEMS
     for cluster, history in report.histories.items():
-        items = [
-            f"{x.subject}: {x.key} {_setting_value(x.before)} → {_setting_value(x.after)}"
-            if x.key
-            else say(f"difference.{x.change}", subject=x.subject)
-            for x in history.differences
-        ] or [say("history.no-changes")]
+        items = list(map(_difference_text, history.differences)) or [say("history.no-changes")]
         if hidden := items[limit:]:
             items[limit:] = [f"{say('history.more', count=len(hidden))} (--full)"]
         lists = {
@@ -179,6 +190,14 @@ def history_sections(report: Report, is_full: bool) -> Iterator[tuple[str, list[
         items += [f"{text}: {listed(names, limit)}" for text, names in lists.items() if names]
         title = say("history.title", cluster=cluster.name, time=history.taken_at or "the snapshot")
         yield visible(title), [visible(item) for item in items]
+
+
+def _difference_text(difference: SnapshotDifference) -> str:
+    if not difference.key:
+        return say(f"difference.{difference.change}", subject=difference.subject)
+    before = _setting_value(difference.before)
+    after = _setting_value(difference.after)
+    return f"{difference.subject}: {difference.key} {before} → {after}"
 
 
 def _setting_value(value: str | None) -> str:

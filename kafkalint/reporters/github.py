@@ -6,8 +6,8 @@ one kind, those of one rule and code are one annotation, and the worst come firs
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
 from typing import TextIO
 
 from kafkalint.core.visible import visible
@@ -31,36 +31,44 @@ _PROPERTY = {**_DATA, **str.maketrans({":": "%3A", ",": "%2C"})}
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     """Write the annotations that GitHub shows, and how many findings have none."""
-    by_level: defaultdict[str, list[Finding]] = defaultdict(list)
+    used = Counter({"notice": 1})  # reserved for the number of findings without an annotation
+    for level, title, text in _run_annotations(report):
+        stream.write(_command(level, {"title": title}, text))
+        used[level] += 1
+
     problems = style.problems(report.active)
+    by_level: defaultdict[str, list[Finding]] = defaultdict(list)
     for finding in problems:
         by_level[_LEVELS[finding.alarm]].append(finding)
-    missing = [notice for notice in report.notices if notice.kind == "base"]
-    for notice in missing:
-        stream.write(
-            _command("error", {"title": "The check is incomplete"}, visible(notice.message))
-        )
-    if unread := [visible(f"{x.name}: {x.reason}") for x in report.unread]:
-        stream.write(_command("error", {"title": "Clusters not audited"}, "\n".join(unread)))
-    if gaps := [gap for gap in report.gaps if gap.trailer]:
-        causes = (": ".join(filter(None, (gap.path, gap.message))) for gap in gaps)
-        text = "\n".join(map(visible, (*causes, *_changes.acceptance_lines(report, gaps))))
-        stream.write(_command("error", {"title": "The check is incomplete"}, text))
-    if remarks := [f"{x.cluster.id}: {x.message}" for x in _changes.remarks(report)]:
-        text = "\n".join(map(visible, remarks))
-        stream.write(_command("notice", {"title": _changes.title(report)}, text))
     repository = Repository()
-    left = len(problems)
+    omitted = len(problems)
     for level, findings in by_level.items():
-        taken = {"notice": 1 + bool(remarks), "warning": len(missing)}  # 1: the overflow count
-        taken["error"] = bool(unread) + bool(gaps)
-        room = MOST - taken.get(level, 0)
-        for entry in _chosen(findings, room):
+        for entry in _chosen(findings, room=MOST - used[level]):
             stream.write(_annotation(level, entry, repository, report))
-            left -= len(entry.findings)
-    if left:
-        text = f"{plural(left, 'more finding')}: GitHub shows {MOST} annotations of each kind."
+            omitted -= len(entry.findings)
+    if omitted:
+        text = f"{plural(omitted, 'more finding')}: GitHub shows {MOST} annotations of each kind."
         stream.write(_command("notice", {"title": "kafkalint"}, text))
+
+
+def _run_annotations(report: Report) -> Iterator[tuple[str, str, str]]:
+    """Yield the level, title and text of the annotations that are about no single finding."""
+    for notice in report.notices:
+        if notice.kind == "base":
+            yield "error", "The check is incomplete", visible(notice.message)
+    if report.unread:
+        lines = [f"{cluster.name}: {cluster.reason}" for cluster in report.unread]
+        yield "error", "Clusters not audited", _as_text(lines)
+    if gaps := [gap for gap in report.gaps if gap.trailer]:
+        lines = [": ".join(filter(None, (gap.path, gap.message))) for gap in gaps]
+        lines += _changes.acceptance_lines(report, gaps)
+        yield "error", "The check is incomplete", _as_text(lines)
+    if lines := [f"{change.cluster.id}: {change.message}" for change in _changes.remarks(report)]:
+        yield "notice", _changes.title(report), _as_text(lines)
+
+
+def _as_text(lines: Sequence[str]) -> str:
+    return "\n".join(map(visible, lines))
 
 
 def _chosen(findings: Sequence[Finding], room: int) -> Sequence[Entry]:
@@ -83,7 +91,7 @@ def _annotation(level: str, entry: Entry, repository: Repository, report: Report
     if resource := address(origin):
         message = f"{resource}: {message}"
     if report.is_fleet:
-        message = f"{listed(x.cluster.label for x in entry.findings)}: {message}"
+        message = f"{listed(member.cluster.label for member in entry.findings)}: {message}"
     if source := finding.rule.written_in:
         message = f"{source}: {message}"
     advice = _changes.acceptance_lines(report, entry.findings)
@@ -92,7 +100,7 @@ def _annotation(level: str, entry: Entry, repository: Repository, report: Report
 
 
 def _command(name: str, properties: dict[str, str], data: str) -> str:
-    written = ",".join(
+    parameters = ",".join(
         f"{key}={visible(value).translate(_PROPERTY)}" for key, value in properties.items()
     )
-    return f"::{name} {written}::{data.translate(_DATA)}\n"
+    return f"::{name} {parameters}::{data.translate(_DATA)}\n"

@@ -65,31 +65,40 @@ def _unit(cluster: Cluster) -> dict[str, Any]:
 
 def _clusters(report: Report) -> list[dict[str, Any]]:
     names = display_names(report.all_clusters)
-    passed = Counter(id(verdict.cluster) for verdict in report.passed)
+    passed = Counter(id(check.cluster) for check in report.passed)
     failed = Counter(id(cluster) for finding in report.active for cluster in finding.clusters)
-    undecided = Counter(id(verdict.cluster) for verdict in report.undecided)
-    return [
-        {
-            "id": cluster.id,
-            "name": names[cluster],
-            "platform": cluster.platform,
-            **_unit(cluster),
-            **_environment(report.environment_of(cluster)),
-            "kafka_version": None,
-            "files": list(cluster.files),
-            **({} if report.affected is None else {"affected": cluster in report.affected}),
-            "verdict": report.verdict_of(cluster).value if cluster.is_kafka else None,
-            "requirements": checklist_json(report, cluster),
-            "counts": {
-                "pass": passed[id(cluster)],
-                "fail": failed[id(cluster)],
-                "undecided": undecided[id(cluster)],
-            },
-            **({"since": asdict(report.histories[cluster])} if cluster in report.histories else {}),
-            **_derived_fields(cluster, report),
-        }
-        for cluster in report.clusters
-    ]
+    undecided = Counter(id(check.cluster) for check in report.undecided)
+    clusters = []
+    for cluster in report.clusters:
+        key = id(cluster)
+        counts = {"pass": passed[key], "fail": failed[key], "undecided": undecided[key]}
+        clusters.append(_cluster(report, cluster, names[cluster], counts))
+    return clusters
+
+
+def _cluster(report: Report, cluster: Cluster, name: str, counts: dict[str, int]) -> dict[str, Any]:
+    fields = {
+        "id": cluster.id,
+        "name": name,
+        "platform": cluster.platform,
+        **_unit(cluster),
+        **_environment(report.environment_of(cluster)),
+        "kafka_version": None,
+        "files": list(cluster.files),
+    }
+    if report.affected is not None:
+        fields["affected"] = cluster in report.affected
+    fields["verdict"] = verdict_json(report, cluster)
+    fields["requirements"] = checklist_json(report, cluster)
+    fields["counts"] = counts
+    if cluster in report.histories:
+        fields["since"] = asdict(report.histories[cluster])
+    return fields | _derived_fields(cluster, report)
+
+
+def verdict_json(report: Report, cluster: Cluster) -> str | None:
+    """Return the verdict of a Kafka cluster, and None for anything else."""
+    return report.verdict_of(cluster).value if cluster.is_kafka else None
 
 
 def checklist_json(report: Report, cluster: Cluster) -> list[dict[str, Any]]:
@@ -152,6 +161,20 @@ def _state(cluster: Cluster) -> dict[str, object]:
     }
 
 
+def _loss(loss: running_losses.Loss) -> dict[str, Any]:
+    return {
+        "kind": loss.kind,
+        "name": loss.name,
+        "brokers": list(loss.brokers),
+        "partitions": loss.partitions,
+        "offline": loss.offline,
+        "refusing": loss.refusing,
+        "unknown": loss.uncounted,
+        "quorum": loss.quorum.or_else(None),
+        "worst": [hit._asdict() for hit in loss.worst],
+    }
+
+
 def _survival(cluster: Cluster) -> dict[str, Any]:
     """Return the failure tolerance of a cluster whose brokers were read."""
     if cluster.running is None or cluster.published_metrics:
@@ -160,20 +183,7 @@ def _survival(cluster: Cluster) -> dict[str, Any]:
         "survival": {
             "complete": not cluster.gaps.unknown_topics_reason,
             "now": running_losses.unavailable_now(cluster)._asdict(),
-            "losses": [
-                {
-                    "kind": loss.kind,
-                    "name": loss.name,
-                    "brokers": list(loss.brokers),
-                    "partitions": loss.partitions,
-                    "offline": loss.offline,
-                    "refusing": loss.refusing,
-                    "unknown": loss.uncounted,
-                    "quorum": loss.quorum.data if loss.quorum.is_known else None,
-                    "worst": [hit._asdict() for hit in loss.worst],
-                }
-                for loss in running_losses.losses(cluster)
-            ],
+            "losses": list(map(_loss, running_losses.losses(cluster))),
             "remedies": [
                 {
                     **remedy._asdict(),
@@ -257,8 +267,9 @@ def _undecided(undecided: Undecided) -> dict[str, Any]:
 
 def _locations(origins: Sequence[Origin]) -> list[dict[str, Any]]:
     """Serialize distinct origins; line and columns are null if only the file is known."""
-    nowhere = dict.fromkeys(Span._fields)
-    return [
-        {"path": path, **(span._asdict() if span else nowhere), "logical": address or logical}
-        for path, span, logical, address, *_ in dict.fromkeys(origins)
-    ]
+    return list(map(_location, dict.fromkeys(origins)))
+
+
+def _location(origin: Origin) -> dict[str, Any]:
+    position = origin.span._asdict() if origin.span else dict.fromkeys(Span._fields)
+    return {"path": origin.path, **position, "logical": origin.address or origin.logical}

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TextIO
+from collections.abc import Sequence
+from typing import Literal, TextIO
 from xml.etree import ElementTree
 
-from kafkalint.core.notices import NoticeKind
+from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
@@ -15,6 +16,7 @@ from kafkalint.model import Cluster
 from kafkalint.reporters import PLAIN, Style, _changes, _readiness
 from kafkalint.reporters._locations import address
 
+_Outcome = Literal["", "failure", "error", "skipped"]
 _NOT_READ: tuple[NoticeKind, ...] = ("bug", "unreadable", "permission")
 
 
@@ -27,52 +29,72 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         root.append(_suite(parts.get(cluster, report), cluster, names[cluster], style))
     problems = [notice for notice in report.notices if notice.kind in _NOT_READ]
     if problems or not report.all_clusters:
-        suite = ElementTree.SubElement(root, "testsuite", name="files")
-        for notice in problems:
-            advice = _changes.acceptance_lines(
-                report, [x for x in report.gaps if x.notice == notice]
-            )
-            _test(suite, notice.path or notice.kind, "error", notice.message, "\n".join(advice))
-        if not problems:
-            _test(suite, "clusters", "error", "no file describes a Kafka cluster")
-        _count(suite)
+        root.append(_files_suite(report, problems))
     ElementTree.indent(root)
     text = ElementTree.tostring(root, encoding="unicode")
     stream.write(f'<?xml version="1.0" encoding="UTF-8"?>\n{text}\n')
 
 
+def _files_suite(report: Report, problems: Sequence[Notice]) -> ElementTree.Element:
+    suite = ElementTree.Element("testsuite", name="files")
+    for notice in problems:
+        gaps = [gap for gap in report.gaps if gap.notice == notice]
+        advice = "\n".join(_changes.acceptance_lines(report, gaps))
+        _test(suite, notice.path or notice.kind, "error", notice.message, advice)
+    if not problems:
+        _test(suite, "clusters", "error", "no file describes a Kafka cluster")
+    _count(suite)
+    return suite
+
+
 def _suite(report: Report, cluster: Cluster, name: str, style: Style) -> ElementTree.Element:
-    findings: defaultdict[str, list[Finding]] = defaultdict(list)
-    for finding in report.findings_of(cluster):
-        findings[finding.rule.id].append(finding)
-    open_rules = {
-        check.rule.id: check.reason for check in report.undecided if check.cluster is cluster
-    }
-    passed = {check.rule.id for check in report.passed if check.cluster is cluster}
     suite = ElementTree.Element("testsuite", name=visible(name))
     for row in _readiness.rows(report, cluster):
         _requirement_test(suite, row)
     for change in _changes.remarks(report):
         if change.cluster is cluster and change.effect:
             _test(suite, f"effect: {change.outcome}", "skipped", change.message)
-    for rule in sorted({*findings, *open_rules, *passed}):
-        active = [f for f in findings[rule] if f.suppressed is None and f.new]
-        if active and active[0].rule.is_preview:
-            _test(suite, rule, "skipped", f"new in this version: {active[0].message}")
-        elif active and not style.problems(active):
-            _test(suite, rule, "skipped", f"low: {active[0].message}")
-        elif active:
-            lines = "\n".join(["", *map(_line, active), *_changes.acceptance_lines(report, active)])
-            _test(suite, rule, "failure", active[0].message, lines, active[0].severity.word)
-        elif findings[rule]:
-            reasons = {finding.suppressed or str(report.known_from) for finding in findings[rule]}
-            _test(suite, rule, "skipped", "; ".join(sorted(reasons)))
-        elif rule in open_rules:
-            _test(suite, rule, "skipped", f"unknown: {open_rules[rule]}")
-        else:
-            _test(suite, rule)
+    _rule_tests(suite, report, cluster, style)
     _count(suite)
     return suite
+
+
+def _rule_tests(suite: ElementTree.Element, report: Report, cluster: Cluster, style: Style) -> None:
+    findings: defaultdict[str, list[Finding]] = defaultdict(list)
+    for finding in report.findings_of(cluster):
+        findings[finding.rule.id].append(finding)
+    undecided = {
+        check.rule.id: check.reason for check in report.undecided if check.cluster is cluster
+    }
+    passed = {check.rule.id for check in report.passed if check.cluster is cluster}
+
+    for rule_id in sorted({*findings, *undecided, *passed}):
+        if rule_id in findings:
+            _findings_test(suite, report, findings[rule_id], style)
+        elif rule_id in undecided:
+            _test(suite, rule_id, "skipped", f"unknown: {undecided[rule_id]}")
+        else:
+            _test(suite, rule_id)
+
+
+def _findings_test(
+    suite: ElementTree.Element, report: Report, findings: Sequence[Finding], style: Style
+) -> None:
+    """Add the test of a rule that has findings. It fails only if one of them counts."""
+    rule_id = findings[0].rule.id
+    active = [finding for finding in findings if finding.suppressed is None and finding.new]
+    if not active:
+        reasons = {finding.suppressed or str(report.known_from) for finding in findings}
+        _test(suite, rule_id, "skipped", "; ".join(sorted(reasons)))
+        return
+    first = active[0]
+    if first.rule.is_preview:
+        _test(suite, rule_id, "skipped", f"new in this version: {first.message}")
+    elif not style.problems(active):
+        _test(suite, rule_id, "skipped", f"low: {first.message}")
+    else:
+        lines = "\n".join(["", *map(_line, active), *_changes.acceptance_lines(report, active)])
+        _test(suite, rule_id, "failure", first.message, lines, first.severity.word)
 
 
 def _requirement_test(suite: ElementTree.Element, row: _readiness.Row) -> None:
@@ -90,18 +112,18 @@ def _requirement_test(suite: ElementTree.Element, row: _readiness.Row) -> None:
 
 
 def _line(finding: Finding) -> str:
-    place = finding.locations[0]
-    where = f"{place.path}:{place.line}" if place.path else place.logical
-    return visible(f"{address(place) or where}: {finding.message}")
+    origin = finding.locations[0]
+    position = f"{origin.path}:{origin.line}" if origin.path else origin.logical
+    return visible(f"{address(origin) or position}: {finding.message}")
 
 
 def _test(
     suite: ElementTree.Element,
     name: str,
-    outcome: str = "",
+    outcome: _Outcome = "",
     message: str = "",
     text: str = "",
-    kind: str = "",
+    severity: str = "",
 ) -> None:
     """Add a test case to the suite; an empty `outcome` means that it passed."""
     classname = suite.get("name", "")
@@ -109,8 +131,8 @@ def _test(
     if outcome:
         element = ElementTree.SubElement(test, outcome, message=visible(" ".join(message.split())))
         element.text = visible(text, keep="\n") or None
-        if kind:
-            element.set("type", kind)
+        if severity:
+            element.set("type", severity)
 
 
 def _count(suite: ElementTree.Element) -> None:

@@ -17,7 +17,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report, Undecided
-from kafkalint.engine.requirements import Assessment
+from kafkalint.engine.requirements import Assessment, Checklist
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.secrets import lines as secret_lines
 from kafkalint.knowledge.secrets.detection import (
@@ -46,6 +46,7 @@ _ASSIGNED_REFERENCE = regex(
 )
 """An entry whose whole secret is a variable without a default, or comes from a config provider."""
 _OF_HIDDEN_KEY = regex(rf"({HIDDEN}[\w.-]{{0,200}}+=)[^\s‹]\S*")
+_NOT_LINE_BREAK = regex(r"[^\r\n]")
 _MASKED = regex(f"{MASK}+")
 _WORD = regex(r"\w{4,}")
 _JOINED = regex(r"\w[\w-]{3,}")
@@ -85,52 +86,33 @@ class Redaction:
     ) -> None:
         self._content = content
         self._contents = contents
-        url_passwords = {
-            password for text in contents if "@" in text for password in URL_PASSWORD.findall(text)
-        }
-        passwords = "|".join(
-            re.escape(text) for text in url_passwords if not _REFERENCE.match(text)
-        )
-        self._url_passwords = re.compile(f"(?:{passwords})(?=@)" if passwords else _NOTHING)
         self.hide = cache(self._hide)  # the same text recurs across findings and formats
-        self.source = cache(self._limited_source)
+        self.source = cache(self._masked_source)
         self._line = cache(self._lone_line)
         self._lines_of: dict[str, list[tuple[str, str]]] = {}
         self._fragments: dict[str, list[str]] = {}
-        self._spans: dict[str, list[Span]] = {}
-        names = {
-            text: name
-            for whole, name in others.items()
-            for text in (*whole.splitlines(), whole, *(_values(whole) if name == HIDDEN else ()))
-            if is_distinct(text)
-        }
-        misplaced = (secret for text in contents for secret in secret_lines.misplaced(text))
-        self._replacements = names | dict.fromkeys(filter(is_distinct, misplaced), HIDDEN)
-        records = []
+        self._url_passwords = _url_password_pattern(contents)
+
+        self._records: list[Record] = []
+        sensitive_values = []
         for item in records_and_secrets(entities):
-            if not isinstance(item, Value):
-                records.append(item)
-                continue
-            for origin in item.origins:
-                for path, span, *_ in (*origin.inputs, origin):
-                    if span is not None:
-                        self._spans.setdefault(path, []).append(span)
-            self._replacements |= {
-                text: HIDDEN
-                for whole in secret_texts(item.known_part)
-                for line in _with_lines(whole)
-                for secret in (line, line.upper(), line.lower())  # as names of listeners, and roles
-                if is_distinct(secret)
-                for text in (secret, visible(secret), " ".join(secret.split()), repr(secret)[1:-1])
-            }
-        self._names = {text: name for text, name in names.items() if name != HIDDEN}
+            if isinstance(item, Value):
+                sensitive_values.append(item)
+            else:
+                self._records.append(item)
+        self._spans = _spans_by_path(sensitive_values)
+
+        supplied = _supplied_replacements(others)
+        self._names = {text: name for text, name in supplied.items() if name != HIDDEN}
         self._supplied = _any_of(self._names)
-        self._replacements |= {
-            self._named(text): HIDDEN for text in self._replacements.keys() - self._names
-        }
+        secrets = _secret_texts_of(contents, sensitive_values)
+        self._replacements = supplied | dict.fromkeys(secrets, HIDDEN)
+        # Supplied values are replaced first, also within a secret, which must still match then.
+        for secret in self._replacements.keys() - self._names:
+            self._replacements[self._named(secret)] = HIDDEN
         self._secrets = _any_of(self._replacements)
-        self._records = records
-        for record in records:
+
+        for record in self._records:
             if isinstance(record, Cluster):  # rules still need the other records' names
                 self._hide_name(record)
 
@@ -229,22 +211,22 @@ class Redaction:
             self._fragments[path] = sorted(pieces, key=len, reverse=True)
         return self._fragments[path]
 
-    def _limited_source(self, path: str, text: str) -> str:
+    def _masked_source(self, path: str, text: str) -> str:
         """Replace each secret character of a file with MASK and normalize line breaks."""
         lines = split_lines(self._secrets.sub(lambda match: _masked(match[0]), text))
-        written = split_lines(text)  # a known secret may be a part of another one's key
-        places = [*secret_lines.find(written), *self._sensitive_places(path, lines)]
-        for number, on_line in groupby(sorted(places), itemgetter(0)):
+        original_lines = split_lines(text)  # a known secret may be a part of another one's key
+        ranges = [*secret_lines.find(original_lines), *self._sensitive_ranges(path, lines)]
+        for number, line_ranges in groupby(sorted(ranges), itemgetter(0)):
             line = lines[number]
-            out = []
-            at = 0
-            for _, start, end in on_line:
-                out += [line[at:start], MASK * (end - max(start, at))]
-                at = max(at, end)
-            lines[number] = "".join([*out, line[at:]])
+            pieces = []
+            position = 0
+            for _, start, end in line_ranges:
+                pieces += [line[position:start], MASK * (end - max(start, position))]
+                position = max(position, end)
+            lines[number] = "".join([*pieces, line[position:]])
         return "\n".join(lines)
 
-    def _sensitive_places(self, path: str, lines: list[str]) -> Iterator[secret_lines.Place]:
+    def _sensitive_ranges(self, path: str, lines: list[str]) -> Iterator[secret_lines.Place]:
         """Yield the line and columns of the model's sensitive values in a file."""
         for span in self._spans.get(path, ()):
             for number in range(span.line, min(span.end_line, len(lines)) + 1):
@@ -265,17 +247,14 @@ class Redaction:
             findings=tuple([self._finding(finding) for finding in report.findings]),
             deselected=tuple(map(self._finding, report.deselected)),
             undecided=tuple([self._undecided(undecided) for undecided in report.undecided]),
-            checklists={
-                key: {name: self._assessment(item) for name, item in checklist.items()}
-                for key, checklist in report.checklists.items()
-            },
+            checklists={key: self._checklist(items) for key, items in report.checklists.items()},
             notices=[self._notice(notice) for notice in report.notices],
             texts=_Sources(report.texts, self.source),
         )
 
     def _finding(self, finding: Finding) -> Finding:
         return finding._replace(
-            locations=self._places(finding.locations),
+            locations=self._locations(finding.locations),
             subject=self._sentence(finding.subject),
             message=self._sentence(finding.message),
             fix=self._sentence(_COMMAND.sub(self._whole_command, finding.fix)),
@@ -294,6 +273,9 @@ class Redaction:
         is_whole = len(command[0]) < _LONGEST // 2 and self.hide(command[0]) == command[0]
         return command[0] if is_whole else HIDDEN
 
+    def _checklist(self, checklist: Checklist) -> Checklist:
+        return {name: self._assessment(assessment) for name, assessment in checklist.items()}
+
     def _assessment(self, assessment: Assessment) -> Assessment:
         values = dict(assessment.values)
         for name, value in values.items():
@@ -305,35 +287,41 @@ class Redaction:
 
     def _undecided(self, undecided: Undecided) -> Undecided:
         return undecided._replace(
-            locations=self._places(undecided.locations),
+            locations=self._locations(undecided.locations),
             subject=self._sentence(undecided.subject),
             reason=undecided.reason.sanitized(self._sentence),
         )
 
-    def _places(self, places: Iterable[Origin]) -> tuple[Origin, ...]:
+    def _locations(self, origins: Iterable[Origin]) -> tuple[Origin, ...]:
         return tuple(
             [
                 origin._replace(
                     logical=self.hide(origin.logical),
                     address=origin.address and self.hide(origin.address),
                 )
-                for origin in places
+                for origin in origins
             ]
         )
 
     def _notice(self, notice: Notice) -> Notice:
         """Redact a notice, including words from secrets on the line that it refers to."""
-        words = set[str]()
-        for line, shown in self._lines(notice.path)[notice.line - 1 :][:1] if notice.line else ():
-            for match in _MASKED.finditer(shown):
-                for pattern in (_WORD, _JOINED):
-                    words.update(pattern.findall(line[match.start() : match.end()]))
+        words = self._secret_words(notice.path, notice.line)
         quoted = [word for word in words if word in notice.message]
         if quoted:
             notice = notice.sanitized(partial(_any_of(quoted).sub, HIDDEN))
         is_read = self._content(notice.path) is not None  # else a variable may have named it
         path = notice.path if is_read else self._named(notice.path)
         return notice._replace(path=path).sanitized(self._sentence)
+
+    def _secret_words(self, path: str, line_number: int) -> set[str]:
+        if not line_number or line_number > len(self._lines(path)):
+            return set()
+        line, masked_line = self._lines(path)[line_number - 1]
+        words: set[str] = set()
+        for match in _MASKED.finditer(masked_line):
+            secret = line[match.start() : match.end()]
+            words.update(_WORD.findall(secret), _JOINED.findall(secret))
+        return words
 
     def _lines(self, path: str) -> list[tuple[str, str]]:
         """Return the original and masked form of each line of a file."""
@@ -361,15 +349,68 @@ class _Sources(Mapping[str, str]):
         return len(self._texts)
 
 
+def _url_password_pattern(contents: Iterable[str]) -> re.Pattern[str]:
+    """Return a pattern for the literal passwords in the URLs of files, where "@" follows them."""
+    passwords: set[str] = set()
+    for text in contents:
+        if "@" in text:
+            passwords.update(URL_PASSWORD.findall(text))
+    literals = "|".join(re.escape(text) for text in passwords if not _REFERENCE.match(text))
+    return re.compile(f"(?:{literals})(?=@)" if literals else _NOTHING)
+
+
+def _spans_by_path(values: Iterable[Value[object]]) -> dict[str, list[Span]]:
+    """Return where values are written, including the variables that supply them."""
+    spans: dict[str, list[Span]] = {}
+    for value in values:
+        for origin in value.origins:
+            for location in (*origin.inputs, origin):
+                if location.span is not None:
+                    spans.setdefault(location.path, []).append(location.span)
+    return spans
+
+
+def _supplied_replacements(supplied: Mapping[str, str]) -> dict[str, str]:
+    """Extend the replacements of whole texts to their lines, which a message may quote alone."""
+    replacements = {}
+    for whole, replacement in supplied.items():
+        texts = [*whole.splitlines(), whole]
+        if replacement == HIDDEN:
+            texts += _values(whole)
+        for text in filter(is_distinct, texts):
+            replacements[text] = replacement
+    return replacements
+
+
+def _secret_texts_of(contents: Iterable[str], values: Iterable[Value[object]]) -> Iterator[str]:
+    """Yield the misplaced secrets of files, and the secrets of the model in all their forms."""
+    for text in contents:
+        yield from filter(is_distinct, secret_lines.misplaced(text))
+    for value in values:
+        for secret in secret_texts(value.known_part):
+            for line in _with_lines(secret):
+                yield from _printed_forms(line)
+
+
+def _printed_forms(secret: str) -> Iterator[str]:
+    """Yield the ways in which a message can spell a secret."""
+    # Kafka changes the case of the names of listeners and of roles.
+    for text in filter(is_distinct, (secret, secret.upper(), secret.lower())):
+        yield text
+        yield visible(text)
+        yield " ".join(text.split())
+        yield repr(text)[1:-1]
+
+
 def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
     """Return a pattern for the longest of the non-empty `texts`.
 
     `re` tries every alternative at every position, so they are grouped by their first character.
     """
-    branches = (
-        f"{re.escape(first)}(?:{'|'.join(re.escape(text[1:]) for text in group)})"
-        for first, group in groupby(sorted(filter(None, texts), reverse=True), itemgetter(0))
-    )
+    branches = []
+    for first, group in groupby(sorted(filter(None, texts), reverse=True), itemgetter(0)):
+        endings = "|".join(re.escape(text[1:]) for text in group)
+        branches.append(f"{re.escape(first)}(?:{endings})")
     return re.compile("|".join(branches) or _NOTHING)
 
 
@@ -386,24 +427,28 @@ def _values(properties: str) -> Iterator[str]:
 def _without_assigned(text: str) -> str:
     """Redact values assigned to sensitive keys, keeping references to external secrets.
 
-    What another key is set to may begin with one of these: `a=password=…`.
+    The value of another key may start with such an assignment: `a=password=…`.
     """
-    out = []
-    at = 0
-    for assigned in _KEY.finditer(text) if "=" in text or "_" in text or '":' in text else ():
-        key, separator = assigned.groups()
-        is_code = separator.strip() != ":" or (key.isupper() and "_" in key)  # or a sentence
-        if (
-            assigned.start() < at
-            or not is_code
-            or not (is_sensitive(key) or resembles_sensitive(key))
-        ):
+    if "=" not in text and "_" not in text and '":' not in text:
+        return text
+    pieces = []
+    position = 0
+    for assignment in _KEY.finditer(text):
+        key, separator = assignment.groups()
+        if assignment.start() < position or not _assigns_secret(key, separator):
             continue
-        value = _VALUE.match(text, assigned.end())
+        value = _VALUE.match(text, assignment.end())
         if value and not _REFERENCE.match(value[0]) and not CLASS.fullmatch(value[0]):
-            out += [text[at : assigned.end()], HIDDEN]
-            at = value.end()
-    return "".join([*out, text[at:]])
+            pieces += [text[position : assignment.end()], HIDDEN]
+            position = value.end()
+    return "".join([*pieces, text[position:]])
+
+
+def _assigns_secret(key: str, separator: str) -> bool:
+    is_variable = key.isupper() and "_" in key
+    if separator.strip() == ":" and not is_variable:
+        return False  # a colon in a sentence
+    return is_sensitive(key) or resembles_sensitive(key)
 
 
 def _without_random(text: str, shortest: int = 0) -> str:
@@ -421,7 +466,7 @@ def _hide_credential(match: re.Match[str]) -> str:
 
 
 def _masked(text: str) -> str:
-    return "".join([character if character in "\r\n" else MASK for character in text])
+    return _NOT_LINE_BREAK.sub(MASK, text)
 
 
 def _columns(span: Span, line: int, text: str) -> secret_lines.Columns:
@@ -452,15 +497,20 @@ def secret_texts(data: object) -> Iterator[str]:
     if isinstance(data, str):
         if "=" in data or not CLASS.match(data):
             yield data
-        for module in jaas.modules(data) if "=" in data else ():
-            for name, text in module.options.items():
-                if name.startswith("user_") or is_sensitive(name) or resembles_sensitive(name):
-                    yield text
+        if "=" in data:
+            yield from _jaas_secrets(data)
     elif isinstance(data, (tuple, list)):
         for item in data:
-            yield from secret_texts(item.data if isinstance(item, Value) else item)
+            yield from secret_texts(item.known_part if isinstance(item, Value) else item)
     elif isinstance(data, dict):
         yield from secret_texts(tuple(data.values()))
+
+
+def _jaas_secrets(configuration: str) -> Iterator[str]:
+    for module in jaas.modules(configuration):
+        for name, text in module.options.items():
+            if name.startswith("user_") or is_sensitive(name) or resembles_sensitive(name):
+                yield text
 
 
 def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
@@ -498,7 +548,8 @@ def _holds_secret(variable: Variable) -> bool:
 def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
     """Yield secrets that became part of a name through a typo.
 
-    It is a wrong separator (`- KAFKA_SSL_KEY_PASSWORD: text`), or one between the lines of a key.
+    The typo is a wrong separator (`- KAFKA_SSL_KEY_PASSWORD: text`), or a line break in a private
+    key, whose further lines are then read as names.
     """
     for name in (item for item in names if isinstance(item, str)):
         parts = _NAME_AND_VALUE.match(name)

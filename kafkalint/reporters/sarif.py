@@ -36,6 +36,7 @@ from kafkalint.reporters.json import (
     change_as_dict,
     checklist_json,
     review_as_dict,
+    verdict_json,
 )
 from kafkalint.reporters.markdown.escaping import escaped
 
@@ -120,7 +121,7 @@ def _run(report: Report, findings: tuple[Finding, ...]) -> om.Run:
         {
             "id": cluster.id,
             "name": names[cluster],
-            "verdict": report.verdict_of(cluster).value if cluster.is_kafka else None,
+            "verdict": verdict_json(report, cluster),
             "requirements": checklist_json(report, cluster),
         }
         for cluster in report.clusters
@@ -376,9 +377,10 @@ def _help_markdown(rule: Rule, examples: list[Finding]) -> str:
         sections += ["**Fix**", escaped(_fix_heading(finding))]
         # Fixes contain names from the checked files, which must not become links or markup.
         for is_code, lines in parts(finding.fix):
-            sections.append(
-                "\n".join(f"    {line}" if is_code else escaped(line) for line in lines)
-            )
+            if is_code:
+                sections.append("\n".join(f"    {line}" for line in lines))
+            else:
+                sections.append("\n".join(map(escaped, lines)))
     if rule.references:
         sections.append("\n".join(f"- <{reference}>" for reference in rule.references))
     return "\n\n".join(sections)

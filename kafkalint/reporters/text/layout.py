@@ -131,7 +131,9 @@ class Layout:
             return
         else:
             yield from self._all_clusters(outline)
-        for part in report.by_cluster() if style.show else ():
+        if not style.show:
+            return
+        for part in report.by_cluster():
             yield from self._on_request(part, is_named=len(report.clusters) == 1)
 
     def _cluster(self, outline: Outline, cluster: Cluster) -> Iterator[_Block]:

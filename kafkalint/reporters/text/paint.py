@@ -110,10 +110,10 @@ class Paint:
         first = self._wrapped(body, self.page - indent)[0]
         rest = body[len(body) - len(body.plain[len(first) :].lstrip()) :]
         others = self._wrapped(rest, self.page - hanging) if rest.plain else []
-        return [
-            " " * (hanging if number else indent) + self._line(line.render(self._console))
-            for number, line in enumerate([first, *others])
-        ]
+        return [self._indented(first, indent), *(self._indented(line, hanging) for line in others)]
+
+    def _indented(self, line: Text, indent: int) -> str:
+        return " " * indent + self._line(line.render(self._console))
 
     def _wrapped(self, text: Text, width: int) -> list[Text]:
         text.overflow = "ignore"
@@ -129,11 +129,12 @@ class Paint:
         return [(" " * indent + self._line(line)).rstrip() for line in lines]
 
     def _line(self, segments: Iterable[Segment]) -> str:
-        line = "".join(
-            style.render(text, color_system=ColorSystem.STANDARD) if self.color and style else text
-            for text, style, _ in segments
-        )
-        return line.replace(_UNBREAKABLE, " ")
+        return "".join(map(self._painted, segments)).replace(_UNBREAKABLE, " ")
+
+    def _painted(self, segment: Segment) -> str:
+        if self.color and segment.style:
+            return segment.style.render(segment.text, color_system=ColorSystem.STANDARD)
+        return segment.text
 
     def prose(self, text: str, indent: int) -> list[str]:
         """Return `text` wrapped after `indent` spaces, with its configuration lines as written."""
