@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from typing import NamedTuple
 
 import msgspec
 
@@ -28,13 +29,22 @@ from kafkalint.workspace.workspace import decode_file
 
 VERSION = 1
 
-_Key = tuple[str, str, str, str]
+
+class _Key(NamedTuple):
+    """The fields by which a finding matches an entry."""
+
+    location: str
+    rule: str
+    subject: str
+    problem: str
 
 
 class Known(msgspec.Struct, frozen=True, order=True, omit_defaults=True):
-    """A subject that failed a rule. `place` is a file, or the id of a running cluster.
+    """An entry of a baseline file: a subject that failed a rule.
 
-    `opens` is what its finding let in: one that lets in more is another one.
+    Attributes:
+        place: The file of the finding, or the id of a running cluster.
+        opens: The exposure that was accepted. A finding that exposes more is new.
     """
 
     place: str
@@ -47,7 +57,7 @@ class Known(msgspec.Struct, frozen=True, order=True, omit_defaults=True):
     @property
     def key(self) -> _Key:
         """The fields by which a finding matches it."""
-        return (self.place, self.rule, self.subject, self.problem)
+        return _Key(self.place, self.rule, self.subject, self.problem)
 
 
 class _File(msgspec.Struct):
@@ -78,19 +88,19 @@ class Baseline(Record):
         """Return the report with accepted findings marked as old, and a notice for stale ones."""
         moved = self._moved(report)
         rules = {rule.id: rule for rule in report.rules}
-        left = _Remaining(self)
+        remaining = _Remaining(self)
         report = mark_known(
             report,
-            lambda finding: not self.is_mandatory(finding) and left.take(finding, moved),
+            lambda finding: not self.is_mandatory(finding) and remaining.take(finding, moved),
             self.source,
             is_in_baseline=True,
         )
         for finding in (*report.deselected, *report.implied):
-            left.take(finding, moved)  # These still exist, although they are not reported.
+            remaining.take(finding, moved)  # These still exist, although they are not reported.
         present = {*_files(report, self.directory), *(cluster.id for cluster in report.clusters)}
         gone = 0
-        for (place, rule_id, _, problem), severities in left.severities.items():
-            is_covered = place in present or self._is_gone(place)
+        for (location, rule_id, _, problem), severities in remaining.severities.items():
+            is_covered = location in present or self._is_gone(location)
             if severities and is_covered and _was_checked(rules.get(rule_id), problem):
                 gone += len(severities)
         return replace(report, notices=[*report.notices, *self.notices, *self._stale(gone)])
@@ -105,8 +115,9 @@ class Baseline(Record):
             message = f"{number} accepted {are}; update the file with --write-baseline"
             yield Notice("suppression", self.path, 0, message)
 
-    def _is_gone(self, place: str) -> bool:
-        return place in self.files and not disk.exists(local_paths.join(self.directory, place))
+    def _is_gone(self, location: str) -> bool:
+        path = local_paths.join(self.directory, location)
+        return location in self.files and not disk.exists(path)
 
     def _moved(self, report: Report) -> dict[str, str]:
         """Map new files to deleted files that had the same findings."""
@@ -118,10 +129,10 @@ class Baseline(Record):
             return {}
         shared: defaultdict[str, Counter[str]] = defaultdict(Counter)
         for finding in report.findings:
-            places = _places(finding, self.directory) if finding.locations[0].path else ()
-            for place in set(places) - self.files:
+            locations = _locations(finding, self.directory) if finding.locations[0].path else ()
+            for location in set(locations) - self.files:
                 for mark in finding.marks:
-                    shared[place].update(gone.get((finding.rule.id, mark), ()))
+                    shared[location].update(gone.get((finding.rule.id, mark), ()))
         pairs = sorted(
             (-number, -_common_suffix_length(new, old), new, old)
             for new, olds in shared.items()
@@ -155,17 +166,21 @@ class _Remaining:
 
     def take(self, finding: Finding, moved: Mapping[str, str]) -> bool:
         """Consume the entries that accept all subjects of a finding; return whether they exist."""
-        places = _places(finding, self._directory)
-        return any(self._take_at(moved.get(place, place), finding) for place in places)
+        locations = _locations(finding, self._directory)
+        return any(self._take_at(moved.get(location, location), finding) for location in locations)
 
-    def _take_at(self, place: str, finding: Finding) -> bool:
-        opened = {*_exposures(finding)}
-        keys = [(place, finding.rule.id, mark, finding.problem_key) for mark in finding.marks]
-        for key in keys if finding.code else ():
-            self._inherit(key)
-        for key, number in Counter(keys).items():
-            alike = sum(severity >= finding.severity for severity in self.severities[key])
-            if alike < number or not opened <= self._opens[key]:
+    def _take_at(self, location: str, finding: Finding) -> bool:
+        exposures = set(_exposures(finding))
+        keys = [
+            _Key(location, finding.rule.id, subject, finding.problem_key)
+            for subject in finding.marks
+        ]
+        if finding.code:
+            for key in keys:
+                self._inherit(key)
+        for key, needed in Counter(keys).items():
+            available = sum(severity >= finding.severity for severity in self.severities[key])
+            if available < needed or not exposures <= self._opens[key]:
                 return False
         for key in keys:
             self.severities[key].remove(max(self.severities[key]))
@@ -173,10 +188,12 @@ class _Remaining:
 
     def _inherit(self, key: _Key) -> None:
         """Apply the entries without a problem code to one problem of their rule and subject."""
-        whole = (*key[:3], "")
-        if key not in self.severities:
-            accepted = self._whole_rules.setdefault(whole, self.severities.pop(whole, []))
-            self.severities[key], self._opens[key] = [*accepted], self._opens[whole]
+        if key in self.severities:
+            return
+        whole_rule = key._replace(problem="")
+        accepted = self._whole_rules.setdefault(whole_rule, self.severities.pop(whole_rule, []))
+        self.severities[key] = list(accepted)
+        self._opens[key] = self._opens[whole_rule]
 
 
 def mark_known(
@@ -189,12 +206,12 @@ def mark_known(
 
     `is_in_baseline` records that they are known from a baseline file rather than a revision.
     """
-    findings = [
-        finding._replace(new=False, is_in_baseline=is_in_baseline or finding.is_in_baseline)
-        if finding.suppressed is None and finding.new and is_known(finding)
-        else finding
-        for finding in report.findings
-    ]
+    findings = []
+    for finding in report.findings:
+        if finding.suppressed is None and finding.new and is_known(finding):
+            is_listed = is_in_baseline or finding.is_in_baseline
+            finding = finding._replace(new=False, is_in_baseline=is_listed)
+        findings.append(finding)
     return replace(
         report,
         findings=tuple(findings),
@@ -206,7 +223,7 @@ def known(report: Report, empty: Baseline) -> Baseline:
     """Return the baseline `empty` filled with the active findings of a report."""
     findings = [
         Known(
-            _places(finding, empty.directory)[0],
+            _locations(finding, empty.directory)[0],
             finding.rule.id,
             mark,
             finding.severity.word,
@@ -293,7 +310,7 @@ def _parsed(content: bytes, empty: Baseline) -> Baseline:
     return replace(empty, findings=file.findings, files=file.files)
 
 
-def _places(finding: Finding, directory: str) -> list[str]:
+def _locations(finding: Finding, directory: str) -> list[str]:
     """Return the files of a finding's value relative to `directory`, the primary one first.
 
     A running cluster has its id instead.

@@ -14,10 +14,11 @@ def display_names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
     """Return the name of each cluster in all formats: its path, or its own if that is shared."""
     candidates = {cluster: _candidate_names(cluster) for cluster in clusters}
     uses = Counter(name for options in candidates.values() for name in set(options))
-    return {
-        cluster: visible_name(next((name for name in options if uses[name] == 1), cluster.id))
-        for cluster, options in candidates.items()
-    }
+    names = {}
+    for cluster, options in candidates.items():
+        unique = (name for name in options if uses[name] == 1)
+        names[cluster] = visible_name(next(unique, cluster.id))
+    return names
 
 
 def _candidate_names(cluster: Cluster) -> list[str]:

@@ -111,14 +111,7 @@ def _named_environments(cluster: Cluster) -> Iterator[Environment]:
     if name := environment_of(word):
         name = "test" if word.lower() == "test" else name
         yield Environment(name, phrase("detection.unit", word=word))
-    word = environment_word(unit.path if unit else "") or environment_word(cluster.path)
-    if name := environment_of(word):
-        # An overlay or inventory called "test" is a shared environment, not a test fixture.
-        is_shared = unit and not unit.uses_defaults and not platform_of(cluster).is_single_host
-        name = "test" if is_shared and word.lower() == "test" else name
-        yield Environment(name, phrase("detection.path", word=word))
-    if directory := development_directory(unit.path if unit else cluster.path):
-        yield Environment("development", phrase("detection.path", word=directory))
+    yield from _environments_in_path(cluster)
     word = cluster_name_word(cluster.source.deployed_name)
     if name := environment_of(word):
         yield Environment(name, phrase("detection.name", word=word))
@@ -128,6 +121,18 @@ def _named_environments(cluster: Cluster) -> Iterator[Environment]:
         word = environment_word(posixpath.basename(path))
         if environment_of(word) == "production":
             yield Environment("production", phrase("detection.path", word=word))
+
+
+def _environments_in_path(cluster: Cluster) -> Iterator[Environment]:
+    unit = cluster.unit
+    word = environment_word(unit.path if unit else "") or environment_word(cluster.path)
+    if name := environment_of(word):
+        # An overlay or inventory called "test" is a shared environment, not a test fixture.
+        is_shared = unit and not unit.uses_defaults and not platform_of(cluster).is_single_host
+        name = "test" if is_shared and word.lower() == "test" else name
+        yield Environment(name, phrase("detection.path", word=word))
+    if directory := development_directory(unit.path if unit else cluster.path):
+        yield Environment("development", phrase("detection.path", word=directory))
 
 
 def _is_ci_deployment(cluster: Cluster) -> bool:

@@ -89,14 +89,7 @@ class Solution(NamedTuple):
 
     def effect_lines(self) -> list[Reason]:
         """Return a line for each effect: its class and its message."""
-        return [
-            phrase(
-                "warning.possible" if change.is_possible else "warning.certain",
-                effect=phrase(f"effect.{change.effect}"),
-                message=change.message,
-            )
-            for change in self.effects
-        ]
+        return list(map(_effect_line, self.effects))
 
     @property
     def is_whole(self) -> bool:
@@ -117,17 +110,27 @@ class Solution(NamedTuple):
         return [*lines, *(f"manual: {change}" for change in self.manual)]
 
 
+def _effect_line(change: Finding) -> Reason:
+    return phrase(
+        "warning.possible" if change.is_possible else "warning.certain",
+        effect=phrase(f"effect.{change.effect}"),
+        message=change.message,
+    )
+
+
 def _with_loop(commands: Sequence[str]) -> Sequence[str]:
     """Replace many commands that differ in one word by a shell loop."""
     words = [shlex.split(command) for command in commands]
     if len(words) <= _COMMANDS or len({len(command) for command in words}) > 1:
         return commands
     columns = list(zip(*words, strict=True))
-    names = [column for column in columns if len(set(column)) > 1]
-    if len(names) != 1:
+    varying = [index for index, column in enumerate(columns) if len(set(column)) > 1]
+    if len(varying) != 1:
         return commands
-    body = ['"$name"' if column is names[0] else shell_words.quote(column[0]) for column in columns]
-    return [f"for name in {shell_words.join(names[0])}; do {' '.join(body)}; done"]
+    (index,) = varying
+    body = list(map(shell_words.quote, words[0]))
+    body[index] = '"$name"'
+    return [f"for name in {shell_words.join(columns[index])}; do {' '.join(body)}; done"]
 
 
 def combined_solution(findings: Iterable[Finding]) -> Solution:

@@ -12,6 +12,7 @@ from kafkalint.core.package_data import read_data
 from kafkalint.core.regex import regex
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules import rule_file
+from kafkalint.syntax.checked_yaml import Mapping
 
 _LONGEST = 2_000  # characters of a line that are looked at
 _GAP = 200  # characters that `*` in a phrase may stand for
@@ -41,6 +42,10 @@ class Text:
         self._starts = [0]
         for piece in pieces:
             self._starts.append(self._starts[-1] + len(piece[0]))
+
+    def contains(self, phrase: str) -> bool:
+        """Return whether a phrase starts a word of the text."""
+        return self.find(phrase) >= 0
 
     def find(self, phrase: str) -> int:
         """Return the offset at which a phrase starts a word, or -1."""
@@ -115,31 +120,27 @@ class KnownError(NamedTuple):
 @cache
 def load() -> tuple[KnownError, ...]:
     """Load all known errors, specific ones before general ones."""
-    written = rule_file.parse_packaged(read_data("schemas", "data", "errors.yaml").decode())
-    codes = json.loads(read_data("schemas", "data", "kafka", "error_codes.json"))
-    return tuple(
-        KnownError(
-            title=title,
-            meaning=rule_file.text(entry, "meaning"),
-            phrases=(
-                *rule_file.texts(entry, "kafka"),
-                *rule_file.texts(entry, "others"),
-                *(text for code in rule_file.texts(entry, "codes") for text in codes[code]),
-            ),
-            causes=tuple(
-                PossibleCause(
-                    rule_file.text(cause, "cause"),
-                    rule_file.texts(cause, "rules"),
-                    rule_file.text(cause, "do"),
-                    (*rule_file.texts(cause, "signs"), *rule_file.texts(cause, "only")),
-                    "only" in cause,
-                    "advertised" in cause,
-                    "same-port" in cause,
-                )
-                for cause in rule_file.entries(entry, "causes")
-            ),
-        )
-        for title, entry in written.items()
+    entries = rule_file.parse_packaged(read_data("schemas", "data", "errors.yaml").decode())
+    texts_by_code = json.loads(read_data("schemas", "data", "kafka", "error_codes.json"))
+    errors = []
+    for title, entry in entries.items():
+        phrases = [*rule_file.texts(entry, "kafka"), *rule_file.texts(entry, "others")]
+        for code in rule_file.texts(entry, "codes"):
+            phrases += texts_by_code[code]
+        causes = tuple(map(_possible_cause, rule_file.entries(entry, "causes")))
+        errors.append(KnownError(title, rule_file.text(entry, "meaning"), tuple(phrases), causes))
+    return tuple(errors)
+
+
+def _possible_cause(entry: Mapping) -> PossibleCause:
+    return PossibleCause(
+        rule_file.text(entry, "cause"),
+        rule_file.texts(entry, "rules"),
+        rule_file.text(entry, "do"),
+        signs=(*rule_file.texts(entry, "signs"), *rule_file.texts(entry, "only")),
+        is_special="only" in entry,
+        is_advertised="advertised" in entry,
+        needs_same_port="same-port" in entry,
     )
 
 
@@ -169,9 +170,7 @@ def _find(lines: Iterable[str]) -> dict[KnownError, str]:
 
 def _causes(error: KnownError, text: Text) -> tuple[PossibleCause, ...]:
     """Return the causes that fit a text, the likeliest first."""
-    signalled = [
-        cause for cause in error.causes if any(text.find(sign) >= 0 for sign in cause.signs)
-    ]
+    signalled = [cause for cause in error.causes if any(map(text.contains, cause.signs))]
     others = [cause for cause in error.causes if cause not in signalled and not cause.is_special]
     return (*signalled, *others)
 

@@ -12,6 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.module_inputs import module_inputs
+from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Cluster, Node, platform_of
 from kafkalint.model.facts.nodes import brokers, chart_of
 from kafkalint.model.facts.settings import has_mounted_config, variable_of
@@ -70,9 +71,13 @@ def settings_syntax(keys: Sequence[str], cluster: Cluster, node: Node | None) ->
         return SettingsSyntax(("cp-kafka:", "configurationOverrides:"), "{key}: {quoted}", names)
     if platform.settings_path and not chart:
         return SettingsSyntax(platform.settings_path, platform.setting_format, names)
+    return _syntax_of_node(keys, node or next(iter(brokers(cluster)), None), platform)
 
+
+def _syntax_of_node(keys: Sequence[str], node: Node | None, platform: Platform) -> SettingsSyntax:
+    """Return the syntax of a node that no chart or operator configures."""
+    names = {key: key for key in keys}
     properties = SettingsSyntax((), "{key}={value}", names)
-    node = node or next(iter(brokers(cluster)), None)
     if node is not None and _needs_overrides(node, keys):
         return SettingsSyntax((), OVERRIDE, names)
     if node is None or node.ignores_environment or has_mounted_config(node):

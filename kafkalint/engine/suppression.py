@@ -222,36 +222,44 @@ def _parse_comments(text: str) -> list[Comment]:
 
 
 def _comments(lines: Sequence[str]) -> Iterator[Comment]:
-    above: list[Comment] = []
-    blocks: list[tuple[int, Comment]] = []  # that have not ended, each indented more than the last
-    last = 0
+    """Yield the comments with the range of lines that each applies to."""
+    pending: list[Comment] = []  # They apply to the next line that is not a comment.
+    open_blocks: list[tuple[int, Comment]] = []  # by increasing indentation
+    previous_number = 0
     for number, line in enumerate(lines, 1):
         if not line.strip():
             continue
         indent = _indent(line)
-        while blocks and (blocks[-1][0] >= indent or _RESOURCE.search(line)):
-            yield blocks.pop()[1]._replace(last=last)
-        last = number
-        is_comment = _ONLY_COMMENT.match(line) is not None
-        own = []
-        for match in _COMMENT.finditer(line) if "kafkalint:" in line else ():
-            reason = match["reason"].strip().removesuffix("*/").removesuffix("-->").strip()
-            names = frozenset(name.strip() for name in match["names"].split(","))
-            if match["scope"] == "-file":
-                yield Comment(number, 0, sys.maxsize, "-file", names, reason)
+        while open_blocks and (open_blocks[-1][0] >= indent or _RESOURCE.search(line)):
+            _, comment = open_blocks.pop()
+            yield comment._replace(last=previous_number)
+        previous_number = number
+
+        for comment in _comments_in_line(number, line):
+            if comment.scope == "-file":
+                yield comment._replace(last=sys.maxsize)
             else:
-                own.append(Comment(number, 0, 0, match["scope"], names, reason))
-        above += own
-        if not is_comment:
-            for comment in above:
-                comment = comment._replace(first=number, last=number)
-                if comment.scope:
-                    blocks.append((indent, comment))
-                else:
-                    yield comment
-            above = []
-    for _, comment in blocks:
-        yield comment._replace(last=last)
+                pending.append(comment)
+        if _ONLY_COMMENT.match(line):
+            continue
+        for comment in pending:
+            comment = comment._replace(first=number, last=number)
+            if comment.scope:
+                open_blocks.append((indent, comment))
+            else:
+                yield comment
+        pending = []
+    for _, comment in open_blocks:
+        yield comment._replace(last=previous_number)
+
+
+def _comments_in_line(number: int, line: str) -> Iterator[Comment]:
+    if "kafkalint:" not in line:
+        return
+    for match in _COMMENT.finditer(line):
+        reason = match["reason"].strip().removesuffix("*/").removesuffix("-->").strip()
+        names = frozenset(name.strip() for name in match["names"].split(","))
+        yield Comment(number, first=0, last=0, scope=match["scope"], names=names, reason=reason)
 
 
 def _indent(line: str) -> int:

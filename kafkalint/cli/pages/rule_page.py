@@ -204,7 +204,7 @@ def find_kind(name: str) -> type | None:
     """Return the class of a subject kind ("listener") or field type ("Container")."""
     vocabulary.load()
     subject = checker.subject_type(name)
-    return subject.thing if subject is not None else _reachable_classes().get(name)
+    return subject.entity_class if subject is not None else _reachable_classes().get(name)
 
 
 def _reachable_classes() -> dict[str, type]:
@@ -214,9 +214,9 @@ def _reachable_classes() -> dict[str, type]:
     while waiting:
         reached: Type = waiting.pop()
         waiting += reached.of
-        if reached.thing is not None and reached.thing.__name__ not in by_name:
-            by_name[reached.thing.__name__] = reached.thing
-            waiting += checker.field_types(reached.thing).values()
+        if reached.entity_class is not None and reached.entity_class.__name__ not in by_name:
+            by_name[reached.entity_class.__name__] = reached.entity_class
+            waiting += checker.field_types(reached.entity_class).values()
     return by_name
 
 

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import product
+from operator import attrgetter
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Effect
@@ -40,24 +41,27 @@ def with_trailers(report: Report, messages: str, policy: Policy) -> Report:
     """
     report = replace(report, findings=tuple(_separately_accepted(report.findings)))
     trailers = _Trailers(report, messages, policy)
-    changes = tuple(trailers.decide(change, ()) for change in report.changes)
-    findings = tuple(
-        trailers.decide(finding, () if finding.effect else changes) for finding in report.findings
-    )
+    changes = tuple(trailers.decide(change, effects=()) for change in report.changes)
+    findings = []
+    for finding in report.findings:
+        findings.append(trailers.decide(finding, effects=() if finding.effect else changes))
+
     gaps = []
-    accepted = {}
+    accepted_notices = {}
     for gap in _all_gaps(report):
         reason, trailer = trailers.decide_gap(gap, changes)
         if reason:
             message = f"{gap.cause} (accepted: {visible(report.hide(reason))})"
-            accepted[gap.notice] = gap.notice._replace(kind="compared", text=message)
+            accepted_notices[gap.notice] = gap.notice._replace(kind="compared", text=message)
         gaps.append(replace(gap, trailer="" if reason else trailer, is_accepted=bool(reason)))
-    # Several clusters can need one unreadable file.
-    unaccepted = {gap.notice for gap in gaps if not gap.is_accepted}
-    notices = [x if x in unaccepted else accepted.get(x, x) for x in report.notices]
+    # Several clusters can need one unreadable file, and each of them must accept that.
+    for gap in gaps:
+        if not gap.is_accepted:
+            accepted_notices.pop(gap.notice, None)
+    notices = [accepted_notices.get(notice, notice) for notice in report.notices]
     return replace(
         report,
-        findings=findings,
+        findings=tuple(findings),
         changes=changes,
         gaps=tuple(gaps),
         notices=[*notices, *trailers.notices()],
@@ -69,7 +73,7 @@ def _separately_accepted(findings: Iterable[Finding]) -> Iterator[Finding]:
     """Yield the findings, and split new ones for which one message and trailer would be wrong."""
     for finding in findings:
         if finding.new and finding.suppressed is None:
-            yield from finding.split(lambda own: (own.subject, own.message, own.severity))
+            yield from finding.split(attrgetter("subject", "message", "severity"))
         else:
             yield finding
 
@@ -136,16 +140,16 @@ class _Trailers:
         finding = finding._replace(suppression_entry="")
         is_mandatory = finding.matches(self._policy.mandatory)
         objection = f"{finding.rule.id} is mandatory" if is_mandatory else ""
-        clusters = finding.clusters
-        related = [
-            [x for x in effects if x.cluster.id == cluster.id and _shares_line(x, finding)]
-            for cluster in clusters
-        ]
-        reasons = [
-            self._reason(self._labels(finding, cluster), objection)
-            or _first(x.suppressed for x in causes if x.is_accepted)
-            for cluster, causes in zip(clusters, related, strict=True)
-        ]
+
+        # A suppressed finding is looked up too, so that its trailer does not count as unused.
+        reasons = []
+        effects_by_cluster = []
+        for cluster in finding.clusters:
+            related = _related_effects(finding, cluster, effects)
+            reason = self._reason(self._labels(finding, cluster), objection)
+            reasons.append(reason or _reason_of_accepted(related))
+            effects_by_cluster.append(related)
+
         if finding.suppressed is not None:
             return finding
         if all(reasons) and not is_mandatory:
@@ -153,23 +157,22 @@ class _Trailers:
             return self._report.hide_finding(accepted)
         if not self._needs_trailer(finding):
             return finding
-        # A trailer would pass the check, but the deployment would still fail.
-        causes = [finding, *(x for x in related[0] if x.must_be_fixed)]
-        if is_mandatory or any(x.effect is Effect.REFUSED for x in causes):
+        if is_mandatory or _is_refused(finding, effects_by_cluster[0]):
             return finding._replace(must_be_fixed=True)
-        offered = [_first(x.trailer for x in causes) for causes in related]
-        if all(offered):
-            return finding._replace(trailer=offered[0])
+        trailers_of_effects = list(map(_first_trailer, effects_by_cluster))
+        if all(trailers_of_effects):
+            return finding._replace(trailer=trailers_of_effects[0])
         return finding._replace(trailer=_trailer(self._offered[self._target(finding)]))
 
     def decide_gap(self, gap: Gap, effects: Sequence[Finding]) -> tuple[str, str]:
         """Return the reason for which a gap is accepted, if any, and the trailer to offer."""
         offered = self._offered[self._gap_target(gap)]
         labels = [f"incomplete {subject}" for subject in self._gap_subjects(gap)]
-        own = [x for x in effects if gap.cluster and x.cluster.id == gap.cluster.id]
-        reason = self._reason([offered, *labels])
-        reason = reason or _first(x.suppressed for x in own if x.is_accepted or x.is_harmful)
-        trailer = _first(x.trailer for x in own) or _trailer(offered)
+        related = _effects_on(gap.cluster, effects) if gap.cluster else []
+        reason = self._reason([offered, *labels]) or _first(
+            effect.suppressed for effect in related if effect.is_accepted or effect.is_harmful
+        )
+        trailer = _first_trailer(related) or _trailer(offered)
         return reason, "" if self._policy.allows_incomplete else trailer
 
     def notices(self) -> Iterator[Notice]:
@@ -235,6 +238,30 @@ def _trailer(label: str) -> str:
 
 def _first(texts: Iterable[str | None]) -> str:
     return next(filter(None, texts), "")
+
+
+def _first_trailer(effects: Iterable[Finding]) -> str:
+    return _first(effect.trailer for effect in effects)
+
+
+def _reason_of_accepted(effects: Iterable[Finding]) -> str:
+    return _first(effect.suppressed for effect in effects if effect.is_accepted)
+
+
+def _effects_on(cluster: Cluster, effects: Iterable[Finding]) -> list[Finding]:
+    return [effect for effect in effects if effect.cluster.id == cluster.id]
+
+
+def _related_effects(
+    finding: Finding, cluster: Cluster, effects: Iterable[Finding]
+) -> list[Finding]:
+    return [effect for effect in _effects_on(cluster, effects) if _shares_line(effect, finding)]
+
+
+def _is_refused(finding: Finding, related_effects: Iterable[Finding]) -> bool:
+    """Return whether the deployment would fail, even if a trailer passed the check."""
+    unacceptable = [effect for effect in related_effects if effect.must_be_fixed]
+    return any(result.effect is Effect.REFUSED for result in (finding, *unacceptable))
 
 
 def _shares_line(effect: Finding, finding: Finding) -> bool:

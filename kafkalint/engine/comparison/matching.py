@@ -83,12 +83,7 @@ class FindingMatcher:
             return False
 
         if self._inherits:
-            if self._comparison.deployment(head).is_about_undeployed(finding):
-                return True
-            is_scaled = self._comparison.is_started_or_stopped(base, head)
-            if is_scaled and self._scaling(base, head).explains(finding):
-                return True
-            if finding.rule.is_about_release and _is_no_worse_release(base, head):
+            if self._is_inherited_by_cluster(finding, base):
                 return True
             if self._violates_met_requirement(finding):
                 return False
@@ -104,6 +99,16 @@ class FindingMatcher:
             if not peers or self._unmatched(finding, peers):
                 return False
         return True
+
+    def _is_inherited_by_cluster(self, finding: Finding, base: Cluster) -> bool:
+        """Return whether the change cannot have caused a finding, whatever its subjects are."""
+        head = finding.cluster
+        if self._comparison.deployment(head).is_about_undeployed(finding):
+            return True
+        is_scaled = self._comparison.is_started_or_stopped(base, head)
+        if is_scaled and self._scaling(base, head).explains(finding):
+            return True
+        return finding.rule.is_about_release and _is_no_worse_release(base, head)
 
     def _bases(self, finding: Finding) -> Sequence[Cluster]:
         return self._comparison.pairing.bases[finding.cluster]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from kafkalint.core import paths as local_paths
@@ -65,52 +65,84 @@ class _Identity:
         return unit is not None and unit.uses_defaults and not self.cluster.source.gitops
 
 
+class _Matching:
+    """Pairs each cluster of the base with at most one cluster of the head.
+
+    Attributes:
+        unpaired: The clusters of the base that are still available.
+        bases: The base version of each paired cluster of the head.
+    """
+
+    def __init__(self, in_base: Iterable[_Identity]) -> None:
+        self.unpaired = list(in_base)
+        self.bases: dict[Cluster, tuple[Cluster, ...]] = {}
+
+    def pair(self, criteria: Iterable[_Criterion], in_head: list[_Identity]) -> list[_Identity]:
+        """Pair the clusters of the head that meet a criterion, and return the others."""
+        for is_same in criteria:
+            for new in in_head:
+                self._pair_one(is_same, new)
+            in_head = [new for new in in_head if new.cluster not in self.bases]
+        return in_head
+
+    def _pair_one(self, is_same: _Criterion, new: _Identity) -> None:
+        for old in self.unpaired:
+            if new.cluster.source.outputs and not old.cluster.source.outputs:
+                continue  # Outputs that are left behind do not keep a cluster deployed.
+            if is_same(old, new) and not _is_switched_on(old, new):
+                self.bases[new.cluster] = (old.cluster,)
+                self.unpaired.remove(old)
+                return
+
+
 def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
     """Pair the clusters of two reports.
 
     `renames` has the path in the base of every changed file, by its path in the head.
     """
     in_base = [_identify(cluster, base, {}) for cluster in base.clusters]
-    all_old = [old for old in in_base if is_deployed(old.cluster)]
+    in_head = [_identify(cluster, head, renames) for cluster in head.clusters]
+    deployed = [old for old in in_base if is_deployed(old.cluster)]
     undeployed = [old for old in in_base if not is_deployed(old.cluster)]
-    all_new = [_identify(cluster, head, renames) for cluster in head.clusters]
-    removed = list(all_old)
-    bases: dict[Cluster, tuple[Cluster, ...]] = {}
 
-    def pair_by(criteria: Iterable[_Criterion], candidates: list[_Identity]) -> list[_Identity]:
-        """Pair the candidates that meet a criterion, and return the others."""
-        for is_same in criteria:
-            for new in candidates:
-                for old in removed:
-                    if new.cluster.source.outputs and not old.cluster.source.outputs:
-                        continue  # Outputs that are left behind do not keep a cluster deployed.
-                    if is_same(old, new) and not _is_switched_on(old, new):
-                        bases[new.cluster] = (old.cluster,)
-                        removed.remove(old)
-                        break
-            candidates = [new for new in candidates if new.cluster not in bases]
-        return candidates
-
-    added = pair_by(_SAME_UNIT, all_new)
+    matching = _Matching(deployed)
     leftovers = []
-    for new in added:
-        if _stays_undeployed(undeployed, new) or any(
-            _is_leftover(old, new, head) for old in all_old
-        ):
-            leftovers.append(new)
-    added = pair_by(_SAME_DEPLOYMENT, [new for new in added if new not in leftovers])
-    switched_on = [old for old in removed if any(_is_switched_on(old, new) for new in added)]
-    for new in all_new:
-        joined = [old.cluster for old in all_old if _is_joined(old, new)]
+    candidates = []
+    for new in matching.pair(_SAME_UNIT, in_head):
+        if _stays_undeployed(undeployed, new) or _is_leftover_of_any(deployed, new, head):
+            leftovers.append(new.cluster)
+        else:
+            candidates.append(new)
+    added = matching.pair(_SAME_DEPLOYMENT, candidates)
+    bases = _with_joined_stacks(matching.bases, deployed, in_head)
+
+    not_removed = {old.cluster for old in undeployed}
+    for old in matching.unpaired:
+        if _is_absent_without_removal(old, added, head, renames):
+            not_removed.add(old.cluster)
+    return Pairing(bases, frozenset(not_removed), frozenset(leftovers).difference(bases))
+
+
+def _with_joined_stacks(
+    bases: Mapping[Cluster, tuple[Cluster, ...]],
+    in_base: Sequence[_Identity],
+    in_head: Iterable[_Identity],
+) -> dict[Cluster, tuple[Cluster, ...]]:
+    """Add the clusters of the base that share a stack with a cluster of the head."""
+    extended = dict(bases)
+    for new in in_head:
+        joined = [old.cluster for old in in_base if _is_joined(old, new)]
         if joined:
-            bases[new.cluster] = tuple(dict.fromkeys((*bases.get(new.cluster, ()), *joined)))
-    outputs = [old for old in removed if old.cluster.source.outputs]
-    published = [old for old in removed if _keeps_published_chart(old.cluster, head, renames)]
-    return Pairing(
-        bases,
-        frozenset(old.cluster for old in (*switched_on, *outputs, *undeployed, *published)),
-        frozenset(new.cluster for new in leftovers if new.cluster not in bases),
-    )
+            extended[new.cluster] = tuple(dict.fromkeys((*bases.get(new.cluster, ()), *joined)))
+    return extended
+
+
+def _is_absent_without_removal(
+    old: _Identity, added: Iterable[_Identity], head: Report, renames: Mapping[str, str]
+) -> bool:
+    if old.cluster.source.outputs or any(_is_switched_on(old, new) for new in added):
+        return True
+    return _keeps_published_chart(old.cluster, head, renames)
 
 
 def local_name(cluster: Cluster) -> str:
@@ -210,14 +242,18 @@ def _keeps_published_chart(base: Cluster, head: Report, changes: Mapping[str, st
     return files.isdisjoint(changes) and all(map(disk.exists, files))
 
 
+def _is_leftover_of_any(in_base: Iterable[_Identity], new: _Identity, head: Report) -> bool:
+    """Return whether `new` is a module, base or chart that a unit of the base used to deploy."""
+    source = new.cluster.source
+    if new.cluster.configured.declaration or (new.cluster.unit and source.gitops):
+        return False  # Something says that it is deployed by itself.
+    return any(_is_leftover(old, new, head) for old in in_base)
+
+
 def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
-    """Return whether `new` is a module, base or chart that the unit of `old` used to deploy."""
     # A parent chart uses only the templates of a dependency.
     new_files = new.files if new.is_unused else new.entry_files
     if old.is_standalone or old.is_unused or old.files.isdisjoint(new_files):
-        return False
-    unit = new.cluster.unit
-    if new.cluster.configured.declaration or (unit and new.cluster.source.gitops):
         return False
     if _same_unit(old, new):
         return False
@@ -225,7 +261,7 @@ def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
         return True
     if not _includes(old, new) or not old.cluster.is_kafka:
         return False
-    if unit is None:
+    if new.cluster.unit is None:
         # The manifests beside a deleted kustomization may be applied directly.
         inherited = old.cluster.unit.inherited if old.cluster.unit else ()
         return old.entry_files <= head.used_paths or new.entry_files <= set(inherited)

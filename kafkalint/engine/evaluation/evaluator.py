@@ -401,7 +401,7 @@ def _evidence(rule: Rule, problem: Problem, scope: ExpressionScope) -> Evidence:
         return rule.require.evidence(scope)
 
     evidence = Evidence()
-    evidence.written = dict.fromkeys(problem.origins)
+    evidence.explicit = dict.fromkeys(problem.origins)
     for value in problem.values.values():
         if isinstance(value, Value) and value.is_known and value.reason:
             evidence.reasons[value.reason] = None

@@ -289,4 +289,4 @@ class _FindingBuilder:
         """Return whether the evidence points only at the cluster or its nodes, and at no value."""
         if self._cluster.running is not None:
             return False
-        return all(self._anchors.issuperset(failure.evidence.written) for failure in group)
+        return all(self._anchors.issuperset(failure.evidence.explicit) for failure in group)

@@ -7,7 +7,7 @@ given the `Value` itself, with its provenance; their argument is a field or a se
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.values import HIDDEN, Provenance, Value, unknown
@@ -22,7 +22,7 @@ class Function(NamedTuple):
 
     run: Callable[..., Any]
     parameters: tuple[str, ...]
-    result: str
+    result: Literal["int", "double", "string", "bool", "list", "any", "same", "element"]
     method: bool = False
     raw: bool = False
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import builtins
 import inspect
 import sys
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from types import UnionType
@@ -25,30 +25,34 @@ from kafkalint.engine.expression.tree import ExpressionError, suggest_name
 from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Cluster, Entity, facts
 
+TypeKind = Literal["int", "double", "string", "bool", "null", "list", "map", "entity", "any"]
+
 _ORDERED = frozenset({"int", "double"})
 
 
 @dataclass(frozen=True)
 class Type:
-    """`kind`: int double string bool null list map thing any; `of` what lists and maps hold.
+    """The static type of an expression.
 
-    `thing` is the class of something in the model. `members` are the possible values of a string
-    from a closed set; they only document it.
+    Attributes:
+        of: The type of the items of a list or the values of a map, if it is known.
+        entity_class: The class in the model, for the kind "entity".
+        members: The possible values of a string from a closed set. They only document it.
     """
 
-    kind: str
+    kind: TypeKind
     of: tuple[Type, ...] = ()
-    thing: type | None = None
+    entity_class: type | None = None
     members: tuple[str, ...] = field(default=(), compare=False)
 
     def __str__(self) -> str:
-        if self.thing is not None:
-            return self.thing.__name__
+        if self.entity_class is not None:
+            return self.entity_class.__name__
         return f"{self.kind}({self.item})" if self.of else self.kind
 
     @property
     def item(self) -> Type:
-        """What a list or map holds; `any` where that is open."""
+        """The type of the items of a list or map; `any` if that is unknown."""
         return self.of[0] if self.of else ANY
 
 
@@ -69,7 +73,7 @@ def _list_of(item: Type) -> Type:
 
 def entity_type(kind: type) -> Type:
     """Return the type of instances of a model class."""
-    return Type("thing", (), kind)
+    return Type("entity", (), kind)
 
 
 @cache
@@ -122,22 +126,27 @@ class _Names(dict[str, Any]):
 
 
 def _read(annotation: Any) -> Type:
-    kind = get_origin(annotation) or annotation
-    if kind is Literal:
+    origin = get_origin(annotation) or annotation
+    if origin is Literal:
         return Type("string", members=get_args(annotation))
-    inner = [_read(argument) for argument in get_args(annotation) if argument is not ...]
-    if kind in (Union, UnionType):
-        some = {choice for choice in inner if choice is not NULL}
-        return some.pop() if len(some) == 1 else ANY
-    if kind in _PLAIN or kind is Any or not isinstance(kind, type):
-        return _PLAIN.get(kind, ANY)
-    if kind is Value and inner:
-        return inner[0]
-    if issubclass(kind, Mapping):
-        return Type("map", (inner[1],) if len(inner) == 2 else ())
-    if issubclass(kind, (Container, Iterable)) and not hasattr(kind, "_fields"):
-        return _list_of(inner[0] if inner else ANY)
-    return entity_type(kind)
+    arguments = [_read(argument) for argument in get_args(annotation) if argument is not ...]
+    if origin in (Union, UnionType):
+        choices = {choice for choice in arguments if choice is not NULL}
+        return choices.pop() if len(choices) == 1 else ANY
+    if origin in _PLAIN or origin is Any or not isinstance(origin, type):
+        return _PLAIN.get(origin, ANY)
+    return _class_type(origin, arguments)
+
+
+def _class_type(python_class: type, arguments: Sequence[Type]) -> Type:
+    if python_class is Value and arguments:
+        return arguments[0]
+    if issubclass(python_class, Mapping):
+        return Type("map", (arguments[1],) if len(arguments) == 2 else ())
+    is_named_tuple = hasattr(python_class, "_fields")
+    if issubclass(python_class, (Container, Iterable)) and not is_named_tuple:
+        return _list_of(arguments[0] if arguments else ANY)
+    return entity_type(python_class)
 
 
 Scope = dict[str, Type]
@@ -161,7 +170,7 @@ def scope(kind: str, variable: str) -> Scope | None:
     }
 
 
-def check(tree: syntax.Tree, names: Scope, wanted: str = "any") -> Type:
+def check(tree: syntax.Tree, names: Scope, wanted: TypeKind = "any") -> Type:
     """Return the type of an expression. Raises ExpressionError for a type error."""
     actual = _type(tree, names)
     if wanted != "any":
@@ -169,7 +178,7 @@ def check(tree: syntax.Tree, names: Scope, wanted: str = "any") -> Type:
     return actual
 
 
-def errors(tree: syntax.Tree, names: Scope, wanted: str = "any") -> list[ExpressionError]:
+def errors(tree: syntax.Tree, names: Scope, wanted: TypeKind = "any") -> list[ExpressionError]:
     """Return the type errors of all operands of an expression, or else its own."""
     try:
         check(tree, names, wanted)
@@ -222,9 +231,9 @@ def _select(tree: syntax.Select, names: Scope) -> Type:
     if owner.kind == "map":
         return owner.item
     start = tree.end - len(tree.field)
-    if owner.thing is None:
+    if owner.entity_class is None:
         raise ExpressionError(f"a {owner} has no fields", start, tree.end)
-    fields = field_types(owner.thing)
+    fields = field_types(owner.entity_class)
     if tree.field not in fields:
         remedy = f"`kafkalint explain {owner}` lists the fields."
         if str(owner) in ("Node", "Topic") and isinstance(tree.target, syntax.Name):
@@ -244,9 +253,9 @@ def _index(tree: syntax.Index, names: Scope) -> Type:
     _expect(key, "string", tree.key)
     if owner.kind == "map":
         return owner.item
-    if owner.thing is None or "settings" not in field_types(owner.thing):
+    if owner.entity_class is None or "settings" not in field_types(owner.entity_class):
         raise ExpressionError(f"a {owner} has no elements", tree.start, tree.end)
-    return _setting(tree, owner.thing)
+    return _setting(tree, owner.entity_class)
 
 
 def _setting(tree: syntax.Index, owner: type) -> Type:
@@ -277,7 +286,7 @@ def _looks_like_kafka(key: str) -> bool:
     return "." in key and key == key.lower() and not key.startswith("server.")
 
 
-def _expect(actual: Type, wanted: str, tree: syntax.Tree) -> None:
+def _expect(actual: Type, wanted: TypeKind, tree: syntax.Tree) -> None:
     if actual.kind in (wanted, "any"):
         return
     remedy = ""
@@ -385,8 +394,11 @@ def _call(tree: syntax.Call, names: Scope) -> Type:
         except bounded_patterns.PatternError as error:
             pattern = tree.arguments[1]
             raise ExpressionError(str(error), pattern.start, pattern.end) from None
-    results: dict[str, Type] = {"same": argument_types[0], "element": argument_types[0].item}
-    return results.get(function.result) or Type(function.result)
+    if function.result == "same":
+        return argument_types[0]
+    if function.result == "element":
+        return argument_types[0].item
+    return Type(function.result)
 
 
 def _macro(tree: syntax.Macro, names: Scope) -> Type:

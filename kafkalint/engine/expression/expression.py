@@ -1,7 +1,8 @@
 """Compiled expressions, their scopes, and the values that decided a result.
 
-Of `a && b` that is false only the first false operand counts; of `all` the elements that
-break it, of `exists` those that witness it; of an unknown result just what was unknown.
+If `a && b` is false, only its first false operand decides it. `all` is decided by the elements
+for which it fails, `exists` by those for which it holds, and an unknown result by its unknown
+operands.
 """
 
 from __future__ import annotations
@@ -75,59 +76,61 @@ def reset_budget(prepared: Environment) -> None:
 
 
 def _settled(items: tuple[Any, ...]) -> Any:
-    """Unwrap the Values in a list, or return the first unknown one."""
-    plain = tuple(
-        _settled(item) if type(item) is tuple else operations.plain(item) for item in items
-    )
-    for item in plain:
-        if type(item) is Value and not item.is_absent:
-            return item
-    return tuple(None if operations.missing(item) else item for item in plain)
+    """Unwrap the Values in a list, or return the first unknown one. Absent ones become None."""
+    plain_items = []
+    for item in items:
+        plain = _settled(item) if type(item) is tuple else operations.plain(item)
+        if type(plain) is Value and not plain.is_absent:
+            return plain
+        plain_items.append(None if operations.missing(plain) else plain)
+    return tuple(plain_items)
 
 
 class Evidence:
     """The origins and sensitivity of the values that decided a result.
 
     Attributes:
-        written: Origins of explicit and derived values.
+        explicit: Origins of explicit and derived values.
         supplied: Origins that represent defaults and absent values.
-        things: Origins of entities.
+        entities: Origins of entities.
         reasons: Sources of defaults: "Kafka 4.1 defaults to log.retention.hours=168".
     """
 
-    __slots__ = ("reasons", "sensitive", "supplied", "things", "written")
+    __slots__ = ("entities", "explicit", "reasons", "sensitive", "supplied")
 
     def __init__(self) -> None:
-        self.written: dict[Origin, None] = {}
+        self.explicit: dict[Origin, None] = {}
         self.supplied: dict[Origin, None] = {}
-        self.things: dict[Origin, None] = {}
+        self.entities: dict[Origin, None] = {}
         self.reasons: dict[Reason, None] = {}
         self.sensitive = False
 
     @property
     def origins(self) -> tuple[Origin, ...]:
         """The origins of the values, explicit ones first; without any, those of the entities."""
-        return tuple({**self.written, **self.supplied}) or tuple(self.things)
+        return tuple({**self.explicit, **self.supplied}) or tuple(self.entities)
 
-    def add(self, value: Value[Any], place: Origin | None) -> None:
-        """Record a value that was read from the entity at `place`."""
+    def add(self, value: Value[Any], location: Origin | None) -> None:
+        """Record a value that was read from the entity at `location`."""
         self.sensitive = self.sensitive or value.sensitive
         missing = value.provenance is Provenance.ABSENT
-        kept = self.supplied if missing or value.is_default else self.written
-        for origin in value.origins or ((place,) if place else ()):
-            kept[origin] = None
+        origins = self.supplied if missing or value.is_default else self.explicit
+        for origin in value.origins or ((location,) if location else ()):
+            origins[origin] = None
         if value.reason and value.is_known:
             self.reasons[value.reason] = None
 
-    def meet(self, entities: Any) -> None:
+    def add_entities(self, entities: Any) -> None:
         """Record the origins of one or several entities."""
-        for entity in entities if type(entities) in _LISTS else (entities,):
+        if type(entities) not in _LISTS:
+            entities = (entities,)
+        for entity in entities:
             if type(entity) is Value:
                 self.add(entity, None)
             else:
-                place = field_access.place(entity)
-                if place is not None:
-                    self.things[place] = None
+                location = field_access.place(entity)
+                if location is not None:
+                    self.entities[location] = None
 
 
 def _gather_evidence(
@@ -138,7 +141,7 @@ def _gather_evidence(
 
 
 def _name(tree: syntax.Name, environment: syntax.Environment, evidence: Evidence) -> None:
-    evidence.meet(environment[tree.name])
+    evidence.add_entities(environment[tree.name])
 
 
 def _field(
@@ -149,23 +152,23 @@ def _field(
         _gather_evidence(tree.target, environment, evidence)
         if type(owner) is Value:
             return
-    place = field_access.place(owner) or _owner_place(tree.target, environment)
+    location = field_access.place(owner) or _owner_place(tree.target, environment)
     value = tree.raw(environment)
     if type(value) is Value:
-        evidence.add(value, place)
+        evidence.add(value, location)
         return
-    if place is not None and field_access.place(value) is None and type(value) not in _LISTS:
-        evidence.things[place] = None
-    evidence.meet(value)
+    if location is not None and field_access.place(value) is None and type(value) not in _LISTS:
+        evidence.entities[location] = None
+    evidence.add_entities(value)
 
 
 def _owner_place(tree: syntax.Tree, environment: syntax.Environment) -> Origin | None:
     """Return the origin of the closest entity in a chain of field accesses."""
     while isinstance(tree, (syntax.Select, syntax.Index)):
         tree = tree.target
-        place = field_access.place(tree.run(environment))
-        if place is not None:
-            return place  # type: ignore[no-any-return]
+        location = field_access.place(tree.run(environment))
+        if location is not None:
+            return location  # type: ignore[no-any-return]
     return None
 
 
@@ -205,15 +208,15 @@ def _macro(tree: syntax.Macro, environment: syntax.Environment, evidence: Eviden
     result = tree.run(environment)
     decisive = {"all": False, "exists": True}.get(tree.kind)
     inner = environment.copy()
-    placed = False
+    has_location = False
     for item in items:
         inner[tree.variable] = item
-        placed = placed or type(item) is Value or field_access.place(item) is not None
+        has_location = has_location or type(item) is Value or field_access.place(item) is not None
         value = tree.body.run(inner)
         decides = value is result if result is decisive else True
         if decides and (type(result) is not Value or type(value) is Value):
             _gather_evidence(tree.body, inner, evidence)
-    if not placed:  # the items are parts of one value
+    if not has_location:  # the items are parts of one value
         _gather_evidence(tree.target, environment, evidence)
 
 

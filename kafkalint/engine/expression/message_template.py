@@ -284,11 +284,10 @@ class _Placeholder:
         column = [self._items(environment) for environment in environments]
         # Thousands of subjects may have few values, and tracing secrets is slow.
         examples = dict(zip(column, environments, strict=True))
-        safe = {
-            items: tuple(self._hidden(text, environment) for text in items)
-            for items, environment in examples.items()
-        }
-        return [safe[items] for items in column]
+        redacted = {}
+        for items, environment in examples.items():
+            redacted[items] = tuple(self._hidden(text, environment) for text in items)
+        return [redacted[items] for items in column]
 
     def _items(self, environment: Environment) -> _Items:
         value = self._value(environment)

@@ -14,14 +14,14 @@ primary    = literal | name ["(" arguments ")"] | "(" expression ")" | "[" [list
 from __future__ import annotations
 
 import re
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, get_args
 
 from kafkalint.core.regex import regex
 from kafkalint.engine.expression import tree as syntax
 from kafkalint.engine.expression.tree import ExpressionError
 
 MAX_DEPTH = 40
-MACROS = frozenset({"all", "exists", "exists_one", "filter", "map"})
+MACROS = frozenset(get_args(syntax.MacroKind))
 _BINDING = {
     "||": 1,
     "&&": 2,

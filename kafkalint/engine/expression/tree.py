@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import typing
 from collections.abc import Callable, Iterable
 from typing import Any
 
@@ -79,10 +80,13 @@ class Call(Tree):
     method: bool = False
 
 
+MacroKind = typing.Literal["all", "exists", "exists_one", "filter", "map"]
+
+
 class Macro(Tree):
     """`target.all(variable, body)` and its like."""
 
-    kind: str
+    kind: MacroKind
     target: Tree
     variable: str
     body: Tree

@@ -476,10 +476,13 @@ def _text(template: Template, environment: Environment) -> str:
 
 def _quoted(command: Template, environment: Environment) -> str:
     """Render a command with its values quoted for the shell."""
-    return "".join(
-        piece if isinstance(piece, str) else shell_words.quote(piece(environment))
-        for piece in command.pieces
-    )
+    texts = []
+    for piece in command.pieces:
+        if isinstance(piece, str):
+            texts.append(piece)
+        else:
+            texts.append(shell_words.quote(piece(environment)))
+    return "".join(texts)
 
 
 @once

@@ -243,11 +243,10 @@ class ProblemType:
                 return is_production
             return fix_template.has_tag(cluster, tag)
 
-        return next(
-            fix
-            for selector, fix in self.fixes.items()
-            if any(all(map(has_tag, tags)) for tags in fix_template.parse_selector(selector))
-        )
+        def applies(selector: str) -> bool:
+            return any(all(map(has_tag, tags)) for tags in fix_template.parse_selector(selector))
+
+        return next(fix for selector, fix in self.fixes.items() if applies(selector))
 
     def render_message(self, scopes: Sequence[Environment], defaults: str = "") -> str:
         """Return the message for the subjects of a finding, with the source of its defaults."""

@@ -108,7 +108,7 @@ def _unknown_name(noun: str, name: str, choices: list[str]) -> str:
 
 
 def _expression_errors(
-    field: Field, scope: checker.Scope | None, expected_type: str
+    field: Field, scope: checker.Scope | None, expected_type: checker.TypeKind
 ) -> Iterator[FileError]:
     """Yield the errors of an expression. Without a scope, only its syntax is checked."""
     if not field.text:

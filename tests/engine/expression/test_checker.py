@@ -116,7 +116,7 @@ def test_every_kind_of_subject_has_a_type() -> None:
     for kind in checker.kinds():
         found = checker.subject_type(kind)
         assert found is not None
-        assert found.thing is not None, kind
+        assert found.entity_class is not None, kind
 
 
 @pytest.mark.parametrize(
