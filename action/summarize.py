@@ -61,11 +61,10 @@ def write_alerts(path: str) -> Path:
     """Copy a SARIF report without the results that code scanning should not annotate."""
     sarif = json.loads(read(path))
     for run in sarif["runs"]:
-        production = {
-            cluster["id"]
-            for cluster in run["properties"]["clusters"]
-            if any(requirement["required"] for requirement in cluster["requirements"])
-        }
+        production = set()
+        for cluster in run["properties"]["clusters"]:
+            if any(requirement["required"] for requirement in cluster["requirements"]):
+                production.add(cluster["id"])
         run["results"] = [result for result in run["results"] if is_alert(result, production)]
     alerts = Path(path).with_name("alerts.sarif")
     alerts.write_text(json.dumps(sarif), encoding="utf-8")

@@ -158,7 +158,11 @@ def check_checklist(report: Report) -> Iterator[Contradiction]:
     for notice in report.notices:
         if notice.kind == "bug":
             yield Contradiction("runs", notice.message)
+    yield from _check_unmet_requirements(report)
+    yield from _check_findings(report)
 
+
+def _check_unmet_requirements(report: Report) -> Iterator[Contradiction]:
     for cluster, requirement in report.unmet():
         violations = report.violations(cluster, requirement)
         if not violations:
@@ -167,6 +171,8 @@ def check_checklist(report: Report) -> Iterator[Contradiction]:
             if requirement.required and not finding.fails:
                 yield Contradiction("floor", f"{finding} is a {finding.severity} violation")
 
+
+def _check_findings(report: Report) -> Iterator[Contradiction]:
     unmet = {(cluster.id, requirement.id) for cluster, requirement in report.unmet()}
     with_checklist = {cluster.id for cluster in report.clusters if cluster.verdict}
     for finding in report.findings:

@@ -151,7 +151,11 @@ def differences(baseline: Any, candidate: Any) -> Iterator[tuple[str, str, str]]
     old = {(heading, subject): value for heading, subject, value in before - after}
     new = {(heading, subject): value for heading, subject, value in after - before}
     for key in sorted(old | new):
-        sign = "+" if key not in old else "-" if key not in new else "~"
+        sign = "~"
+        if key not in old:
+            sign = "+"
+        elif key not in new:
+            sign = "-"
         values = " -> ".join(side[key] for side in (old, new) if key in side)
         yield key[0], sign, f"({values}) {key[1]}"
 

@@ -73,7 +73,7 @@ def _list(rules: list[Rule]) -> Iterator[str]:
 def _page(rule: Rule) -> Iterator[str]:
     yield f"# {rule.title}"
     severities = [
-        f"{name} {rule.severity[name].word}" for name in ENVIRONMENTS if rule.severity[name]
+        f"{name} {severity.word}" for name in ENVIRONMENTS if (severity := rule.severity[name])
     ]
     new = " · preview: fails no check in this version" if rule.is_preview else ""
     yield f"`{rule.id}` · {rule.tier} · {', '.join(severities)}{new}"

@@ -273,14 +273,24 @@ class Runner:
                 return error
         if "formats" in trial.boundary.releases.values():
             return ""
+        return self._start(host, trial, directory, addresses, has_peer=bool(peer))
 
-        if peer:  # It may wait for the node, and then continues in the background.
+    def _start(
+        self,
+        host: Host,
+        trial: Trial,
+        directory: Path,
+        addresses: dict[str, object],
+        has_peer: bool,
+    ) -> str:
+        """Start and stop the formatted node; return Kafka's error, `TRUSTED` or ""."""
+        if has_peer:  # It may wait for the node, and then continues in the background.
             host.fetch("start", directory / "peer.properties", 5)
         error = host.fetch("start", directory / "node.properties", START_SECONDS)
         is_probed = trial.offers_oauth and not error
         is_trusting = is_probed and accepts_unsigned_token(int(str(addresses["spare"])))
         is_stopped = not error and not host.fetch("stop", START_SECONDS)
-        if not is_stopped or peer or trial.uses_zookeeper:
+        if not is_stopped or has_peer or trial.uses_zookeeper:
             self.close()
         return TRUSTED if is_trusting else error
 

@@ -79,9 +79,12 @@ class Bindings:
     def nested(
         self, made: dict[str, Any], name: str, value: str, kind: str, optional: bool
     ) -> None:
-        found = re.search(r"(\w+)ToHclTerraform", value)
-        function = re.search(rf"^function ({found[1]})ToHclTerraform\(", self.code, re.M | re.I)
-        start, owner = function.start(), function[1][0].upper() + function[1][1:]
+        converter = re.findall(r"(\w+)ToHclTerraform", value)[0]
+        function = re.search(rf"^function ({converter})ToHclTerraform\(", self.code, re.M | re.I)
+        if function is None:
+            raise SystemExit(f"The provider's code does not define {converter}ToHclTerraform")
+        start = function.start()
+        owner = function[1][0].upper() + function[1][1:]
         body = self.code[start : self.code.index("\n    };", start)]
         inner = self.block(body, 8, f"{owner}OutputReference", owner)
         if "listMapperHcl" in value and value.split("ToHclTerraform")[1].startswith(", false"):
