@@ -69,11 +69,11 @@ def claims(path: str, content: bytes) -> bool:
     if has_sections and _begins_a_section(content):
         return True
     if b"docker_container:" in content:  # a task of Ansible
-        return _may_be_first_version(content)
+        return _may_be_format_1(content)
     key = _first_key(content)
     if key is None:  # Flow style, indented or templated: top-level keys may start anywhere.
-        return has_sections or _may_be_first_version(content)
-    return not (key[1] or key[2]) and _may_be_first_version(content)
+        return has_sections or _may_be_format_1(content)
+    return not (key[1] or key[2]) and _may_be_format_1(content)
 
 
 def may_run_kafka(text: Text) -> bool:
@@ -102,8 +102,8 @@ def _may_have_services(document: bytes) -> bool:
 
 
 def _first_key(content: bytes) -> re.Match[bytes] | None:
-    begun = _PREAMBLE.match(content)
-    return _KEY.match(content, begun.end() if begun else 0)
+    preamble = _PREAMBLE.match(content)
+    return _KEY.match(content, preamble.end() if preamble else 0)
 
 
 def _begins_a_section(content: bytes) -> bool:
@@ -115,7 +115,7 @@ def _begins_a_section(content: bytes) -> bool:
     return content.count(b"\n---") > 1 or content.find(b"\n---") > content.find(b":") > 0
 
 
-def _may_be_first_version(content: bytes) -> bool:
+def _may_be_format_1(content: bytes) -> bool:
     if not any(word in content for word in _STARTED_BY):
         return False
     return has_keyword(content, map(str.encode, _KAFKA_HINTS))

@@ -20,10 +20,12 @@ _BROKER = regex(r"(?i)KAFKA_|image[\"']?\s*:.{0,200}(?:kafka|zookeeper)")
 _SERVICES = regex(r"(?m)^(?:[{?!&]\S{0,99}\s{0,9})?[\"']?services[\"']?\s*:")
 _TEMPLATE_TAG = regex(r"\{[{%#]|<[%#]")
 # Keys of CI jobs, Kubernetes objects and Ansible plays, which can otherwise resemble services.
-_NO_SERVICE = frozenset({"script", "stage", "steps", "apiVersion", "kind", "runs-on", "hosts"})
+_NON_SERVICE_KEYS = frozenset(
+    {"script", "stage", "steps", "apiVersion", "kind", "runs-on", "hosts"}
+)
 _TOP_LEVEL = frozenset("version name services volumes networks secrets configs".split())
 _STARTED_BY = ("image", "build", "extends")
-_OLD_OPTIONS = frozenset(
+_FORMAT_1_OPTIONS = frozenset(
     "build cap_add cap_drop cgroup_parent command container_name cpu_quota cpu_shares cpuset"
     " depends_on deploy devices dns dns_search dockerfile domainname entrypoint env_file"
     " environment expose extends external_links extra_hosts healthcheck hostname image init ipc"
@@ -68,7 +70,7 @@ class Documents:
         self.workflows: set[str] = set()
         """The files whose containers are services of GitHub workflow jobs."""
         self._roots: dict[str, Mapping | None] = {}
-        self._bases: dict[str, tuple[str, ...]] = {}
+        self._files_by_directory: dict[str, tuple[str, ...]] = {}
 
     def add(self, text: Text) -> Mapping | None:
         """Parse and cache a Compose file; return None if it is not a valid one."""
@@ -105,10 +107,12 @@ class Documents:
     def beside(self, path: str) -> Sequence[str]:
         """Return the files in the directory of `path` whose names allow a Compose file."""
         directory = posixpath.dirname(path)
-        if directory not in self._bases:
+        if directory not in self._files_by_directory:
             listed = self.workspace.list(directory or ".")
-            self._bases[directory] = tuple(name for name in listed if is_named_compose(name))
-        return self._bases[directory]
+            self._files_by_directory[directory] = tuple(
+                name for name in listed if is_named_compose(name)
+            )
+        return self._files_by_directory[directory]
 
     def _parse(self, text: Text) -> Mapping | None:
         try:
@@ -117,18 +121,26 @@ class Documents:
             self._report_invalid(text, problem)
             return None
         roots = [document.root for document in documents]
-        joined = _joined(roots)
-        for root in filter(None, roots[1:] if joined is not None else ()):
-            parts = (service.value.entry("extends") for service in root.mapping("services") or ())
-            for part in filter(None, (root.entry("include"), *parts)):
-                message = f"{part.key.text} is only followed in the first document of a file"
-                self.notices.append(Notice("unreadable", text.path, part.span.line, message))
-        if joined is None and (joined := _from_ansible(roots)) is not None:
+
+        if (compose := _merge_documents(roots)) is not None:
+            for root in filter(None, roots[1:]):
+                self._report_unfollowed_imports(text.path, root)
+            return compose
+        if (playbook := _from_ansible(roots)) is not None:
             self.playbooks.add(text.path)
-        if joined is None and WORKFLOWS in text.path:
+            return playbook
+        if WORKFLOWS in text.path:
             self.workflows.add(text.path)
             return _from_workflow(roots)
-        return joined
+        return None
+
+    def _report_unfollowed_imports(self, path: str, later_document: Node) -> None:
+        imports = [later_document.entry("include")]
+        for service in later_document.mapping("services") or ():
+            imports.append(service.value.entry("extends"))
+        for entry in filter(None, imports):
+            message = f"{entry.key.text} is only followed in the first document of a file"
+            self.notices.append(Notice("unreadable", path, entry.span.line, message))
 
     def _report_invalid(self, text: Text, problem: InputError) -> None:
         if isinstance(problem, SyntaxProblem) and _TEMPLATE_TAG.search(text.content):
@@ -140,106 +152,110 @@ class Documents:
             self.notices.append(Notice("unreadable", text.path, problem.line, problem.text))
 
 
-def _joined(roots: Sequence[Node | None]) -> Mapping | None:
+def _merge_documents(roots: Sequence[Node | None]) -> Mapping | None:
     """Merge the Compose documents of one YAML file; format 1 allows only a single document."""
-    joined: Mapping | None = None
-    written = [root for root in roots if isinstance(root, Mapping)]
-    for root in written:
-        shaped = _shape(root) or (_first_version(root) if len(written) == 1 else None)
-        if shaped is not None:
-            joined = merge(joined, shaped) if joined is not None else shaped
-    return joined
+    merged: Mapping | None = None
+    mappings = [root for root in roots if isinstance(root, Mapping)]
+    for root in mappings:
+        if _is_compose_document(root):
+            merged = root if merged is None else merge(merged, root)
+        elif len(mappings) == 1:
+            return _from_format_1(root)
+    return merged
 
 
-def _shape(root: Mapping) -> Mapping | None:
-    """Return `root` if it has the structure of a Compose file, otherwise None."""
+def _is_compose_document(root: Mapping) -> bool:
     if "apiVersion" in root:
-        return None
+        return False
     services = root.get("services")
     if isinstance(services, Mapping):
-        return root if all(_is_service(entry) for entry in services) else None
-    if services is None and "include" in root and not {"jobs", "stages"} & root.entries.keys():
-        return root
+        return all(_is_service(entry) for entry in services)
+    is_ci_pipeline = "jobs" in root or "stages" in root
+    if services is None and "include" in root and not is_ci_pipeline:
+        return True
     sections = {key for key in root.entries if not key.startswith("x-")}
-    is_empty = services is None or (isinstance(services, Scalar) and services.is_null)
-    return root if is_empty and sections and sections <= _TOP_LEVEL else None
+    lacks_services = services is None or (isinstance(services, Scalar) and services.is_null)
+    return lacks_services and bool(sections) and sections <= _TOP_LEVEL
 
 
 def _is_service(entry: Entry) -> bool:
     if isinstance(entry.value, Mapping):
-        return _NO_SERVICE.isdisjoint(entry.value.entries)
+        return _NON_SERVICE_KEYS.isdisjoint(entry.value.entries)
     if isinstance(entry.value, Scalar):
         return entry.value.is_null
-    return entry.key.text in _OLD_OPTIONS  # indented too little
+    return entry.key.text in _FORMAT_1_OPTIONS  # indented too little
 
 
-def _first_version(root: Mapping) -> Mapping | None:
+def _from_format_1(root: Mapping) -> Mapping | None:
     """Wrap the top-level services of a format 1 file in a `services` section."""
-    if not root.entries or "services" in root or not all(_is_old_service(entry) for entry in root):
+    if not root.entries or "services" in root:
         return None
-    services = Mapping(root.path, root.span)
-    services.entries = root.entries
-    wrapped = Mapping(root.path, root.span)
-    wrapped.entries["services"] = Entry(Scalar(root.path, root.span, "services"), services)
-    return wrapped
+    if not all(_is_format_1_service(entry) for entry in root):
+        return None
+    return _document(root, Scalar(root.path, root.span, "services"), root.entries)
 
 
-def _is_old_service(entry: Entry) -> bool:
-    value = entry.value
-    return isinstance(value, Mapping) and (
-        any(key in value for key in _STARTED_BY) and value.entries.keys() <= _OLD_OPTIONS
-    )
+def _is_format_1_service(entry: Entry) -> bool:
+    options = entry.value
+    if not isinstance(options, Mapping):
+        return False
+    can_start = any(key in options for key in _STARTED_BY)
+    return can_start and options.entries.keys() <= _FORMAT_1_OPTIONS
 
 
-def _from_ansible(roots: Iterable[Node | None]) -> Mapping | None:
+def _from_ansible(roots: Sequence[Node | None]) -> Mapping | None:
     """Return a Compose document for the containers that Ansible tasks start, or None.
 
     Source: the documentation of community.docker.docker_container.
     """
-    tasks = list(
-        _ansible_services([root for root in roots if isinstance(root, tree_node.Sequence)])
-    )
-    if not tasks:
+    services: dict[str, Entry] = {}
+    for task in _ansible_mappings(roots):
+        for module in _ANSIBLE_MODULES:
+            options = task.mapping(module)
+            if options and (service := _ansible_service(options)):
+                # Tasks with the same container name are alternatives.
+                services.setdefault(service.key.text, service)
+    if not services:
         return None
-    place = tasks[0].value
-    named = dict[str, Entry]()
-    for entry in tasks:  # Tasks with the same container name are alternatives.
-        named.setdefault(entry.key.text, entry)
-    return _section(place, {"services": Entry(tasks[0].key, _section(place, named))})
+    first_service = next(iter(services.values()))
+    return _document(first_service.value, first_service.key, services)
 
 
-def _ansible_services(pending: list[Node]) -> Iterator[Entry]:
-    """Yield a service per container task, with unknown scale because each host runs one."""
-    while pending:
-        node = pending.pop()
-        if isinstance(node, tree_node.Sequence):
-            pending += reversed(list(node))
-        elif isinstance(node, Mapping):
-            pending += reversed([entry.value for entry in node])
-            for module in _ANSIBLE_MODULES:
-                options = node.mapping(module)
-                name = options.scalar("name") if options else None
-                if options is None or name is None or "image" not in options:
-                    continue
-                if (state := options.scalar("state")) and state.text == "absent":
-                    continue
-                entries = {
-                    _ANSIBLE_OPTIONS[key] or key: entry
-                    for key, entry in options.entries.items()
-                    if key in _ANSIBLE_OPTIONS
-                }
-                if wait := options.scalar("stop_timeout"):
-                    seconds = Scalar(wait.path, wait.span, f"{wait.text}s")
-                    entries["stop_grace_period"] = Entry(name, seconds)
-                hosts = Scalar(name.path, name.span, "{{ ansible_play_hosts }}")
-                entries["scale"] = Entry(name, hosts)
-                literal = _EXPRESSION.sub("", name.text).strip("-_.")
-                known = literal or _NOT_IN_NAME.sub("", name.text)
-                yield Entry(Scalar(name.path, name.span, known), _section(options, entries))
+def _ansible_mappings(roots: Sequence[Node | None]) -> Iterator[Mapping]:
+    """Yield the mappings at any depth of the documents that are lists, as plays and tasks are."""
+    for root in reversed(roots):
+        if isinstance(root, tree_node.Sequence):
+            yield from (node for node in root.all() if isinstance(node, Mapping))
 
 
-def _section(place: Node, entries: dict[str, Entry]) -> Mapping:
-    section = Mapping(place.path, place.span)
+def _ansible_service(options: Mapping) -> Entry | None:
+    """Translate the options of a container task; return None if it starts no container."""
+    name = options.scalar("name")
+    if name is None or "image" not in options or options.word("state") == "absent":
+        return None
+
+    entries = {}
+    for key, entry in options.entries.items():
+        if key in _ANSIBLE_OPTIONS:
+            entries[_ANSIBLE_OPTIONS[key] or key] = entry
+    if timeout := options.scalar("stop_timeout"):
+        duration = Scalar(timeout.path, timeout.span, f"{timeout.text}s")
+        entries["stop_grace_period"] = Entry(name, duration)
+    # The scale is unknown, because each host of the play runs one container.
+    entries["scale"] = Entry(name, Scalar(name.path, name.span, "{{ ansible_play_hosts }}"))
+
+    literal_part = _EXPRESSION.sub("", name.text).strip("-_.")
+    service_name = literal_part or _NOT_IN_NAME.sub("", name.text)
+    return Entry(Scalar(name.path, name.span, service_name), _section(options, entries))
+
+
+def _document(source: Node, heading: Scalar, services: dict[str, Entry]) -> Mapping:
+    """Return a Compose document at the location of `source`, with `heading` as its only key."""
+    return _section(source, {"services": Entry(heading, _section(source, services))})
+
+
+def _section(source: Node, entries: dict[str, Entry]) -> Mapping:
+    section = Mapping(source.path, source.span)
     section.entries = entries
     return section
 
@@ -249,30 +265,31 @@ def _from_workflow(roots: Iterable[Node | None]) -> Mapping | None:
 
     Source: docs.github.com, "Workflow syntax", jobs.<job_id>.services.
     """
-    for root in roots:
-        for entry in (root.mapping("jobs") if isinstance(root, Mapping) else None) or ():
-            job = entry.value
-            if not isinstance(job, Mapping):
-                continue
-            named = {
-                service.key.text: Entry(
-                    service.key, _workflow_service(service.value, "container" in job)
-                )
-                for service in job.mapping("services") or ()
-                if isinstance(service.value, Mapping)
-            }
-            if any("kafka" in service.value.word("image") for service in named.values()):
-                return _section(job, {"services": Entry(entry.key, _section(job, named))})
+    for root in filter(None, roots):
+        for job in root.mapping("jobs") or ():
+            services = _job_services(job.value)
+            if any("kafka" in service.value.word("image") for service in services.values()):
+                return _document(job.value, job.key, services)
     return None
+
+
+def _job_services(job: Node) -> dict[str, Entry]:
+    is_container_job = job.entry("container") is not None
+    services = {}
+    for service in job.mapping("services") or ():
+        if isinstance(service.value, Mapping):
+            options = _workflow_service(service.value, is_container_job)
+            services[service.key.text] = Entry(service.key, options)
+    return services
 
 
 def _workflow_service(service: Mapping, is_container_job: bool) -> Mapping:
     """Translate a workflow service, dropping its unused ports if the job runs in a container."""
-    known = {
+    options = {
         _WORKFLOW_OPTIONS[key]: entry
         for key, entry in service.entries.items()
         if key in _WORKFLOW_OPTIONS
     }
     if is_container_job:
-        known.pop("ports", None)
-    return _section(service, known)
+        options.pop("ports", None)
+    return _section(service, options)

@@ -61,40 +61,54 @@ class Stack(NamedTuple):
 
 
 def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
-    """Group files into stacks; only the base of an overlay appears in several.
+    """Group files into stacks, in the order of `files`.
 
-    An overlay that the user did not select is omitted: it may never be combined with the base.
+    Only the base of an overlay appears in several stacks. An overlay that the user did not select
+    is omitted: it may never be combined with the base.
     """
-    beside = {file.path for file in files if not file.named}
-    roots = {
-        file.path: root
-        for file in files
-        if may_run_kafka(file.text) and (root := documents.add(file.text)) is not None
-    }
+    roots = _parse_candidates(files, documents)
+    covered_paths = _imported_files(roots)
     result: list[Stack] = []
-    alone: list[Layers] = []
-    imported = _imported_files(roots)
     for stack in _listed_stacks(roots, documents):
         paths = {path for path, _ in stack.layers}
-        if not imported.issuperset(roots.keys() & paths):
+        if not covered_paths.issuperset(roots.keys() & paths):
             result.append(stack)
-            imported.update(paths)
-    overrides = {override for path in roots if (override := _override_of(path, documents))}
-    for path, root in roots.items():
-        if path in overrides or path in imported:
-            continue
-        wanted = _incomplete_services(root)
-        base = _base(path, wanted, documents) if wanted else None
-        if base is not None and path in beside:
-            continue
-        if base is not None:
-            touched = frozenset(_services(root).entries)
-            result.append(Stack([*_with_override(*base, documents), (path, root)], path, touched))
-        else:
-            alone.append(_with_override(path, root, documents))
-    result += (Stack(layers, own_directories=True) for layers in _join_neighbours(alone, documents))
+            covered_paths.update(paths)
+    covered_paths.update(_override_of(path, documents) for path in roots)
+
+    remaining = {path: root for path, root in roots.items() if path not in covered_paths}
+    context_paths = {file.path for file in files if not file.named}
+    result += _conventional_stacks(remaining, context_paths, documents)
+
     order = {path: number for number, path in enumerate(roots)}
     return sorted(result, key=lambda stack: order.get(stack.overlay or stack.layers[0][0], 0))
+
+
+def _parse_candidates(files: Iterable[SourceFile], documents: Documents) -> dict[str, Mapping]:
+    roots = {}
+    for file in files:
+        if may_run_kafka(file.text) and (root := documents.add(file.text)):
+            roots[file.path] = root
+    return roots
+
+
+def _conventional_stacks(
+    roots: dict[str, Mapping], context_paths: set[str], documents: Documents
+) -> list[Stack]:
+    """Put each overlay on its base, and join the standalone files that connect to each other."""
+    overlay_stacks: list[Stack] = []
+    standalone: list[Layers] = []
+    for path, root in roots.items():
+        base = _base_of(path, root, documents)
+        if base is None:
+            standalone.append(_with_override(path, root, documents))
+        elif path not in context_paths:
+            layers = [*_with_override(*base, documents), (path, root)]
+            touched = frozenset(_services(root).entries)
+            overlay_stacks.append(Stack(layers, overlay=path, touched=touched))
+
+    connected = _join_neighbours(standalone, documents)
+    return overlay_stacks + [Stack(layers, own_directories=True) for layers in connected]
 
 
 def command_options(stack: Stack, documents: Documents) -> dict[str, tuple[str, ...]]:
@@ -112,8 +126,8 @@ def command_options(stack: Stack, documents: Documents) -> dict[str, tuple[str, 
         # With -f, Compose no longer adds the override file by itself.
         override = _override_of(path, documents)
         files = [path, override] if override else [path]
-        is_found = path in _DEFAULT and _is_default(path, documents)
-        options |= dict.fromkeys(files, () if is_found else _file_options(files))
+        is_chosen_by_default = path in _DEFAULT and _is_default(path, documents)
+        options |= dict.fromkeys(files, () if is_chosen_by_default else _file_options(files))
     return options
 
 
@@ -126,14 +140,16 @@ def _is_default(path: str, documents: Documents) -> bool:
     name = posixpath.basename(path)
     if name not in _DEFAULT:
         return False
-    beside = {posixpath.basename(other) for other in documents.beside(path)}
-    return beside.isdisjoint(_DEFAULT[: _DEFAULT.index(name)])
+    sibling_names = {posixpath.basename(other) for other in documents.beside(path)}
+    return sibling_names.isdisjoint(_DEFAULT[: _DEFAULT.index(name)])
 
 
-def _with_override(path: str, root: Mapping, documents: Documents) -> list[tuple[str, Mapping]]:
-    override = _override_of(path, documents)
-    over = documents.load(override) if override else None
-    return [(path, root), (override, over)] if over is not None and override else [(path, root)]
+def _with_override(path: str, root: Mapping, documents: Documents) -> Layers:
+    layers = [(path, root)]
+    override_path = _override_of(path, documents)
+    if override_path and (override := documents.load(override_path)):
+        layers.append((override_path, override))
+    return layers
 
 
 def _override_of(path: str, documents: Documents) -> str:
@@ -141,8 +157,8 @@ def _override_of(path: str, documents: Documents) -> str:
     if not _is_default(path, documents):
         return ""
     directory = posixpath.dirname(path)
-    beside = {posixpath.basename(other) for other in documents.beside(path)}
-    override = next((n for n in _OVERRIDE if n in beside), "")
+    sibling_names = {posixpath.basename(other) for other in documents.beside(path)}
+    override = next((name for name in _OVERRIDE if name in sibling_names), "")
     return join(directory, override) if override else ""
 
 
@@ -158,53 +174,56 @@ def _incomplete_services(root: Mapping) -> frozenset[str]:
     if "include" in root:
         return frozenset()
     services = _services(root)
-    wanted: set[str] = set()
+    incomplete: set[str] = set()
     for entry in services:
         node = entry.value
         if not isinstance(node, Mapping) or not any(key in node for key in _STARTED_BY):
-            wanted.add(entry.key.text)
+            incomplete.add(entry.key.text)
             continue
-        wanted.update(name for name in dependencies(node) if name not in services)
-    return frozenset(wanted)
+        incomplete.update(name for name in dependencies(node) if name not in services)
+    return frozenset(incomplete)
 
 
-def _base(path: str, wanted: frozenset[str], documents: Documents) -> tuple[str, Mapping] | None:
-    """Return the sibling file that defines the `wanted` services, or None if not unique."""
+def _base_of(path: str, root: Mapping, documents: Documents) -> tuple[str, Mapping] | None:
+    """Return the sibling that completes an overlay; None if it is complete or lacks a clear one."""
+    needed_services = _incomplete_services(root)
+    if not needed_services:
+        return None
+
     candidates: dict[str, Mapping] = {}
-    for other in documents.beside(path):
-        if other == path or posixpath.basename(other) in _OVERRIDE:
+    for sibling in documents.beside(path):
+        if sibling == path or posixpath.basename(sibling) in _OVERRIDE:
             continue
-        text = documents.perhaps(other)
-        if text is None or not all(name in text.content for name in wanted):
+        text = documents.perhaps(sibling)
+        if text is None or not all(name in text.content for name in needed_services):
             continue
-        root = documents.add(text)
-        if (
-            root is not None
-            and wanted <= _services(root).entries.keys()
-            and not _incomplete_services(root)
-        ):
-            candidates[other] = root
-    best = _closest(path, candidates)
+        candidate = documents.add(text)
+        if candidate is None or not needed_services <= _services(candidate).entries.keys():
+            continue
+        if not _incomplete_services(candidate):
+            candidates[sibling] = candidate
+    best = _choose_base(path, list(candidates))
     return (best, candidates[best]) if best else None
 
 
-def _closest(path: str, candidates: Iterable[str]) -> str:
+def _choose_base(overlay: str, candidates: Sequence[str]) -> str:
     """Choose a base: the default file, one whose name the overlay extends, or the only one.
 
     The real `-f` options are not in the files. By convention, kafka.prod.yml extends kafka.yml.
     """
-    listed = list(candidates)
-    defaults = [other for other in listed if posixpath.basename(other) in _DEFAULT]
+    defaults = [path for path in candidates if posixpath.basename(path) in _DEFAULT]
     if defaults:
-        return min(defaults, key=lambda other: _DEFAULT.index(posixpath.basename(other)))
-    words = set(_WORD.findall(posixpath.basename(path).lower()))
-    named = [
-        other for other in listed if set(_WORD.findall(posixpath.basename(other).lower())) <= words
-    ]
-    for group in (named, listed):
+        return min(defaults, key=lambda path: _DEFAULT.index(posixpath.basename(path)))
+    overlay_words = _name_words(overlay)
+    extended_by_name = [path for path in candidates if _name_words(path) <= overlay_words]
+    for group in (extended_by_name, candidates):
         if len(group) == 1:
             return group[0]
     return ""
+
+
+def _name_words(path: str) -> set[str]:
+    return set(_WORD.findall(posixpath.basename(path).lower()))
 
 
 def _imported_files(roots: dict[str, Mapping]) -> set[str]:
@@ -213,29 +232,31 @@ def _imported_files(roots: dict[str, Mapping]) -> set[str]:
 
 
 def _included(roots: dict[str, Mapping]) -> set[str]:
-    included: dict[str, str] = {}
+    """Return the files that others include, except two files that include each other."""
+    includers: dict[str, str] = {}
     for path, root in roots.items():
         directory = posixpath.dirname(path)
         for item in root.sequence("include") or ():
             paths = item.get("path") if isinstance(item, Mapping) else item
-            included.update({join(directory, name.text): path for name in scalars(paths)})
-    return {path for path, by in included.items() if included.get(by) != path}
+            for name in scalars(paths):
+                includers[join(directory, name.text)] = path
+    return {path for path, includer in includers.items() if includers.get(includer) != path}
 
 
 def _templates(roots: dict[str, Mapping]) -> set[str]:
     """Return non-default files whose services are all extended from a file that is run."""
-    extended: dict[str, set[str]] = {}
-    used: dict[str, set[str]] = {}
+    extended_services: dict[str, set[str]] = {}
+    extended_files: dict[str, set[str]] = {}
     for path, root in roots.items():
         for entry in _services(root):
             file, service = _extended(entry)
             if file:
                 target = join(posixpath.dirname(path), file)
-                extended.setdefault(target, set()).add(service)
-                used.setdefault(path, set()).add(target)
+                extended_services.setdefault(target, set()).add(service)
+                extended_files.setdefault(path, set()).add(target)
     candidates = {
         path
-        for path, names in extended.items()
+        for path, names in extended_services.items()
         if path in roots
         and posixpath.basename(path) not in _DEFAULT
         and _services(roots[path]).entries.keys() <= names
@@ -243,17 +264,17 @@ def _templates(roots: dict[str, Mapping]) -> set[str]:
     reached: set[str] = set()
     pending = [path for path in roots if path not in candidates]
     while pending:
-        new = used.get(pending.pop(), set()) - reached
-        reached |= new
-        pending.extend(new)
+        newly_reached = extended_files.get(pending.pop(), set()) - reached
+        reached |= newly_reached
+        pending.extend(newly_reached)
     return candidates & reached
 
 
 def _extended(entry: Entry) -> tuple[str, str]:
-    extends = entry.value.mapping("extends") if isinstance(entry.value, Mapping) else None
-    file = extends.get("file") if extends else None
-    service = extends.get("service") if extends else None
-    if isinstance(file, Scalar) and isinstance(service, Scalar):
+    """Return the file and service in `extends`, or empty strings unless it has both."""
+    file = entry.value.scalar("extends", "file")
+    service = entry.value.scalar("extends", "service")
+    if file and service:
         return file.text, service.text
     return "", ""
 
@@ -304,69 +325,96 @@ def _parent_directories(path: str) -> Iterator[str]:
 
 
 class _Neighbour(NamedTuple):
-    """A project's services and their host names.
+    """A standalone project that others may connect to.
 
-    `networks` holds its directory and its external networks.
+    Attributes:
+        services: The names of its services.
+        host_names: Its service names, container names and host names.
+        networks: Its directory, which stands for the default network, and its external networks.
     """
 
+    layers: Layers
     services: set[str]
-    names: set[str]
+    host_names: set[str]
     networks: set[str]
 
 
 def _join_neighbours(projects: Sequence[Layers], documents: Documents) -> list[Layers]:
     """Merge each project with those that uniquely provide a host that it connects to.
 
-    Files in one directory share a project and its default network. Other files can share an
-    external network.
-
     Files that define the same service name are alternatives and stay separate.
     """
-    seen = [_neighbour(layers) for layers in projects]
-    providers: dict[str, list[int]] = {}
-    for index, project in enumerate(seen):
-        for name in project.names:
-            providers.setdefault(name, []).append(index)
-    users = Counter(network for project in seen for network in project.networks)
-    first = list(range(len(seen)))  # The index of the first project in each project's group.
-    for index, project in enumerate(seen):
-        if all(users[network] == 1 for network in project.networks):
+    neighbours = [_neighbour(layers) for layers in projects]
+    # A group is identified by the index of its first project.
+    group_of = list(range(len(neighbours)))
+    group_services = [set(neighbour.services) for neighbour in neighbours]
+    for client, provider in _connections(neighbours, documents):
+        kept, absorbed = sorted((group_of[client], group_of[provider]))
+        if kept == absorbed or group_services[kept] & group_services[absorbed]:
             continue
-        texts = [text for path, _ in projects[index] if (text := documents.perhaps(path))]
-        hosts = {host for text in texts for host in _HOST.findall(text.content)}
-        for host in sorted(hosts - project.names):
-            others = [n for n in providers.get(host, ()) if seen[n].networks & project.networks]
-            if len(others) != 1:
-                continue
-            lower, higher = sorted((first[index], first[others[0]]))
-            if lower != higher and not seen[lower].services & seen[higher].services:
-                seen[lower].services.update(seen[higher].services)
-                first = [lower if number == higher else number for number in first]
-    groups: dict[int, Layers] = {}
-    for number, layers in zip(first, projects, strict=True):
-        groups.setdefault(number, []).extend(layers)
-    return list(groups.values())
+        group_services[kept] |= group_services[absorbed]
+        for index, group in enumerate(group_of):
+            if group == absorbed:
+                group_of[index] = kept
+
+    layers_by_group: dict[int, Layers] = {}
+    for group, layers in zip(group_of, projects, strict=True):
+        layers_by_group.setdefault(group, []).extend(layers)
+    return list(layers_by_group.values())
+
+
+def _connections(projects: Sequence[_Neighbour], documents: Documents) -> Iterator[tuple[int, int]]:
+    """Yield the indexes of a project and of the only reachable provider of a host that it uses.
+
+    Files in one directory share a project and its default network. Other files can share an
+    external network.
+    """
+    providers: dict[str, list[int]] = {}
+    projects_per_network: Counter[str] = Counter()
+    for index, project in enumerate(projects):
+        projects_per_network.update(project.networks)
+        for name in project.host_names:
+            providers.setdefault(name, []).append(index)
+
+    for index, project in enumerate(projects):
+        if all(projects_per_network[network] == 1 for network in project.networks):
+            continue
+        for host in sorted(_used_hosts(project.layers, documents) - project.host_names):
+            reachable = [
+                provider
+                for provider in providers.get(host, ())
+                if projects[provider].networks & project.networks
+            ]
+            if len(reachable) == 1:
+                yield index, reachable[0]
+
+
+def _used_hosts(layers: Layers, documents: Documents) -> set[str]:
+    hosts: set[str] = set()
+    for path, _ in layers:
+        if text := documents.perhaps(path):
+            hosts.update(_HOST.findall(text.content))
+    return hosts
 
 
 def _neighbour(layers: Layers) -> _Neighbour:
-    project = _Neighbour(set(), set(), {posixpath.dirname(layers[0][0])})
+    services: set[str] = set()
+    other_names: set[str] = set()
+    networks = {posixpath.dirname(layers[0][0])}
     for _, root in layers:
-        project.networks.update(f"network {name}" for name in _external_networks(root))
+        networks.update(f"network {name}" for name in _external_networks(root))
         for entry in root.mapping("services") or ():
-            project.services.add(entry.key.text)
-            project.names.add(entry.key.text)
+            services.add(entry.key.text)
             if isinstance(entry.value, Mapping):
-                project.names.update(_other_names(entry.value))
-    return project
+                other_names.update(_other_names(entry.value))
+    return _Neighbour(layers, services, services | other_names, networks)
 
 
 def _external_networks(root: Mapping) -> Iterator[str]:
     for entry in root.mapping("networks") or ():
         network = entry.value
-        external = network.get("external") if isinstance(network, Mapping) else None
-        if isinstance(network, Mapping) and external is not None:
-            inside = external.get("name") if isinstance(external, Mapping) else None
-            name = inside or network.get("name")
+        if network.get("external") is not None:
+            name = network.get("external", "name") or network.get("name")
             yield name.text if isinstance(name, Scalar) else entry.key.text
 
 
