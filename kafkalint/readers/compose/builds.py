@@ -73,7 +73,7 @@ def starts_server(reader: Reader) -> bool:
     if "build" not in reader.node:
         return False
     notices = reader.project.documents.notices
-    before = len(notices)
+    first_notice = len(notices)
     build = read(reader, None)
     if build is not None:
         family = recognise(build.image.repository)
@@ -83,7 +83,7 @@ def starts_server(reader: Reader) -> bool:
         if start.runs in ("kafka", "zookeeper"):
             return True
     if not reader.project.is_cut_short:
-        del notices[before:]  # Problems in an unrelated Dockerfile are irrelevant.
+        del notices[first_notice:]  # Problems in an unrelated Dockerfile are irrelevant.
     return False
 
 
@@ -138,12 +138,12 @@ def _parsed(
     )
 
 
-def _start(reader: Reader, written: Property | None) -> Value[str]:
+def _start(reader: Reader, instruction: Property | None) -> Value[str]:
     """Return an ENTRYPOINT or CMD in shell or exec form as one line."""
-    if written is None:
+    if instruction is None:
         return reader.nothing
-    text = written.value
+    text = instruction.value
     if text.startswith("["):
         with contextlib.suppress(ValueError, RecursionError):
             text = " ".join(str(word) for word in json.loads(text))
-    return Value(text, (written.origin,))
+    return Value(text, (instruction.origin,))

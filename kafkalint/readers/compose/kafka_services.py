@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from posixpath import basename
+from typing import NamedTuple
 
 from kafkalint.core import paths
 from kafkalint.core.notices import Notice
@@ -11,8 +12,9 @@ from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.knowledge.images import recognise
-from kafkalint.model import Cluster, Container, Mount, Unit
+from kafkalint.knowledge.images import Family, recognise
+from kafkalint.knowledge.platforms import PlatformName
+from kafkalint.model import Cluster, Container, Image, Mount, Port, Unit
 from kafkalint.model.cluster import Surroundings
 from kafkalint.model.container import Definition, flatten
 from kafkalint.model.facts.listeners.client_connections import mentions_broker
@@ -42,7 +44,7 @@ from kafkalint.syntax.tree_node import Entry, Mapping
 _ENVIRONMENT_VARIABLES = ("ENVIRONMENT", "DEPLOY_ENV", "ENV")
 
 OVERLAY = phrase("container.override-file")
-_GUESSED = phrase("image.assumed")
+_ASSUMED_IMAGE = phrase("image.assumed")
 
 _CONFIG_FILE = regex(r"(?i)\.(?:ya?ml|toml|conf|properties|alloy|river)(?:\Z|[\s\"'])")
 _SERVERS = regex(
@@ -69,23 +71,20 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     reading = Reading()
     documents = Documents(workspace)
     for stack in grouping.stacks(files, documents):
-        known_notices = len(documents.notices)
+        first_notice = len(documents.notices)
         project = load_project(documents, stack.layers, stack.own_directories)
         project.overlay = stack.overlay
         project.options = grouping.command_options(stack, documents)
-        project_clusters = _clusters(project)
-        is_relevant = project_clusters or project.is_cut_short
-        if not is_relevant and not any(
-            notice.kind == "skipped" for notice in documents.notices[known_notices:]
-        ):
-            del documents.notices[
-                known_notices:
-            ]  # Problems in a project without Kafka are irrelevant.
-        reading.clusters.extend(
-            _in_unit(cluster, stack, project)
-            for cluster in project_clusters
-            if stack.touched is None or any(n.name in stack.touched for n in cluster.nodes)
-        )
+        clusters = _clusters(project)
+
+        has_skipped = any(notice.kind == "skipped" for notice in documents.notices[first_notice:])
+        if not (clusters or project.is_cut_short or has_skipped):
+            # Problems in a project without Kafka are irrelevant.
+            del documents.notices[first_notice:]
+
+        for cluster in clusters:
+            if stack.touched is None or any(node.name in stack.touched for node in cluster.nodes):
+                reading.clusters.append(_in_unit(cluster, stack, project))
         reading.consumed.update(project.used)
         reading.mounted_paths.update(project.mounted_paths)
     reading.notices.extend(dict.fromkeys(documents.notices))
@@ -106,12 +105,11 @@ def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Clust
         files=(*(path for path, _ in stack.layers), *env_files),
         environment=next((value.text for value in declared if not value.is_doubtful), ""),
     )
-    reason = phrase("container.compose-file", path=stack.env_file)
-    unread = (
-        (UnreadInput(reason, phrase("advice.add-file"), default_files=frozenset(unit.files)),)
-        if stack.is_incomplete
-        else ()
-    )
+    unread: tuple[UnreadInput, ...] = ()
+    if stack.is_incomplete:
+        reason = phrase("container.compose-file", path=stack.env_file)
+        advice = phrase("advice.add-file")
+        unread = (UnreadInput(reason, advice, default_files=frozenset(unit.files)),)
     return replace(
         cluster,
         unit=unit,
@@ -147,29 +145,34 @@ def _record_mounts(reader: Reader) -> None:
 
 
 def _clusters(project: Project) -> list[Cluster]:
-    members = _read_members(project)
-    is_ansible = not project.documents.playbooks.isdisjoint(project.files)
+    project_members = _read_members(project)
     deployment = Deployment(
-        platform="vm" if is_ansible else "swarm" if project.stack else "compose",
+        platform=_platform(project),
         files=tuple(project.files),
         programs=_programs(project),
         partial=project.partial,
         overlay=project.overlay,
     )
-    clusters = deployments.clusters(deployment, members, project.documents.notices)
-    if deployment.platform == "compose":
-        clusters = list(map(with_advertised_machines, clusters))
-    clusters = [cluster.with_caveats(_open_keys(cluster, project)) for cluster in clusters]
-    workflows = project.documents.workflows  # Their services start before the checkout.
-    return [
-        replace(cluster, source=replace(cluster.source, is_job_service=True))
-        if workflows and workflows >= cluster.used_files
-        else cluster
-        for cluster in clusters
-    ]
+    workflows = project.documents.workflows
+    clusters = []
+    for cluster in deployments.clusters(deployment, project_members, project.documents.notices):
+        if deployment.platform == "compose":
+            cluster = with_advertised_machines(cluster)
+        cluster = cluster.with_caveats(_option_caveats(cluster, project))
+        if workflows and workflows >= cluster.used_files:
+            # The services of a workflow job start before the checkout.
+            cluster = replace(cluster, source=replace(cluster.source, is_job_service=True))
+        clusters.append(cluster)
+    return clusters
 
 
-def _open_keys(cluster: Cluster, project: Project) -> Iterator[Caveat]:
+def _platform(project: Project) -> PlatformName:
+    if not project.documents.playbooks.isdisjoint(project.files):
+        return "vm"
+    return "swarm" if project.is_swarm else "compose"
+
+
+def _option_caveats(cluster: Cluster, project: Project) -> Iterator[Caveat]:
     for node in cluster.nodes:
         if node.software == "kafka" and node.container:
             service = project.services[node.container.service]
@@ -185,18 +188,18 @@ def _read_members(project: Project) -> list[ContainerMember]:
             continue
         if not isinstance(service.value, Mapping):
             if isinstance(service.value, tree_node.Sequence):
-                project.documents.notices.append(_misplaced(service))
+                project.documents.notices.append(_misplaced_option_notice(service))
             continue
         reader = Reader(project, service)
-        container = _described(reader)
+        container = _describe(reader)
         if container is None or container.role in SOFTWARE:
             _record_mounts(reader)
-        if container is None and _may_be_broker(reader):
-            project.documents.notices.append(_unknown_image(reader))
         if container is None:
+            if _may_be_broker(reader):
+                project.documents.notices.append(_unknown_image_notice(reader))
             continue
         if container.role == "redpanda":
-            project.documents.notices.append(_redpanda(reader))
+            project.documents.notices.append(_redpanda_notice(reader))
             continue
         if container.role in SOFTWARE:
             if len(servers) == MAX_SERVERS:
@@ -205,7 +208,7 @@ def _read_members(project: Project) -> list[ContainerMember]:
                 break
             servers.append(reader.node)
         described.append((reader, container))
-    project.stack = bool(servers) and services.is_stack(project, servers)
+    project.is_swarm = bool(servers) and services.is_stack(project, servers)
     return [_member(reader, container) for reader, container in described]
 
 
@@ -213,37 +216,38 @@ def _programs(project: Project) -> Iterator[Program]:
     """Yield every service of the project with its dependencies and configuration values."""
     for name, entry in project.services.items():
         if isinstance(entry.value, Mapping):
-            written = [entry.value.get("command")]
-            written += [variable.value for variable in pairs(entry.value.get("environment"))]
-            texts = tuple(project.plain(item) for node in written for item in scalars(node))
+            value_nodes = [entry.value.get("command")]
+            value_nodes += [variable.value for variable in pairs(entry.value.get("environment"))]
+            texts = tuple(project.plain(item) for node in value_nodes for item in scalars(node))
             yield Program(name, tuple(dependencies(entry.value)), texts)
 
 
 def _is_template(project: Project, service: Entry) -> bool:
     """Return whether an extended service never runs: it has no replicas or a unique profile."""
-    name = service.key.text
     node = service.value
-    if name not in project.extended or not isinstance(node, Mapping):
+    if service.key.text not in project.extended or not isinstance(node, Mapping):
         return False
-    deploy = node.mapping("deploy")
-    copies = project.plain(node.get("scale") or (deploy.get("replicas") if deploy else None))
-    if copies == "0":
+    replicas = project.plain(node.get("scale") or node.get("deploy", "replicas"))
+    if replicas == "0":
         return True
-    profiles = {item.text for item in scalars(node.get("profiles"))}
-    return bool(profiles) and not any(
-        profiles & {item.text for item in scalars(other.value.get("profiles"))}
-        for other in project.services.values()
-        if other is not service and isinstance(other.value, Mapping)
-    )
+    profiles = _profiles(service)
+    if not profiles:
+        return False
+    others = (other for other in project.services.values() if other is not service)
+    return all(profiles.isdisjoint(_profiles(other)) for other in others)
 
 
-def _misplaced(service: Entry) -> Notice:
+def _profiles(service: Entry) -> set[str]:
+    return {item.text for item in scalars(service.value.get("profiles"))}
+
+
+def _misplaced_option_notice(service: Entry) -> Notice:
     """Return the notice for an under-indented option that is parsed as a service."""
     message = f"a list cannot be a service, so Docker refuses the file: {service.key.text}"
     return Notice("unreadable", service.key.path, service.key.span.line, message)
 
 
-def _redpanda(reader: Reader) -> Notice:
+def _redpanda_notice(reader: Reader) -> Notice:
     message = phrase("input.redpanda", name=reader.name)
     return Notice("skipped", reader.anchor.path, reader.anchor.line, message)
 
@@ -254,74 +258,102 @@ def _may_be_broker(reader: Reader) -> bool:
     return bool(repository) and roles.is_called_kafka(reader.name) and not recognise(repository)
 
 
-def _unknown_image(reader: Reader) -> Notice:
+def _unknown_image_notice(reader: Reader) -> Notice:
     message = f"{reader.name} may be a broker, but nothing is known of its image: not checked"
     return Notice("skipped", reader.anchor.path, reader.anchor.line, message)
 
 
-def _described(reader: Reader) -> DescribedContainer | None:
+class _ImageSetup(NamedTuple):
+    """A service's image and variables, combined with those of its Dockerfile.
+
+    Attributes:
+        missing: Why there may be more variables, or NO_REASON.
+        build: The final stage of the Dockerfile, or None if none was parsed.
+    """
+
+    image: Image | None
+    family: Family | None
+    variables: dict[str, Value[str]]
+    missing: Reason
+    build: builds.Build | None = None
+
+
+def _describe(reader: Reader) -> DescribedContainer | None:
     """Describe a service as a container; return None if it is unrelated to Kafka."""
     project = reader.project
-    service = reader.service
-    builds_server = False
     is_collector = _collects_metrics(reader)
+    builds_server = False
     if not (is_collector or _may_concern_kafka(reader)):
         builds_server = builds.starts_server(reader)
         if not builds_server:
             return None
-    image = services.image(reader)
-    variables, missing = service_environment.read(project, service)
-    build = None
-    if builds_server or roles.may_be_built(reader.name, image, variables):
-        build = builds.read(reader, image)
-    family = roles.family_of(build.image if build else image)
-    if build is not None:
-        variables = {**build.environment, **variables}
-        if build.is_guess:
-            family = family or roles.family_of(image)
-            missing = missing or _GUESSED
-        else:
-            image = build.image
+
+    setup = _image_setup(reader, builds_server)
+    build = setup.build
     files = ContainerFiles(ProjectFiles(project), reader.mounts, build.copies if build else ())
-    start = command_lines.read(*_command_line(reader, build), family, files.script)
-    finished = project.awaited(reader.name, "service_completed_successfully")
-    awaited = start.runs == "unknown" and finished.is_known
-    role = roles.assign(
-        reader.name,
-        image,
-        variables,
-        start,
-        family,
-        _is_bare(reader),
-        awaited,
-        project.shares_env_file(reader.name),
-    )
+    entrypoint, command = _command_line(reader, build)
+    start = command_lines.read(entrypoint, command, setup.family, files.script)
+    role = _role(reader, setup, start)
     if is_collector and role.name in (None, "client"):
         role = role._replace(name="collector")
     if not role.name:
         return None
+
+    variables = setup.variables
     if role.name in ("ui", "exporter"):
         variables = {**_mounted_client_settings(reader, variables), **variables}
     return DescribedContainer(
-        reader.name,
-        reader.anchor,
-        role.name,
-        image,
-        role.family,
-        start,
-        variables,
-        reader.mounts,
-        files,
+        name=reader.name,
+        anchor=reader.anchor,
+        role=role.name,
+        image=setup.image,
+        family=role.family,
+        start=start,
+        environment=variables,
+        mounts=reader.mounts,
+        files=files,
         hostname=reader.text("hostname"),
         expand=_expander(reader, variables),
         command_line=tuple(reader.command_line()),
-        written_image=reader.raw("image").or_else("") or "",
+        written_image=reader.raw("image").or_else(""),
         image_volumes=build.volumes if build else (),
-        missing=missing or _incomplete_reason(project, reader),
+        missing=setup.missing or _incomplete_reason(project, reader),
         is_built="build" in reader.node,
         dockerfile=build.text if build else "",
         may_be_partial=_replaces_images(project),
         read_only=reader.typed(boolean, "true or false", "read_only"),
+    )
+
+
+def _image_setup(reader: Reader, builds_server: bool) -> _ImageSetup:
+    image = services.image(reader)
+    variables, missing = service_environment.read(reader.project, reader.service)
+    build = None
+    if builds_server or roles.may_be_built(reader.name, image, variables):
+        build = builds.read(reader, image)
+    if build is None:
+        return _ImageSetup(image, roles.family_of(image), variables, missing)
+
+    variables = {**build.environment, **variables}
+    family = roles.family_of(build.image)
+    if build.is_guess:
+        family = family or roles.family_of(image)
+        return _ImageSetup(image, family, variables, missing or _ASSUMED_IMAGE, build)
+    return _ImageSetup(build.image, family, variables, missing, build)
+
+
+def _role(reader: Reader, setup: _ImageSetup, start: command_lines.Start) -> roles.Role:
+    project = reader.project
+    waiting_service = project.awaited(reader.name, "service_completed_successfully")
+    return roles.assign(
+        reader.name,
+        setup.image,
+        setup.variables,
+        start,
+        setup.family,
+        is_bare=_is_bare(reader),
+        is_awaited=start.runs == "unknown" and waiting_service.is_known,
+        shares_env_file=project.shares_env_file(reader.name),
     )
 
 
@@ -368,15 +400,14 @@ def _member(reader: Reader, described: DescribedContainer) -> ContainerMember:
     container = services.container(reader, described.image, described.mounts, partial)
     options = project.options.get(reader.anchor.path, project.options[project.files[0]])
     container = replace(container, compose_options=options)
+    is_overlay = described.missing == OVERLAY or services.has_undefined_dependency(reader)
     member = members.member(
         described,
         container,
         tuple(project.files),
         services.host(project, container, reader.anchor),
         links=tuple(_links(reader)),
-        incomplete=OVERLAY
-        if described.missing == OVERLAY or services.has_undefined_dependency(reader)
-        else NO_REASON,
+        incomplete=OVERLAY if is_overlay else NO_REASON,
     )
     if member.node is None:
         return member
@@ -398,16 +429,20 @@ def _definition(reader: Reader, described: DescribedContainer, container: Contai
         source = mount.source.or_else(str(mount.source.reason)).removeprefix(f"{project.name}_")
         text = f"{source}:{mount.read_only}"
         fields[f"volumes.{mount.target.or_else('')}"] = Value(text, (mount.origin,))
-    ports = (f"{p.host_ip.data}:{p.published.data}:{p.target.data}" for p in container.ports)
-    fields["ports"] = Value(",".join(sorted(ports)), (reader.anchor,))
+    ports = sorted(map(_port_text, container.ports))
+    fields["ports"] = Value(",".join(ports), (reader.anchor,))
     return Definition("service", reader.name, project.name, fields, bool(container.partial))
+
+
+def _port_text(port: Port) -> str:
+    return ":".join(str(part.or_else(None)) for part in (port.host_ip, port.published, port.target))
 
 
 def _incomplete_reason(project: Project, reader: Reader) -> Reason:
     """Return why the service's definition is incomplete, or NO_REASON."""
-    lost = project.missing.get(reader.name)
-    if lost:
-        return as_reason(lost)
+    extends_problem = project.missing.get(reader.name)
+    if extends_problem:
+        return as_reason(extends_problem)
     return OVERLAY if _is_bare(reader) else NO_REASON
 
 
@@ -417,11 +452,10 @@ def _is_bare(reader: Reader) -> bool:
 
 def _replaces_images(project: Project) -> bool:
     """Return whether the project has several services that all set only `image`."""
-    services = [entry.value for entry in project.services.values()]
-    options = [
-        service.entries.keys() if isinstance(service, Mapping) else () for service in services
-    ]
-    return len(services) > 1 and all(keys == {"image"} for keys in options)
+    return len(project.services) > 1 and all(
+        isinstance(service.value, Mapping) and service.value.entries.keys() == {"image"}
+        for service in project.services.values()
+    )
 
 
 def _links(reader: Reader) -> Iterator[tuple[str, str]]:
@@ -459,22 +493,26 @@ def _mounted_client_settings(reader: Reader, variables: Iterable[str]) -> dict[s
 
 def _mounted_configurations(reader: Reader) -> Iterator[Text]:
     """Yield mounted configuration files, leaving them unconsumed for other readers."""
+    if "volumes" not in reader.node:
+        return
     documents = reader.project.documents
     command = " ".join(scalar.text for _, scalar in reader.command_line())
-    for mount in reader.mounts if "volumes" in reader.node else ():
-        source = mount.source.or_else("") if mount.kind == "bind" else ""
-        is_read = source and (_is_config_directory(mount) or _CONFIG_FILE.search(command))
-        inside = [
-            path
-            for path in (documents.workspace.list(source) if is_read else ())
-            if (_is_config_directory(mount) and _IN_CONFIG_DIRECTORY.search(path))
-            or basename(path) in command
-        ]
-        for path in (source, *inside):
-            is_here = _CONFIG_FILE.search(path) and documents.has(path)
-            if is_here and (text := documents.perhaps(path)):
+    for mount in reader.mounts:
+        source = mount.source.or_else("")
+        if mount.kind != "bind" or not source:
+            continue
+        for path in (source, *_used_files_in(mount, command, documents.workspace)):
+            is_configuration = _CONFIG_FILE.search(path) and documents.has(path)
+            if is_configuration and (text := documents.perhaps(path)):
                 yield text
 
 
-def _is_config_directory(mount: Mount) -> bool:
-    return bool(_CONFIG_DIRECTORY.search(mount.target.or_else("")))
+def _used_files_in(mount: Mount, command: str, workspace: Workspace) -> Iterator[str]:
+    """Yield the files in a mounted directory that are loaded by convention or by the command."""
+    is_config_directory = _CONFIG_DIRECTORY.search(mount.target.or_else(""))
+    if not is_config_directory and not _CONFIG_FILE.search(command):
+        return
+    for path in workspace.list(mount.source.or_else("")):
+        is_conventional = is_config_directory and _IN_CONFIG_DIRECTORY.search(path)
+        if is_conventional or basename(path) in command:
+            yield path

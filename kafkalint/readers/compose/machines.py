@@ -23,12 +23,11 @@ def with_advertised_machines(cluster: Cluster) -> Cluster:
     """Return the cluster without its common host if its brokers advertise different machines."""
     names = container_names(cluster)
     advertised = {node: _advertised_hosts(node) for node in cluster.nodes}
-    machines = {
-        node: [host for host in hosts if host not in names and _is_machine(host, node)]
-        for node, hosts in advertised.items()
-    }
-    named = [set(hosts) for hosts in machines.values() if hosts]
-    if not named or set.intersection(*named):
+    machines: dict[Node, list[str]] = {}
+    for node, hosts in advertised.items():
+        machines[node] = [host for host in hosts if host not in names and _is_machine(host, node)]
+    machine_sets = [set(hosts) for hosts in machines.values() if hosts]
+    if not machine_sets or set.intersection(*machine_sets):
         return cluster
 
     # Containers that use each other's names may share a host that has several addresses.

@@ -22,7 +22,7 @@ from kafkalint.readers.compose.interpolation import (
     interpolate,
     is_one_reference,
 )
-from kafkalint.readers.compose.trees import merge, scalars, unless_reset
+from kafkalint.readers.compose.trees import merge, one_or_more, scalars, unless_reset
 from kafkalint.readers.containers.files import join
 from kafkalint.syntax import dotenv, tree_node
 from kafkalint.syntax.placeholders import placeholder
@@ -62,7 +62,8 @@ class Project:
         root: The merged top-level sections.
         headings: The location of each file's `services` key.
         overlay: The last file, if its base is also audited separately.
-        partial: Why there may be more services, or "".
+        is_swarm: Whether it is deployed as a Swarm stack.
+        partial: Why there may be more services, or NO_REASON.
         missing: Why `extends` could not be resolved, by service.
         extended: Services that others in the same file extend.
         used: Auxiliary files that were loaded, such as env files and Dockerfiles.
@@ -84,7 +85,7 @@ class Project:
         self.services: dict[str, Entry] = {}
         self.headings: dict[str, Origin] = {}
         self.overlay = ""
-        self.stack = False
+        self.is_swarm = False
         self.partial = NO_REASON
         self.missing: dict[str, str] = {}
         self.extended: set[str] = set()
@@ -92,7 +93,6 @@ class Project:
         self.mounted_paths: dict[str, str] = {}
         self.options: dict[str, tuple[str, ...]] = {}
         self.inline: dict[str, Scalar] = {}
-        self._awaited: dict[tuple[str, str], Value[str]] | None = None
         self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
         self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
 
@@ -118,27 +118,29 @@ class Project:
             return self.text(entry.value.text, entry.value, origins)
         return unknown(f"{entry.key.text} is not a single value", *origins)
 
-    def text(self, text: str, written: Node, origins: tuple[Origin, ...]) -> Value[str]:
-        """Interpolate `text` with the variables of the file that contains `written`."""
+    def text(self, text: str, node: Node, origins: tuple[Origin, ...]) -> Value[str]:
+        """Interpolate `text` with the variables of the file that contains `node`."""
         if "$" not in text:
             return Value(text, origins)
-        variables = self.scopes[written.path].variables
+        variables = self.scopes[node.path].variables
         for key, name in _ASSIGNED.findall(text):
             if name in variables and is_sensitive(key):
                 self.documents.workspace.concealed.add(variables[name].text)
-        value = self.interpolate(text, variables, written)
-        literal = value.text in (text, text.replace("$$", "$"))
-        how = Provenance.EXPLICIT if literal else Provenance.SUPPLIED
+        value = self.interpolate(text, variables, node)
+        is_literal = value.text in (text, text.replace("$$", "$"))
+        provenance = Provenance.EXPLICIT if is_literal else Provenance.SUPPLIED
         if origins and is_one_reference(text):
             origins = (origins[0].supplied_by(value.origins), *origins[1:])
-        return Value(value.text, (*origins, *value.origins), how)
+        return Value(value.text, (*origins, *value.origins), provenance)
 
-    def interpolate(self, text: str, variables: Variables, written: Node | Origin) -> VariableValue:
+    def interpolate(
+        self, text: str, variables: Variables, location: Node | Origin
+    ) -> VariableValue:
         """Substitute variables in `text`; leave it unchanged if the budget is exceeded."""
         try:
             return interpolate(text, variables, self.budget)
         except BudgetExceeded as problem:
-            self._report(problem, written)
+            self._report(problem, location)
             return VariableValue(text)
 
     def shares_env_file(self, service: str) -> bool:
@@ -149,18 +151,17 @@ class Project:
     def _env_file_users(self) -> list[set[str]]:
         users: dict[str, set[str]] = {}
         for name, entry in self.services.items():
-            node = entry.value.get("env_file")
-            for item in node.items if isinstance(node, Sequence) else filter(None, [node]):
+            for item in one_or_more(entry.value.get("env_file")):
                 path = item.text if isinstance(item, Scalar) else item.word("path")
                 users.setdefault(path.removeprefix("./"), set()).add(name)
         return [*users.values()]
 
-    def affords(self, steps: int, written: Node | Origin) -> bool:
-        """Spend `steps` of the budget; report at `written` and return False if it is exceeded."""
+    def affords(self, steps: int, location: Node | Origin) -> bool:
+        """Spend `steps` of the budget; report at `location` and return False if it is exceeded."""
         try:
             self.budget.spend(steps)
         except BudgetExceeded as problem:
-            self._report(problem, written)
+            self._report(problem, location)
             return False
         return True
 
@@ -169,25 +170,25 @@ class Project:
         steps = _STEPS_PER_LINE * text.content.count("\n")
         return self.affords(steps, text.origin(1, 1, 1, 1))
 
-    def first(self, items: Iterable[T], what: str, written: Node | Origin) -> Iterator[T]:
+    def first(self, items: Iterable[T], noun: str, location: Node | Origin) -> Iterator[T]:
         """Yield at most `MAX_ITEMS` items and add a notice if there are more."""
         for count, item in enumerate(items):
             if count == MAX_ITEMS:
-                self.cut_short(f"only the first {MAX_ITEMS:,} {what} are checked", written)
+                self.cut_short(f"only the first {MAX_ITEMS:,} {noun} are checked", location)
                 return
             yield item
 
-    def cut_short(self, message: str, written: Node | Origin) -> None:
-        """Mark the project as truncated and add a notice at `written`."""
+    def cut_short(self, message: str, location: Node | Origin) -> None:
+        """Mark the project as truncated and add a notice at `location`."""
         self.is_cut_short = True
-        line = written.span.line if written.span else 0
-        self.documents.notices.append(Notice("unreadable", written.path, line, message))
+        line = location.span.line if location.span else 0
+        self.documents.notices.append(Notice("unreadable", location.path, line, message))
 
-    def _report(self, problem: BudgetExceeded, written: Node | Origin) -> None:
+    def _report(self, problem: BudgetExceeded, location: Node | Origin) -> None:
         """Report the first location at which the budget is exceeded."""
         if self.budget.is_open:
             self.budget.is_open = False
-            self.cut_short(str(problem), written)
+            self.cut_short(str(problem), location)
 
     def plain(self, node: Node | None) -> str:
         """Return the interpolated text of a scalar, or "" for any other node."""
@@ -195,26 +196,24 @@ class Project:
             return ""
         return self.text(node.text, node, ()).data or ""
 
-    def path(self, relative: str, written: Node) -> str:
-        """Convert a path in the file that contains `written` to a workspace path."""
-        return join(self.scopes[written.path].directory, relative)
+    def path(self, relative: str, node: Node) -> str:
+        """Convert a path in the file that contains `node` to a workspace path."""
+        return join(self.scopes[node.path].directory, relative)
 
     def awaited(self, service: str, condition: str) -> Value[str]:
         """Return the first service whose `depends_on` waits for `service` with `condition`."""
-        if self._awaited is None:
-            self._awaited = {}
-            for name, other in self.services.items():
-                after = (
-                    other.value.mapping("depends_on")
-                    if isinstance(other.value, tree_node.Mapping)
-                    else None
-                )
-                for entry in after or ():
-                    if isinstance(entry.value, tree_node.Mapping):
-                        stage = self.plain(entry.value.get("condition"))
-                        value = known(name, entry_origin(entry, f"services.{name}.depends_on"))
-                        self._awaited.setdefault((entry.key.text, stage), value)
-        return self._awaited.get((service, condition), absent())
+        return self._waiting_services.get((service, condition), absent())
+
+    @cached_property
+    def _waiting_services(self) -> dict[tuple[str, str], Value[str]]:
+        waiting: dict[tuple[str, str], Value[str]] = {}
+        for name, service in self.services.items():
+            for dependency in service.value.mapping("depends_on") or ():
+                if isinstance(dependency.value, tree_node.Mapping):
+                    condition = self.plain(dependency.value.get("condition"))
+                    origin = entry_origin(dependency, f"services.{name}.depends_on")
+                    waiting.setdefault((dependency.key.text, condition), known(name, origin))
+        return waiting
 
     @cached_property
     def joined_networks(self) -> frozenset[str]:
@@ -250,19 +249,19 @@ def load_project(
     Paths are relative to the base file, or to each file if `own_directories` is true.
     """
     base = posixpath.dirname(layers[0][0])
-    written = {"PWD": ".", **documents.workspace.variables()}  # A shell would set PWD.
-    variables = {name: VariableValue(text) for name, text in written.items()}
+    shell_environment = {"PWD": ".", **documents.workspace.variables()}  # A shell would set PWD.
+    shell_variables = {name: VariableValue(text) for name, text in shell_environment.items()}
     project = Project(documents, layers[0][1])
+
     scopes: dict[str, FileContext] = {}
-    for directory in dict.fromkeys(
-        posixpath.dirname(path) if own_directories else base for path, _ in layers
-    ):
-        scopes[directory] = FileContext(
-            directory, _supplied_variables(project, directory, variables)
-        )
-    files = [
-        (path, root, scopes.get(posixpath.dirname(path), scopes[base])) for path, root in layers
-    ]
+    files = []
+    for path, root in layers:
+        directory = posixpath.dirname(path) if own_directories else base
+        if directory not in scopes:
+            variables = _supplied_variables(project, directory, shell_variables)
+            scopes[directory] = FileContext(directory, variables)
+        files.append((path, root, scopes[directory]))
+
     project.root = _Builder(documents, project).build(files)
     project.name = _project_name(project, scopes[base].variables, base)
     project.services = dict(project.section("services").entries)
@@ -270,15 +269,15 @@ def load_project(
 
 
 def _project_name(project: Project, variables: Variables, directory: str) -> str:
-    written = project.plain(project.root.get("name"))
-    if written and not placeholder(written):
-        return written
+    declared_name = project.plain(project.root.get("name"))
+    if declared_name and not placeholder(declared_name):
+        return declared_name
     name = variables.get("COMPOSE_PROJECT_NAME")
     return name.text if name else posixpath.basename(directory)
 
 
 class _Including(NamedTuple):
-    """A file that may include others; `chain` are the files that led to it."""
+    """A file that may include others; `chain` has its path and those of its includers."""
 
     root: tree_node.Mapping
     scope: FileContext
@@ -286,7 +285,7 @@ class _Including(NamedTuple):
 
 
 class _Builder:
-    """Merges files and what they include; each file once."""
+    """Merges Compose files and their includes, loading each file once."""
 
     def __init__(self, documents: Documents, project: Project) -> None:
         self.documents = documents
@@ -295,11 +294,10 @@ class _Builder:
     def build(self, layers: list[tuple[str, tree_node.Mapping, FileContext]]) -> tree_node.Mapping:
         for path, root, scope in layers:
             self.project.take(path, root, scope)
-        roots = [
-            layer
-            for path, root, scope in layers
-            for layer in (*self._included(_Including(root, scope, frozenset({path}))), root)
-        ]
+        roots: list[tree_node.Mapping] = []
+        for path, root, scope in layers:
+            roots += self._included(_Including(root, scope, frozenset({path})))
+            roots.append(root)
         merged = tree_node.Mapping(roots[0].path, roots[0].span)
         for root in roots:
             merged = merge(merge(merged, _extended(self.project, root, merged)), root)
@@ -315,10 +313,10 @@ class _Builder:
     def _include(self, item: Node, including: _Including) -> Iterator[tree_node.Mapping]:
         scope = including.scope
         paths = [item] if isinstance(item, Scalar) else []
-        declared = env_files = None
+        project_directory = env_files = None
         if isinstance(item, tree_node.Mapping):
             paths = list(scalars(item.get("path")))
-            declared = item.scalar("project_directory")
+            project_directory = item.scalar("project_directory")
             env_files = item.get("env_file")
         names = [
             join(scope.directory, self.project.interpolate(path.text, scope.variables, path).text)
@@ -326,15 +324,16 @@ class _Builder:
         ]
         if not names:
             return
-        directory = (
-            join(scope.directory, declared.text) if declared else posixpath.dirname(names[0])
-        )
-        inner = FileContext(directory, self._variables(directory, env_files, scope))
+        directory = posixpath.dirname(names[0])
+        if project_directory:
+            directory = join(scope.directory, project_directory.text)
+        included_scope = FileContext(directory, self._variables(directory, env_files, scope))
         for name, path in zip(names, paths, strict=True):
             root = self._open(name, path, including)
             if root is not None:
-                self.project.take(name, root, inner)
-                yield from self._included(_Including(root, inner, including.chain | {name}))
+                self.project.take(name, root, included_scope)
+                included = _Including(root, included_scope, including.chain | {name})
+                yield from self._included(included)
                 yield _sections(root)
 
     def _open(self, name: str, path: Scalar, including: _Including) -> tree_node.Mapping | None:
@@ -377,11 +376,11 @@ def _extended(
 
     Compose resolves `extends` in each file before it merges the files.
     """
-    written = root.mapping("services") or tree_node.Mapping(root.path, root.span)
-    services = tree_node.Mapping(written.path, written.span)
-    for entry in written:
-        if below := _Extension(project, entry, earlier).resolve(written):
-            services.entries[entry.key.text] = Entry(entry.key, below, entry.via)
+    declared = root.mapping("services") or tree_node.Mapping(root.path, root.span)
+    services = tree_node.Mapping(declared.path, declared.span)
+    for entry in declared:
+        if inherited := _Extension(project, entry, earlier).resolve(declared):
+            services.entries[entry.key.text] = Entry(entry.key, inherited, entry.via)
     layer = tree_node.Mapping(root.path, root.span)
     if services.entries:
         layer.entries["services"] = Entry(root.entries["services"].key, services)
@@ -421,21 +420,21 @@ class _Extension:
         node = extends.value
         name = project.plain(node.get("service") if isinstance(node, tree_node.Mapping) else node)
         file = node.get("file") if isinstance(node, tree_node.Mapping) else None
-        where = services.path
+        path = services.path
         if file is not None:
-            where = project.path(project.plain(file), file)
-            root = project.documents.load(where)
+            path = project.path(project.plain(file), file)
+            root = project.documents.load(path)
             if root is None:
                 self._report_unresolved(
                     node, f"{project.plain(file)}, named in extends, does not exist"
                 )
                 return None
-            self._open(where, root, file)
+            self._open(path, root, file)
             services = root.mapping("services") or services
-        if (where, name) in seen or len(seen) > _MAX_LAYERS:
+        if (path, name) in seen or len(seen) > _MAX_LAYERS:
             self._report_unresolved(node, f"service {name} extends itself")
             return None
-        seen.add((where, name))
+        seen.add((path, name))
         if file is None:
             project.extended.add(name)
         service = services.mapping(name)
@@ -446,10 +445,10 @@ class _Extension:
             return None
         return services, service
 
-    def _open(self, path: str, root: tree_node.Mapping, named: Node) -> None:
+    def _open(self, path: str, root: tree_node.Mapping, reference: Node) -> None:
         project = self.project
         if path not in project.scopes:
-            variables = project.scopes[named.path].variables
+            variables = project.scopes[reference.path].variables
             project.take(path, root, FileContext(posixpath.dirname(path), variables))
 
     def _report_unresolved(self, node: Node, message: str) -> None:
@@ -462,12 +461,13 @@ class _Extension:
 
 def _merge_cost(service: tree_node.Mapping) -> int:
     """Count the entries and list items that merging the service processes."""
-    held = (entry.value for entry in service)
-    return len(service.entries) + sum(
-        len(node.entries) if isinstance(node, tree_node.Mapping) else len(node.items)
-        for node in held
-        if isinstance(node, (tree_node.Mapping, Sequence))
-    )
+    cost = len(service.entries)
+    for option in service:
+        if isinstance(option.value, tree_node.Mapping):
+            cost += len(option.value.entries)
+        elif isinstance(option.value, Sequence):
+            cost += len(option.value.items)
+    return cost
 
 
 def read_env_file(
@@ -486,20 +486,21 @@ def read_env_file(
     if not project.affords(steps, text.origin(1, 1, 1, 1)):
         return variables
     certain = {name: value for name, value in outer.items() if not value.is_doubtful}
-    known = {**outer, **fallback, **certain}
-    for entry in dotenv.read_raw(text) if is_raw else dotenv.read(text):
+    visible = {**outer, **fallback, **certain}
+    entries = dotenv.read_raw(text) if is_raw else dotenv.read(text)
+    for entry in entries:
         if not entry.is_set:  # Keep an earlier line unless the outer scope has a value.
             variables[entry.key] = None if entry.key in certain else variables.get(entry.key)
             continue
         variable = VariableValue(entry.value)
         if entry.quote != "'":
-            variable = project.interpolate(entry.value, known, entry.origin)
+            variable = project.interpolate(entry.value, visible, entry.origin)
         origin = entry.origin
         if is_one_reference(entry.value):
             origin = origin.supplied_by(variable.origins)
         value = VariableValue(variable.text, (origin, *variable.origins))
         variables[entry.key] = value
-        known[entry.key] = certain.get(entry.key, value)
+        visible[entry.key] = certain.get(entry.key, value)
     return variables
 
 
@@ -524,26 +525,28 @@ def _supplied_variables(project: Project, directory: str, outer: Variables) -> V
     """
     documents = project.documents
     dotenv_path = join(directory, ".env")
-    workspace = documents.workspace
-    offered = [
-        path
-        for path in environment_files.candidate_files(
-            directory, workspace.list, workspace.directories
-        )
-        if _ENV_FILE.search(path) and path != dotenv_path
-    ]
-    if offered:
-        files = {path: _project_variables(project, documents.perhaps(path), {}) for path in offered}
-        supplied = supplied_values.select_by_environment(
-            directory,
-            {
-                path: {name: Value(value.text, value.origins) for name, value in variables.items()}
-                for path, variables in files.items()
-            },
-        )
-        outer = {**_as_variables(supplied.production), **outer}
-    outer = _project_variables(project, documents.perhaps(dotenv_path), outer)
-    return {**_as_variables(supplied.others, True), **outer} if offered else outer
+    candidates = _candidate_env_files(project, directory)
+    if not candidates:
+        return _project_variables(project, documents.perhaps(dotenv_path), outer)
+
+    supplied = supplied_values.select_by_environment(directory, candidates)
+    variables: Variables = {**_as_variables(supplied.production), **outer}
+    variables = _project_variables(project, documents.perhaps(dotenv_path), variables)
+    return {**_as_variables(supplied.others, is_doubtful=True), **variables}
+
+
+def _candidate_env_files(project: Project, directory: str) -> dict[str, dict[str, Value[str]]]:
+    """Return the variables of each file that may be passed with `--env-file`, by path."""
+    workspace = project.documents.workspace
+    dotenv_path = join(directory, ".env")
+    paths = environment_files.candidate_files(directory, workspace.list, workspace.directories)
+    files = {}
+    for path in paths:
+        if not _ENV_FILE.search(path) or path == dotenv_path:
+            continue
+        variables = _project_variables(project, project.documents.perhaps(path), {})
+        files[path] = {name: Value(value.text, value.origins) for name, value in variables.items()}
+    return files
 
 
 def _as_variables(

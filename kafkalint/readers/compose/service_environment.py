@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+from typing import NamedTuple
 
 from kafkalint.core import paths
 from kafkalint.core.errors import InputError
@@ -13,17 +14,26 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.readers.compose.interpolation import Variables, VariableValue
 from kafkalint.readers.compose.project import Project, entry_origin, read_env_file
-from kafkalint.readers.compose.trees import PERHAPS_RESET, boolean, pairs, stringified
+from kafkalint.readers.compose.trees import PERHAPS_RESET, boolean, one_or_more, pairs, stringified
 from kafkalint.syntax.placeholders import placeholder, variables_in
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
 
 # Deliberately broad: a missing env file is disregarded only if nothing links it to Kafka.
 _SERVER_HINT = regex(r"(?i)kafka|broker|controller|zoo|zk|confluent|cp-")
 _REFERENCE = regex(r"\$(?:\{[^${}]*+\}|\w+)")
 
 
+class _EnvFileEntry(NamedTuple):
+    """An item of a service's `env_file`: a path, or a mapping with `path` and options."""
+
+    service: str
+    item: Node
+    path: Scalar
+
+
 def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], Reason]:
-    """Return a container's variables in order, and why there may be more (or "").
+    """Return a container's variables in order, and why there may be more (or NO_REASON).
 
     Unresolved references remain as `${X}`. A name without a value is inherited from the shell
     that runs `docker compose`, and is unknown.
@@ -33,19 +43,19 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], Reaso
         return {}, NO_REASON
     entry = node.entries.get("environment")
     inline = dict[str, Value[str]]()
-    written = pairs(entry.value if entry else None)
-    is_afforded = project.affords(len(written.entries), written)
-    if entry is not None and is_afforded:
+    declared = pairs(entry.value if entry else None)
+    is_within_budget = project.affords(len(declared.entries), declared)
+    if entry is not None and is_within_budget:
         via = (*entry.via, *service.via)
         logical = f"services.{service.key.text}.environment."
-        for item in project.first(written, "variables", entry.value):
+        for item in project.first(declared, "variables", entry.value):
             name, value = _variable(project, item, logical, via)
             inline.pop(name, None)
             inline[name] = value
     variables, missing = _env_files(project, service.key.text, node.get("env_file"), inline)
     for name, value in inline.items():
         variables[name] = _over_env_file(name, value, variables.pop(name, None))
-    if not is_afforded and entry is not None:
+    if not is_within_budget and entry is not None:
         missing = missing or as_reason("its environment takes too many steps to evaluate")
     return variables, missing
 
@@ -58,23 +68,27 @@ def _variable(
     value = item.value
     if "$" in name and isinstance(value, Scalar) and value.span == item.key.span:
         origins = (entry_origin(item, logical + name), *item.via, *via)
-        whole = project.text(f"{name}={value.text}" if value.style else name, value, origins)
-        expanded, equals, text = (whole.data or "").partition("=")
+        assignment = project.text(f"{name}={value.text}" if value.style else name, value, origins)
+        expanded, equals, text = (assignment.data or "").partition("=")
         if equals and expanded and "$" not in expanded:
-            return expanded, whole.with_data(text)
+            return expanded, assignment.with_data(text)
         if expanded := _REFERENCE.sub("", expanded):  # The name if all references are unset.
             return expanded, unknown(phrase("container.depends-on-shell", name=name), *origins)
     return name, _value(project, item, logical + name, via)
 
 
-def _over_env_file(name: str, value: Value[str], below: Value[str] | None) -> Value[str]:
+def _over_env_file(name: str, value: Value[str], overridden: Value[str] | None) -> Value[str]:
     """Mark a value unknown if it refers to the `env_file` entry that it overrides.
 
     Compose does not use `env_file` for interpolation.
     """
-    if below is None or not below.is_known or posixpath.basename(below.origins[0].path) == ".env":
+    if (
+        overridden is None
+        or not overridden.is_known
+        or posixpath.basename(overridden.origins[0].path) == ".env"
+    ):
         return value
-    if below.origins[0][:2] not in (origin[:2] for origin in value.origins):
+    if overridden.origins[0][:2] not in (origin[:2] for origin in value.origins):
         return value
     reason = phrase("container.not-from-env-file", name=name)
     return unknown(reason, *value.origins)
@@ -107,15 +121,17 @@ def _env_files(
 
     A file that is listed twice is applied at its first position.
     """
-    variables: dict[str, Value[str]] = {}
-    missing = NO_REASON
-    listed: dict[tuple[str, str], tuple[Node, Scalar]] = {}
-    for item in node.items if isinstance(node, Sequence) else [node] if node is not None else []:
+    entries: dict[tuple[str, str], _EnvFileEntry] = {}
+    for item in one_or_more(node):
         path = item.get("path") if isinstance(item, Mapping) else item
         if isinstance(path, Scalar) and not path.is_null:
-            listed[project.scopes[path.path].directory, project.plain(path)] = item, path
-    for item, path in listed.values():
-        missing = _load_env_file(project, service, item, path, variables, inline) or missing
+            directory = project.scopes[path.path].directory
+            entries[directory, project.plain(path)] = _EnvFileEntry(service, item, path)
+
+    variables: dict[str, Value[str]] = {}
+    missing = NO_REASON
+    for entry in entries.values():
+        missing = _load_env_file(project, entry, variables, inline) or missing
     return variables, missing
 
 
@@ -139,57 +155,75 @@ def _is_unrelated_host_file(project: Project, service: str, path: str) -> bool:
 
 def _load_env_file(
     project: Project,
-    service: str,
-    item: Node,
-    path: Scalar,
+    entry: _EnvFileEntry,
     variables: dict[str, Value[str]],
     inline: dict[str, Value[str]],
 ) -> Reason:
-    """Add an env file's variables to `variables`; return the reason on failure, or NO_REASON.
-
-    References resolve to the project's variables, then `inline`, then those of env files
-    (compose-go 2, `Project.WithServicesEnvironmentResolved`).
-    """
-    written = project.plain(path)
-    name = project.path(written, path)
-    text = None if _is_unrelated_host_file(project, service, name) else project.documents.text(name)
+    """Add an env file's variables to `variables`; return the reason on failure, or NO_REASON."""
+    declared_path = project.plain(entry.path)
+    path = project.path(declared_path, entry.path)
+    text = None
+    if not _is_unrelated_host_file(project, entry.service, path):
+        text = project.documents.text(path)
     if text is None:
-        optional = (
-            isinstance(item, Mapping) and boolean(project.plain(item.get("required"))) is False
-        )
-        reason = (
-            phrase("container.env-file-unresolved", path=written)
-            if placeholder(written)
-            else phrase("container.env-file-missing", path=written)
-        )
-        inputs = variables_in(written) or [MissingInput(InputKind.FILE, name or written)]
-        return NO_REASON if optional else reason.with_inputs(inputs)
-    is_raw = project.plain(item.get("format")) == "raw"
-    file_variables = project.env_files.get((text.path, is_raw))
-    if file_variables is None or "$" in text.content:
-        project.used.add(text.path)
-        outer = project.scopes[path.path].variables
-        certain = {key: value for key, value in outer.items() if not value.is_doubtful}
-        outer = {**outer, **_as_variables(inline), **certain}
-        try:
-            file_variables = read_env_file(project, text, outer, _as_variables(variables), is_raw)
-        except InputError as problem:
-            notice = Notice("unreadable", text.path, problem.line, problem.text)
-            project.documents.notices.append(notice)
-            return phrase("container.env-file-unreadable", path=written)
-        project.env_files[text.path, is_raw] = file_variables
-    if not project.affords(
-        sum(2 + len(value.origins) for value in file_variables.values() if value), path
-    ):
-        return as_reason(f"its env file {written} takes too many steps to evaluate")
-    used_by = path.origin
-    for key, value in project.first(file_variables.items(), "variables", path):
-        logical = f"services.{service}.env_file.{key}"
-        if value is None:
-            reason = phrase("container.from-shell", name=key)
-            variables[key] = unknown(reason, used_by)
-            continue
-        first, *rest = value.origins
-        entry_origin = first._replace(logical=logical).passed_to(used_by)
-        variables[key] = Value(value.text, (entry_origin, *rest, used_by))
+        is_optional = boolean(project.plain(entry.item.get("required"))) is False
+        return NO_REASON if is_optional else _missing_file_reason(declared_path, path)
+
+    try:
+        file_variables = _parse_env_file(project, entry, text, variables, inline)
+    except InputError as problem:
+        notice = Notice("unreadable", text.path, problem.line, problem.text)
+        project.documents.notices.append(notice)
+        return phrase("container.env-file-unreadable", path=declared_path)
+
+    steps = sum(2 + len(value.origins) for value in file_variables.values() if value)
+    if not project.affords(steps, entry.path):
+        return as_reason(f"its env file {declared_path} takes too many steps to evaluate")
+    for name, value in project.first(file_variables.items(), "variables", entry.path):
+        variables[name] = _env_file_value(entry, name, value)
     return NO_REASON
+
+
+def _missing_file_reason(declared_path: str, path: str) -> Reason:
+    if placeholder(declared_path):
+        reason = phrase("container.env-file-unresolved", path=declared_path)
+    else:
+        reason = phrase("container.env-file-missing", path=declared_path)
+    inputs = variables_in(declared_path) or [MissingInput(InputKind.FILE, path or declared_path)]
+    return reason.with_inputs(inputs)
+
+
+def _parse_env_file(
+    project: Project,
+    entry: _EnvFileEntry,
+    text: Text,
+    earlier: dict[str, Value[str]],
+    inline: dict[str, Value[str]],
+) -> dict[str, VariableValue | None]:
+    """Parse and interpolate an env file, once per project if it has no references.
+
+    References resolve to the project's variables, then `inline`, then those of `earlier` env files
+    (compose-go 2, `Project.WithServicesEnvironmentResolved`). Raises InputError.
+    """
+    is_raw = project.plain(entry.item.get("format")) == "raw"
+    cached = project.env_files.get((text.path, is_raw))
+    if cached is not None and "$" not in text.content:
+        return cached
+
+    project.used.add(text.path)
+    project_variables = project.scopes[entry.path.path].variables
+    certain = {name: value for name, value in project_variables.items() if not value.is_doubtful}
+    outer = {**project_variables, **_as_variables(inline), **certain}
+    variables = read_env_file(project, text, outer, _as_variables(earlier), is_raw)
+    project.env_files[text.path, is_raw] = variables
+    return variables
+
+
+def _env_file_value(entry: _EnvFileEntry, name: str, variable: VariableValue | None) -> Value[str]:
+    """Return a variable located at its line and at the `env_file` entry that loads it."""
+    use = entry.path.origin
+    if variable is None:
+        return unknown(phrase("container.from-shell", name=name), use)
+    line, *references = variable.origins
+    logical = f"services.{entry.service}.env_file.{name}"
+    return Value(variable.text, (line._replace(logical=logical).passed_to(use), *references, use))

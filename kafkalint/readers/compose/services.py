@@ -37,7 +37,7 @@ _SCALAR_FIELDS = (
     "hostname command entrypoint restart restart_policy stop_grace memory_limit open_files "
     "healthcheck network_mode user replicas deploy_mode max_replicas_per_node"
 ).split()
-"""The fields of a container that hold one value, absent unless it is written."""
+"""The fields of a container that hold one value, absent unless the service sets them."""
 
 _SHORT_PORT = regex(
     r"(?:(?:(?P<ip>\[[^\]]*\]|[^:]*|(?:[0-9a-fA-F]*:){2,}[0-9a-fA-F.]*):)?(?P<published>[^:]*):)?"
@@ -104,9 +104,9 @@ class Reader:
         """Return the text at a key path; unknown if it has an unresolved variable."""
         return literal(self.raw(*keys))
 
-    def typed(self, parse: Callable[[str], T | None], what: str, *keys: str) -> Value[T]:
-        """Parse the text at a key path; unknown if it is invalid. `what` names the type."""
-        return typed(self.raw(*keys), parse, what)
+    def typed(self, parse: Callable[[str], T | None], type_name: str, *keys: str) -> Value[T]:
+        """Parse the text at a key path; unknown if invalid. Messages use `type_name`."""
+        return typed(self.raw(*keys), parse, type_name)
 
     def words(self, key: str) -> Value[str]:
         """Return a command in string or list form as one line, keeping unresolved variables."""
@@ -157,7 +157,7 @@ def container(
         image=image,
         mounts=mounts,
         names=names,
-        virtual_names=_virtual_names(reader) if reader.project.stack else frozenset(),
+        virtual_names=_virtual_names(reader) if reader.project.is_swarm else frozenset(),
         resolves=_resolvable_names(reader),
         is_network_joined=not reader.project.joined_networks.isdisjoint(names),
         has_prepared_mounts=reader.project.changes_permissions,
@@ -176,28 +176,27 @@ def _open_files(reader: Reader) -> Value[int]:
 def _deploy(reader: Reader) -> dict[str, Any]:
     """Return the container fields from `deploy`, which overrides the legacy options."""
     mode = reader.text("deploy", "mode")
-    copies = reader.typed(number, "number", "deploy", "replicas")
+    replicas = reader.typed(number, "number", "deploy", "replicas")
     if mode.or_else("") == "global":
-        copies = unknown(phrase("placement.global-service"), *mode.origins)
+        replicas = unknown(phrase("placement.global-service"), *mode.origins)
     memory = reader.typed(size, "size", "deploy", "resources", "limits", "memory")
-    most = reader.typed(number, "number", "deploy", "placement", "max_replicas_per_node")
+    max_per_node = reader.typed(number, "number", "deploy", "placement", "max_replicas_per_node")
     options: dict[str, Any] = {
         "deploy_mode": mode,
         "restart_policy": reader.text("deploy", "restart_policy", "condition"),
         "constraints": tuple(_constraints(reader)),
-        "max_replicas_per_node": most,
+        "max_replicas_per_node": max_per_node,
         "labels": {**reader.texts("labels"), **reader.texts("deploy", "labels")},
     }
-    for field, value in (("replicas", copies), ("memory_limit", memory)):
+    for field, value in (("replicas", replicas), ("memory_limit", memory)):
         if not value.is_absent:
             options[field] = value
     return options
 
 
 def _constraints(reader: Reader) -> Iterator[Value[str]]:
-    option = reader.find("deploy", "placement", "constraints")
-    for item in scalars(option[0].value) if option else ():
-        logical = f"services.{reader.name}.deploy.placement.constraints"
+    logical = f"services.{reader.name}.deploy.placement.constraints"
+    for item in scalars(reader.node.get("deploy", "placement", "constraints")):
         yield literal(reader.project.value(item, logical))
 
 
@@ -232,27 +231,31 @@ def _healthcheck(reader: Reader) -> Value[str]:
 
 
 _OPTIONS: dict[str, Callable[[Reader], dict[str, Any]]] = {
-    "ports": lambda r: {"ports": _published_ports(r.project, r.name, r.node.get("ports"))},
+    "ports": lambda reader: {
+        "ports": _published_ports(reader.project, reader.name, reader.node.get("ports"))
+    },
     "extra_hosts": _other_hosts,
     "links": _other_hosts,
-    "hostname": lambda r: {"hostname": r.text("hostname")},
-    "command": lambda r: {"command": r.words("command")},
-    "entrypoint": lambda r: {"entrypoint": r.words("entrypoint")},
-    "restart": lambda r: {"restart": r.text("restart")},
-    "stop_grace_period": lambda r: {
-        "stop_grace": r.typed(seconds, "duration", "stop_grace_period")
+    "hostname": lambda reader: {"hostname": reader.text("hostname")},
+    "command": lambda reader: {"command": reader.words("command")},
+    "entrypoint": lambda reader: {"entrypoint": reader.words("entrypoint")},
+    "restart": lambda reader: {"restart": reader.text("restart")},
+    "stop_grace_period": lambda reader: {
+        "stop_grace": reader.typed(seconds, "duration", "stop_grace_period")
     },
-    "healthcheck": lambda r: {"healthcheck": _healthcheck(r)},
-    "net": lambda r: {"network_mode": r.text("net")},
-    "network_mode": lambda r: {"network_mode": r.text("network_mode")},
-    "user": lambda r: {"user": r.text("user")},
-    "profiles": lambda r: {
-        "profiles": tuple(r.project.plain(item) for item in scalars(r.node.get("profiles")))
+    "healthcheck": lambda reader: {"healthcheck": _healthcheck(reader)},
+    "net": lambda reader: {"network_mode": reader.text("net")},
+    "network_mode": lambda reader: {"network_mode": reader.text("network_mode")},
+    "user": lambda reader: {"user": reader.text("user")},
+    "profiles": lambda reader: {
+        "profiles": tuple(
+            reader.project.plain(item) for item in scalars(reader.node.get("profiles"))
+        )
     },
-    "labels": lambda r: {"labels": r.texts("labels")},
-    "mem_limit": lambda r: {"memory_limit": r.typed(size, "size", "mem_limit")},
-    "ulimits": lambda r: {"open_files": _open_files(r)},
-    "scale": lambda r: {"replicas": r.typed(number, "number", "scale")},
+    "labels": lambda reader: {"labels": reader.texts("labels")},
+    "mem_limit": lambda reader: {"memory_limit": reader.typed(size, "size", "mem_limit")},
+    "ulimits": lambda reader: {"open_files": _open_files(reader)},
+    "scale": lambda reader: {"replicas": reader.typed(number, "number", "scale")},
     "deploy": _deploy,
 }
 """Parsers of container fields by service key; later entries override earlier ones."""
@@ -264,14 +267,14 @@ def image(reader: Reader) -> Image | None:
     if reference.is_absent:
         return None
     parsed = parse_image(reference)
-    written = reader.node.word("image")
-    if ":$" not in written:
+    raw_reference = reader.node.word("image")
+    if ":$" not in raw_reference:
         return parsed
     # A variable that supplies the whole tag is where the version is changed.
-    tag_text = written[written.rindex(":$") + 1 :]
+    tag_text = raw_reference[raw_reference.rindex(":$") + 1 :]
     use = reference.origins[0]
     tag = reader.project.text(tag_text, reader.node.entries["image"].value, (use,))
-    if tag.data != parsed.tag.data:
+    if tag.data != parsed.tag.or_else(None):
         return parsed
     return replace(parsed, tag=parsed.tag.at((tag.origins[0], *reference.origins[1:])))
 
@@ -297,13 +300,13 @@ def _published_ports(project: Project, service: str, node: Node | None) -> tuple
     listed = (port for item in node for port in _port_mapping(project, item, logical))
     for port in project.first(listed, "ports", node):
         key = (
-            port.target.data or port.target.reason,
-            port.published.data or port.published.reason,
-            port.host_ip.data or port.host_ip.reason,
+            port.target.or_else(None) or port.target.reason,
+            port.published.or_else(None) or port.published.reason,
+            port.host_ip.or_else(None) or port.host_ip.reason,
             port.protocol,
         )
         ports[key] = port
-    if project.stack:  # docker stack deploy ignores the address and publishes on all of them
+    if project.is_swarm:  # docker stack deploy ignores the address and publishes on all of them
         return tuple(replace(port, host_ip=Value("", (port.origin,))) for port in ports.values())
     return tuple(ports.values())
 
@@ -316,10 +319,10 @@ def _port_mapping(project: Project, item: Node, logical: str) -> Iterator[Port]:
 
 
 def _short_ports(value: Value[str]) -> Iterator[Port]:
-    if value.data is None:  # a template's statement decides it
+    if not value.is_known:  # It depends on a statement of a template.
         any_port = _PortRange(None, value.reason)
-        host_ip = unknown(value.reason, *value.origins)
-        yield from _ports(any_port, any_port, host_ip, value.origins, "tcp")
+        any_address = unknown(value.reason, *value.origins)
+        yield from _ports(any_port, any_port, any_address, value.origins, "tcp")
         return
     match = _SHORT_PORT.match(value.data.strip())
     if match is None:
@@ -358,13 +361,17 @@ def _ports(
     mode: str = "",
     long_syntax: bool = False,
 ) -> Iterator[Port]:
-    inside: list[Value[int]] = _port_values(targets, origins)
-    outside: list[Value[int]] = _port_values(published, origins)
-    if len(outside) != len(inside):
-        lone = unknown("Docker picks a port from the range", *origins)
-        outside = outside * len(inside) if len(outside) == 1 else [lone] * len(inside)
-    for target, public in zip(inside, outside, strict=True):
-        yield Port(target, public, host_ip, origins[0], protocol, mode, long_syntax)
+    container_ports: list[Value[int]] = _port_values(targets, origins)
+    host_ports: list[Value[int]] = _port_values(published, origins)
+    if len(host_ports) != len(container_ports):
+        chosen_by_docker = unknown("Docker picks a port from the range", *origins)
+        host_ports = (
+            host_ports * len(container_ports)
+            if len(host_ports) == 1
+            else [chosen_by_docker] * len(container_ports)
+        )
+    for target, host_port in zip(container_ports, host_ports, strict=True):
+        yield Port(target, host_port, host_ip, origins[0], protocol, mode, long_syntax)
 
 
 def _port_values(numbers: _PortRange, origins: tuple[Origin, ...]) -> list[Value[int]]:
@@ -411,24 +418,32 @@ def _resolvable_names(reader: Reader) -> frozenset[str] | None:
     """Return the lower-case names that a service can resolve, or None if there may be more."""
     project = reader.project
     node = reader.node
-    if project.partial or project.overlay or project.missing or project.documents.playbooks:
-        return None
-    if has_undefined_dependency(reader):
+    if _may_have_more_services(project) or has_undefined_dependency(reader):
         return None
     mode = project.plain(node.get("network_mode") or node.get("net"))
     if mode not in ("", _BRIDGE) or "external_links" in node or _has_external_networks(project):
         return None
-    if mode:
+    if mode == _BRIDGE:
         return frozenset({project.plain(node.get("hostname")).lower()})
-    networks = _networks(node)
+    names = _names_in_networks(project, _networks(node))
+    return None if any(map(placeholder, names)) else names
+
+
+def _may_have_more_services(project: Project) -> bool:
+    return bool(
+        project.partial or project.overlay or project.missing or project.documents.playbooks
+    )
+
+
+def _names_in_networks(project: Project, networks: frozenset[str]) -> frozenset[str]:
+    """Return the lower-case names of the services that join any of the networks."""
     if networks not in project.names_in:
-        others = (entry for entry in project.services.values() if isinstance(entry.value, Mapping))
-        near = (Reader(project, entry) for entry in others if networks & _networks(entry.value))  # type: ignore[arg-type]
-        project.names_in[networks] = frozenset(
-            name.lower() for peer in near for name in _network_names(peer)
-        )
-    resolvable = project.names_in[networks]
-    return None if any(map(placeholder, resolvable)) else resolvable
+        names: set[str] = set()
+        for service in project.services.values():
+            if isinstance(service.value, Mapping) and networks & _networks(service.value):
+                names.update(map(str.lower, _network_names(Reader(project, service))))
+        project.names_in[networks] = frozenset(names)
+    return project.names_in[networks]
 
 
 def _network_names(reader: Reader) -> Iterator[str]:
@@ -454,7 +469,7 @@ def _virtual_names(reader: Reader) -> frozenset[str]:
     The hostname is excluded: Docker maps it to the container's address in /etc/hosts.
     """
     mode = reader.text("deploy", "endpoint_mode")
-    if not (mode.is_absent or mode.data == "vip"):
+    if not (mode.is_absent or mode.or_else("") == "vip"):
         return frozenset()
     excluded = {reader.project.plain(reader.node.get("hostname")).lower(), ""}
     return frozenset(map(str.lower, _network_names(reader))) - excluded
@@ -465,9 +480,12 @@ def _networks(node: Mapping) -> frozenset[str]:
     mode = node.scalar("network_mode") or node.scalar("net")
     if mode is not None and mode.text in (_BRIDGE, "host", "none"):
         return frozenset()
-    written = node.get("networks")
-    listed = written.entries if isinstance(written, Mapping) else {s.text for s in scalars(written)}
-    return frozenset(listed) or _DEFAULT_NETWORKS
+    networks = node.get("networks")
+    if isinstance(networks, Mapping):
+        names = frozenset(networks.entries)
+    else:
+        names = frozenset(item.text for item in scalars(networks))
+    return names or _DEFAULT_NETWORKS
 
 
 def _has_external_networks(project: Project) -> bool:
@@ -483,19 +501,20 @@ def is_stack(project: Project, services: Sequence[Mapping]) -> bool:
     ignores placement, updates and global mode. Overlay networks need a swarm, but attachable ones
     also serve Compose containers on separate hosts.
     """
-    deployed = any(service.mapping("deploy") is not None for service in services)
+    uses_deploy = any(service.mapping("deploy") is not None for service in services)
     if any(
-        _is_overlay_network(project, entry.value, deployed) for entry in project.section("networks")
+        _is_overlay_network(project, entry.value, uses_deploy)
+        for entry in project.section("networks")
     ):
         return True
-    named = any(_STACK_NAME.search(path.rpartition("/")[2]) for path in project.files)
-    return any(_means_swarm(project, service, named) for service in services)
+    has_stack_name = any(_STACK_NAME.search(path.rpartition("/")[2]) for path in project.files)
+    return any(_uses_swarm_options(project, service, has_stack_name) for service in services)
 
 
-def _is_overlay_network(project: Project, network: object, deployed: bool) -> bool:
+def _is_overlay_network(project: Project, network: object, uses_deploy: bool) -> bool:
     if not isinstance(network, Mapping) or project.plain(network.get("driver")) != "overlay":
         return False
-    return deployed or boolean(project.plain(network.get("attachable"))) is not True
+    return uses_deploy or boolean(project.plain(network.get("attachable"))) is not True
 
 
 def _has_task_template(node: tree_node.Node | None) -> bool:
@@ -507,7 +526,7 @@ def _has_task_template(node: tree_node.Node | None) -> bool:
     return isinstance(node, tree_node.Sequence) and any(map(_has_task_template, node))
 
 
-def _means_swarm(project: Project, service: Mapping, named: bool) -> bool:
+def _uses_swarm_options(project: Project, service: Mapping, has_stack_name: bool) -> bool:
     if any(_has_task_template(service.get(key)) for key in _TEMPLATED):
         return True
     deploy = service.mapping("deploy")
@@ -517,11 +536,12 @@ def _means_swarm(project: Project, service: Mapping, named: bool) -> bool:
             return True
         if project.plain(deploy.get("mode")) == "global" or deploy.entries.keys() & _UPDATES:
             return True
-        if named and deploy.entries.keys() - {"resources"}:  # older Compose has limits only here
+        # Older Compose formats have resource limits only under `deploy`.
+        if has_stack_name and deploy.entries.keys() - {"resources"}:
             return True
     ports = service.get("ports")
     return (
-        named
+        has_stack_name
         and isinstance(ports, tree_node.Sequence)
         and any(isinstance(port, Mapping) and "mode" in port for port in ports)
     )
@@ -529,9 +549,9 @@ def _means_swarm(project: Project, service: Mapping, named: bool) -> bool:
 
 def host(project: Project, container: Container, anchor: Origin) -> Value[str]:
     """Return the host that a service runs on; Docker Compose uses one host for all services."""
-    if not project.stack:
-        place = project.headings.get(anchor.path, anchor)
-        return known(SINGLE_HOST, place)
+    if not project.is_swarm:
+        heading = project.headings.get(anchor.path, anchor)
+        return known(SINGLE_HOST, heading)
     for constraint in container.constraints:
         match = _NODE_CONSTRAINT.match(constraint.data) if constraint.is_known else None
         if match:

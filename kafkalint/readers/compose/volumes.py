@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
+from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model import Mount
@@ -28,6 +30,19 @@ MAX_SHARING = 20
 """The maximum number of services followed through `volumes_from`."""
 
 
+class _MountPoint(NamedTuple):
+    """The container's side of a mount. `origins` locate the item of `volumes`."""
+
+    target: Value[str]
+    origins: tuple[Origin, ...]
+    read_only: bool
+
+    def mount(self, kind: MountKind, source: str = "") -> Mount:
+        """Return a mount of `source`, which is unknown if it has an unresolved variable."""
+        value = literal(Value(source, self.origins))
+        return Mount(kind, value, self.target, self.origins[0], self.read_only)
+
+
 def read(project: Project, service: Entry) -> tuple[Mount, ...]:
     """Return all mounts of a service; the last mount at a target wins."""
     mounts: dict[str, Mount] = {}
@@ -40,9 +55,9 @@ def read(project: Project, service: Entry) -> tuple[Mount, ...]:
             continue
         seen.add(entry.key.text)
         for mount in _direct_mounts(project, service.key.text, node):
-            at = mount.target.data or f"?{len(mounts)}"
-            if entry is service or at not in mounts:
-                mounts[at] = mount
+            target = mount.target.or_else("") or f"?{len(mounts)}"
+            if entry is service or target not in mounts:
+                mounts[target] = mount
         for item in scalars(node.get("volumes_from")):
             other = project.services.get(project.plain(item).partition(":")[0])
             if other is not None:
@@ -55,9 +70,9 @@ def _direct_mounts(project: Project, service: str, node: Mapping) -> Iterator[Mo
     listed = node.get("volumes")
     for item in project.first(_items(listed), "volumes", listed or node):
         if isinstance(item, Scalar):
-            yield _short(project, project.value(item, logical), item)
+            yield _short_syntax(project, project.value(item, logical), item)
         elif isinstance(item, Mapping):
-            yield _long(project, item, logical)
+            yield _long_syntax(project, item, logical)
     for item in scalars(node.get("tmpfs")):
         value = project.value(item, f"services.{service}.tmpfs")
         target = value.map(lambda text: text.partition(":")[0])
@@ -71,17 +86,23 @@ def _items(node: Node | None) -> list[Node]:
     return node.items if isinstance(node, Sequence) else []
 
 
-def _short(project: Project, value: Value[str], node: Scalar) -> Mount:
+def _short_syntax(project: Project, value: Value[str], node: Scalar) -> Mount:
     """Parse a volume in the short syntax, `source:target:mode`."""
-    if value.is_unknown:  # a condition of a template decides about it
+    if value.is_unknown:  # It depends on a condition of a template.
         return Mount("volume", value, value, value.origins[0])
     parts = _split(value.data.strip())
     modes = set(parts.pop().split(",")) if len(parts) > 2 else set()
-    origins = value.origins
-    target = literal(Value(parts[-1], origins))
+    target = literal(Value(parts[-1], value.origins))
+    point = _MountPoint(target, value.origins, read_only="ro" in modes)
     if len(parts) == 1:
-        return Mount("anonymous", Value("", origins), target, origins[0], "ro" in modes)
-    return _sourced(project, parts[0], target, origins, node, "ro" in modes)
+        return point.mount("anonymous")
+
+    source = parts[0]
+    if source.startswith(".") or _is_absolute(source):
+        return _bind(project, source, point, node)
+    if placeholder(source):
+        return point.mount("bind" if "/" in source else "volume", source)
+    return _named_volume(project, source, point)
 
 
 def _split(text: str) -> list[str]:
@@ -92,75 +113,77 @@ def _split(text: str) -> list[str]:
     return parts
 
 
-def _sourced(
-    project: Project,
-    source: str,
-    target: Value[str],
-    origins: tuple[Origin, ...],
-    node: Node,
-    read_only: bool,
-) -> Mount:
-    """Return a bind mount if `source` is a host path, otherwise a named volume."""
-    if source[:1] in ("/", ".", "~") or _WINDOWS.match(source):
-        return _bind(project, source, target, origins, node, read_only)
-    if placeholder(source):
-        kind: MountKind = "bind" if "/" in source else "volume"
-        return Mount(kind, literal(Value(source, origins)), target, origins[0], read_only)
-    return _volume(project, source, target, origins, read_only)
+def _is_absolute(source: str) -> bool:
+    return source.startswith(("/", "~")) or _WINDOWS.match(source) is not None
 
 
-def _bind(
-    project: Project,
-    source: str,
-    target: Value[str],
-    origins: tuple[Origin, ...],
-    node: Node,
-    read_only: bool,
-) -> Mount:
-    absolute = source[:1] in ("/", "~") or _WINDOWS.match(source)
-    path = source if absolute else project.path(source, node)
-    where = literal(Value(path, origins))
-    return Mount("bind", where, target, origins[0], read_only)
+def _bind(project: Project, source: str, point: _MountPoint, node: Node) -> Mount:
+    path = source if _is_absolute(source) else project.path(source, node)
+    return point.mount("bind", path)
 
 
-def _volume(
-    project: Project,
-    name: str,
-    target: Value[str],
-    origins: tuple[Origin, ...],
-    read_only: bool,
-) -> Mount:
-    declared = project.section("volumes").mapping(name)
-    source = f"{project.name}_{name}" if project.name else name
-    if declared is None:
-        return Mount(
-            *("volume", Value(source, origins), target, origins[0], read_only),
-            is_scoped=not project.name,
-        )
-    options = declared.mapping("driver_opts")
-    texts = {e.key.text: project.plain(e.value) for e in options} if options else {}
-    kind = options.get("type") if options else None
-    named_driver = declared.get("driver")
-    driver = project.plain(named_driver) or "local"
-    server: Value[str] = absent()
-    if isinstance(kind, Scalar) and _is_network(texts):
-        server = project.value(kind)
-    elif isinstance(named_driver, Scalar):
-        server = file_server(project.value(named_driver))
-    external = _is_external(project, declared)
-    explicit_name = _volume_name(project, declared, external) or (name if external else "")
-    source = explicit_name or source
-    shared = driver not in _LOCAL_DRIVERS or _is_network(texts)
-    device = texts.get("device", "")
-    if driver == "local" and "bind" in texts.get("o", "").split(",") and device:
-        where = literal(Value(device, origins))
-        return Mount("bind", where, target, origins[0], read_only, external, driver, shared)
-    if driver == "local" and texts.get("type") == "tmpfs":
-        return Mount("tmpfs", Value("", origins), target, origins[0], read_only)
-    named = literal(Value(source, origins))
-    return Mount(
-        *("volume", named, target, origins[0], read_only, external, driver, shared, server),
-        file_system=texts.get("type", ""),
+class _Driver(NamedTuple):
+    """The `driver` and `driver_opts` of a top-level volume."""
+
+    name: str
+    options: dict[str, str]
+    file_server: Value[str]
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether all hosts see the same data."""
+        return self.name not in _LOCAL_DRIVERS or _is_network(self.options)
+
+    @property
+    def bound_directory(self) -> str:
+        """The host directory that the local driver binds, or ""."""
+        if self.name == "local" and "bind" in self.options.get("o", "").split(","):
+            return self.options.get("device", "")
+        return ""
+
+    @property
+    def is_tmpfs(self) -> bool:
+        return self.name == "local" and self.options.get("type") == "tmpfs"
+
+
+def _driver(project: Project, volume: Mapping) -> _Driver:
+    options = {}
+    for option in volume.mapping("driver_opts") or ():
+        options[option.key.text] = project.plain(option.value)
+    driver = volume.scalar("driver")
+    name = project.plain(driver) or "local"
+
+    file_system = volume.scalar("driver_opts", "type")
+    if file_system and _is_network(options):
+        return _Driver(name, options, project.value(file_system))
+    if driver:
+        return _Driver(name, options, file_server(project.value(driver)))
+    return _Driver(name, options, absent())
+
+
+def _named_volume(project: Project, name: str, point: _MountPoint) -> Mount:
+    """Return the mount of a named volume, which its driver may turn into a bind or a tmpfs."""
+    scoped_name = f"{project.name}_{name}" if project.name else name
+    volume = project.section("volumes").mapping(name)
+    if volume is None:
+        source = Value(scoped_name, point.origins)
+        return replace(point.mount("volume"), source=source, is_scoped=not project.name)
+
+    driver = _driver(project, volume)
+    is_external = _is_external(project, volume)
+    explicit_name = _explicit_name(project, name, volume, is_external)
+    if driver.bound_directory:
+        bind = point.mount("bind", driver.bound_directory)
+        return replace(bind, external=is_external, shared_storage=driver.is_shared)
+    if driver.is_tmpfs:
+        return point.mount("tmpfs")
+    return replace(
+        point.mount("volume", explicit_name or scoped_name),
+        external=is_external,
+        driver=driver.name,
+        shared_storage=driver.is_shared,
+        file_server=driver.file_server,
+        file_system=driver.options.get("type", ""),
         is_scoped=not explicit_name and not project.name,
     )
 
@@ -177,34 +200,34 @@ def _is_external(project: Project, declared: Mapping) -> bool:
     return external is not None
 
 
-def _volume_name(project: Project, declared: Mapping, external: bool) -> str:
-    old = declared.mapping("external")
-    return project.plain(declared.get("name")) or (
-        project.plain(old.get("name")) if external and old else ""
-    )
+def _explicit_name(project: Project, key: str, volume: Mapping, is_external: bool) -> str:
+    """Return the volume's name in Docker, or "" if it gets the project's name as a prefix."""
+    name = project.plain(volume.get("name"))
+    if name or not is_external:
+        return name
+    return project.plain(volume.get("external", "name")) or key
 
 
-def _long(project: Project, item: Mapping, logical: str) -> Mount:
+def _long_syntax(project: Project, item: Mapping, logical: str) -> Mount:
     """Parse a volume in the long syntax, a mapping with `type`, `source` and `target`."""
     span = item.entries["target"].origin.span if "target" in item else item.span
     origins = (Origin(item.path, span, logical),)
     kind = project.plain(item.get("type")) or "volume"
     source = project.plain(item.get("source") or item.get("src"))
-    written = item.get("target") or item.get("destination") or item.get("dst")
-    target = literal(Value(project.plain(written), origins))
+    target_node = item.get("target") or item.get("destination") or item.get("dst")
+    target = literal(Value(project.plain(target_node), origins))
     flag = project.plain(item.get("read_only") or item.get("readonly"))
-    read_only = boolean(flag) is True
+    point = _MountPoint(target, origins, read_only=boolean(flag) is True)
+
     if kind == "tmpfs":
-        return Mount("tmpfs", Value("", origins), target, origins[0], read_only)
-    if kind == "bind":
-        if placeholder(source):
-            return Mount("bind", literal(Value(source, origins)), target, origins[0], read_only)
-        return _bind(project, source, target, origins, item, read_only)
-    if not source:
-        return Mount("anonymous", Value("", origins), target, origins[0], read_only)
+        return point.mount("tmpfs")
     if placeholder(source):
-        return Mount("volume", literal(Value(source, origins)), target, origins[0], read_only)
-    return _volume(project, source, target, origins, read_only)
+        return point.mount("bind" if kind == "bind" else "volume", source)
+    if kind == "bind":
+        return _bind(project, source, point, item)
+    if not source:
+        return point.mount("anonymous")
+    return _named_volume(project, source, point)
 
 
 def _secret_or_config(project: Project, kind: MountKind, item: Node) -> Iterator[Mount]:
@@ -220,11 +243,12 @@ def _secret_or_config(project: Project, kind: MountKind, item: Node) -> Iterator
     else:
         return
     directory = "/run/secrets/" if kind == "secret" else "/"
-    at = target if target.startswith("/") else directory + (target or name)
-    yield Mount(kind, _content(project, kind, name, origin), Value(at, (origin,)), origin, True)
+    path = target if target.startswith("/") else directory + (target or name)
+    source = _content(project, kind, name, origin)
+    yield Mount(kind, source, Value(path, (origin,)), origin, read_only=True)
 
 
-def _content(project: Project, kind: str, name: str, origin: Origin) -> Value[str]:
+def _content(project: Project, kind: MountKind, name: str, origin: Origin) -> Value[str]:
     """Return the path of a secret or config; inline content gets a key in `project.inline`."""
     declared = project.section(f"{kind}s").mapping(name)
     file = declared.get("file") if declared else None
@@ -278,8 +302,9 @@ class ProjectFiles:
             self.project.used.add(text.path)
             return entries
         variables = self.project.scopes[text.path].variables
-        fill = self.project.interpolate
         return [
-            entry._replace(value=fill(entry.value, variables, entry.origin).text)
+            entry._replace(
+                value=self.project.interpolate(entry.value, variables, entry.origin).text
+            )
             for entry in entries
         ]
