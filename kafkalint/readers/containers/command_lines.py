@@ -6,7 +6,7 @@ Brokers, topic-creating jobs and shells share one image, so only the command dis
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple
 
 from kafkalint.core.phrases import phrase
@@ -19,11 +19,10 @@ from kafkalint.readers.commands.overrides import STARTS_KAFKA, is_optional, read
 from kafkalint.syntax import shell
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND, split_list
 
-_OWN = (
+_IMAGE_START = regex(
     r"/etc/(?:confluent|kafka)/docker/(?:run|launch)|start-kafka(?:\.sh)?\b"
     r"|/opt/bitnami/scripts/\w+/(?:run|entrypoint)\.sh|docker-entrypoint\.sh"
 )
-_IMAGE_START = regex(_OWN)
 _LIBRARIES = ("/etc/confluent/docker/", "/etc/kafka/docker/", "/opt/bitnami/scripts/")
 _ZOOKEEPER = regex(r"zookeeper-server-start|zkServer\.sh|QuorumPeerMain")
 _PROGRAMS: tuple[tuple[str, ServiceRole], ...] = (
@@ -50,7 +49,7 @@ _ONE_OFF_SCRIPT = regex(
     r"|bootstrap|gener|import|export|migrat|register|client)[\w.-]{0,80}(?:\.(?:sh|py|bash))?"
     r"(?:\s|$|[\"';&])"
 )
-_ENDS = regex(
+_NON_SERVER_PROGRAM = regex(
     r"(?:|\[\[?|(?:(?:[\w.${}/-]*/)?bin/)?(?:cub|kcat|kafkacat|nc|nslookup|getent|dig|curl|wget"
     r"|kafka-(?:topics|configs|acls|console-\w+|consumer-groups|broker-api-versions|storage)(?:\.sh)?"
     r"|echo|printf|sleep|exit|true|false|test|set|for|wait|grep|cat|tail|head|date|mkdir"
@@ -87,7 +86,8 @@ _APPEND = regex(
 )
 
 
-MAX_LINE, MAX_TEXT = 10_000, 200_000
+MAX_LINE = 10_000
+MAX_TEXT = 200_000
 """Limits in characters, which bound the backtracking of the patterns above."""
 MAX_SCRIPTS = 20
 """The maximum number of scripts loaded for one container."""
@@ -137,56 +137,83 @@ def read(
         return Start("unknown", unknown("the command is too long", *origins), "the command")
     if _NOTHING.match(line):
         return Start("nothing", Value(line, origins))
+
     scripts = _scripts(line, script_at)
-    loaded = {path: script for path, script in scripts.items() if script is not None}
-    text = "\n".join([line, *loaded.values()])
-    start = Start("image", Value(text, origins), line=line, scripts=tuple(loaded.items()))
-    if (family is not None and family.runs_start_script(text)) or _starts_an_image(text, scripts):
+    text = "\n".join([line, *scripts.loaded.values()])
+    start = Start("image", Value(text, origins), line=line, scripts=tuple(scripts.loaded.items()))
+    if _configures_from_variables(text, scripts.loaded, family):
         return start
-    if (family is None or not family.is_known) and any(map(_reads_variables, scripts.values())):
-        return start
-    missing = next((path for path, script in scripts.items() if script is None), "")
-    if runs := _program(text) or _one_off(line, text):
-        return start._replace(runs=runs)
-    return start._replace(runs="unknown", script=missing or line.split()[0])
+    if program := _program(text) or _one_off(line, text):
+        return start._replace(runs=program)
+    unknown_script = scripts.missing[0] if scripts.missing else line.split()[0]
+    return start._replace(runs="unknown", script=unknown_script)
 
 
 def _is_too_long(text: str) -> bool:
     return len(text) > MAX_TEXT or any(len(line) > MAX_LINE for line in text.split("\n"))
 
 
-def _scripts(line: str, read: Callable[[str], str | None]) -> dict[str, str | None]:
-    """Load the scripts that a command calls, transitively; a missing script maps to None."""
+class _Scripts(NamedTuple):
+    """The scripts that a command line calls.
 
-    def script_at(path: str) -> str | None:
-        text = read(path)
+    Attributes:
+        loaded: The text of each script by path, including the scripts that these call.
+        missing: The scripts in the command line itself that are absent or too long.
+    """
+
+    loaded: dict[str, str]
+    missing: list[str]
+
+
+def _scripts(line: str, script_at: Callable[[str], str | None]) -> _Scripts:
+    """Load the scripts that a command calls, transitively."""
+
+    def load(path: str) -> str | None:
+        text = script_at(path)
         return None if text is None or _is_too_long(text) else text
 
-    named = [path for path in _SCRIPT.findall(line) if not _INTERPRETER.match(path)]
-    scripts = {path: script_at(path) for path in named}
-    pending = [script for script in scripts.values() if script is not None]
-    while pending and len(scripts) < MAX_SCRIPTS:
-        for path in _SCRIPT.findall(pending.pop()):
-            script = None if path in scripts or _INTERPRETER.match(path) else script_at(path)
-            if script is not None:
-                scripts[path] = script
+    direct = {path: load(path) for path in _script_paths(line)}
+    loaded = {path: script for path, script in direct.items() if script is not None}
+    missing = [path for path in direct if path not in loaded]
+
+    pending = list(loaded.values())
+    while pending and len(loaded) + len(missing) < MAX_SCRIPTS:
+        for path in _script_paths(pending.pop()):
+            if path in direct or path in loaded:
+                continue
+            if (script := load(path)) is not None:
+                loaded[path] = script
                 pending.append(script)
-    return scripts
+    return _Scripts(loaded, missing)
 
 
-def _starts_an_image(text: str, scripts: Mapping[str, str | None]) -> bool:
+def _script_paths(text: str) -> list[str]:
+    return [path for path in _SCRIPT.findall(text) if not _INTERPRETER.match(path)]
+
+
+def _configures_from_variables(
+    text: str, scripts: Mapping[str, str], family: Family | None
+) -> bool:
+    """Return whether the command runs an image's start script, or a script that acts like one."""
+    if family is not None and family.runs_start_script(text):
+        return True
+    if _starts_an_image(text, scripts):
+        return True
+    is_known_image = family is not None and family.is_known
+    return not is_known_image and any(map(_reads_variables, scripts.values()))
+
+
+def _starts_an_image(text: str, local_scripts: Iterable[str]) -> bool:
     """Return whether an image's start script is called, and not a local script of that name."""
-    for path, script in scripts.items():
-        if script is not None:
-            text = text.replace(path, "")
+    for path in local_scripts:
+        text = text.replace(path, "")
     return _IMAGE_START.search(text) is not None
 
 
-def _reads_variables(script: str | None) -> bool:
+def _reads_variables(script: str) -> bool:
     """Return whether a script starts a broker configured from all KAFKA_* variables."""
     return (
-        script is not None
-        and "KAFKA_" in script
+        "KAFKA_" in script
         and STARTS_KAFKA.search(script) is not None
         and _VARIABLES.search(script) is not None
     )
@@ -213,13 +240,18 @@ def _one_off(line: str, text: str) -> Program | None:
 
 def starts_no_server(start: Start) -> bool:
     """Return whether the command runs only programs that cannot start a server."""
-    return all(_ENDS.match(command.program) for command in shell.commands(start.text.or_else("")))
+    return all(
+        _NON_SERVER_PROGRAM.match(command.program)
+        for command in shell.commands(start.text.or_else(""))
+    )
 
 
 def sourced_files(start: Start) -> Iterator[str]:
     """Yield the files that the command loads into its shell, except those of known images."""
     text = start.text.or_else("")
-    for command in shell.commands(text) if "source " in text or ". " in text else ():
+    if "source " not in text and ". " not in text:
+        return
+    for command in shell.commands(text):
         if command.program in ("source", "."):
             yield from (path for path in command.words[1:2] if not path.startswith(_LIBRARIES))
 
@@ -262,7 +294,8 @@ def appended(start: Start) -> dict[str, Value[str]]:
     """Return the settings that the command appends to a properties file with `echo`."""
     lines = {}
     for match in _APPEND.finditer(start.text.or_else("")):
-        key, equals, text = next(g for g in match.groups() if g is not None).partition("=")
+        line = next(group for group in match.groups() if group is not None)
+        key, equals, text = line.partition("=")
         if equals:
             lines[key.strip()] = _assigned(start, match, key, text.strip())
     return lines

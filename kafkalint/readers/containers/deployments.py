@@ -75,26 +75,29 @@ def clusters(
         cluster_groups(members, names), members, deployment.programs, names, notices
     )
     if not groups:
-        platform = deployment.platform
-        clients = members
-        reason = NO_BROKERS_REASON
-        if not any(_needs_audit_without_brokers(member, platform) for member in members):
-            clients = [member for member in members if _connects_to_docker_host(member)]
-            reason = HOST_BROKER_REASON
-            clients = clients if platform == "compose" else []
-        if not clients and any(map(_is_exposed_console, members)):
-            clients = [member for member in members if _is_exposed_console(member)]
-            reason = NO_BROKERS_REASON
+        clients, reason = _auditable_clients(members, deployment.platform)
+        if not clients:
+            return []
         services = [related_services.read(client) for client in clients]
-        return (
-            [client_only_cluster(services, platform, deployment.files, reason)] if services else []
-        )
+        return [client_only_cluster(services, deployment.platform, deployment.files, reason)]
     related = related_services.attach(groups, members, names)
     shared: set[str] = set()
     return [
         _cluster(deployment, group, related[index], names, shared)
         for index, group in enumerate(groups)
     ]
+
+
+def _auditable_clients(
+    members: list[ContainerMember], platform: PlatformName
+) -> tuple[list[ContainerMember], Reason]:
+    """Return the clients to audit in a deployment without servers, and why it has no nodes."""
+    if any(_needs_audit_without_brokers(member, platform) for member in members):
+        return members, NO_BROKERS_REASON
+    host_clients = [member for member in members if _connects_to_docker_host(member)]
+    if host_clients and platform == "compose":
+        return host_clients, HOST_BROKER_REASON
+    return [member for member in members if _is_exposed_console(member)], NO_BROKERS_REASON
 
 
 def _needs_audit_without_brokers(client: ContainerMember, platform: PlatformName) -> bool:
@@ -112,7 +115,7 @@ def _needs_audit_without_brokers(client: ContainerMember, platform: PlatformName
 def _is_exposed_console(client: ContainerMember) -> bool:
     """Return whether the client is a UI or Connect worker that other hosts can reach."""
     ports = client.container.ports if client.described.role in _CONSOLES else ()
-    return any(not is_loopback(port.host_ip.or_else("") or "") for port in ports)
+    return any(not is_loopback(port.host_ip.or_else("")) for port in ports)
 
 
 def _connects_to_docker_host(client: ContainerMember) -> bool:
@@ -154,9 +157,9 @@ def _running(members: list[ContainerMember], notices: list[Notice]) -> list[Cont
             replicas = unknown(SCALED_TO_ZERO, *member.container.replicas.origins)
             running.append(member._replace(node=replace(member.node, replicas=replicas)))
         elif member.node is not None:
-            place = member.node.anchor
+            anchor = member.node.anchor
             message = f"{member.name} has 0 replicas: not checked"
-            notices.append(Notice("skipped", place.path, place.line, message))
+            notices.append(Notice("skipped", anchor.path, anchor.line, message))
     return running
 
 
@@ -219,12 +222,12 @@ def _commands(
     names = {member.name for member in group.everyone}
     for member in (*group.members, *related):
         for command in member.commands:
-            meant = {
+            target_names = {
                 other.name
                 for address in find_addresses(command.servers)
                 for other in network.find(address, member)
             }
-            if not meant or meant & names:
+            if not target_names or target_names & names:
                 yield command
 
 
@@ -256,13 +259,13 @@ def _without_unrelated_zookeepers(
         return list(groups)
     programs = list(programs)
     kept = []
-    left = _obsolete_servers(groups, names)
+    obsolete_names = _obsolete_servers(groups, names)
     for group in groups:
         if group.members or _is_used_by_related_service(group, members, programs, names):
             kept.append(group)
         elif any(_ensemble_users(group, members, programs)):
             notices.append(_unrelated_notice(group, "serves programs other than Kafka"))
-        elif any(server.name in left for server in group.ensemble):
+        elif any(server.name in obsolete_names for server in group.ensemble):
             notices.append(
                 _unrelated_notice(group, "is not used, because Kafka 4 cannot connect to it")
             )
@@ -298,7 +301,11 @@ def _is_used_by_related_service(
     names: NetworkNames,
 ) -> bool:
     ensemble = {member.name for member in group.ensemble}
-    related = {m.name: m for m in members if m.node is None and m.described.role in _KAFKA_ROLES}
+    related = {
+        member.name: member
+        for member in members
+        if member.node is None and member.described.role in _KAFKA_ROLES
+    }
     if any(
         not ensemble.isdisjoint(container.waits_for)
         for container in programs
@@ -317,11 +324,11 @@ def _ensemble_users(
     group: Group, members: Sequence[ContainerMember], programs: Sequence[Program]
 ) -> Iterator[bool]:
     """Yield whether each non-Kafka program depends on the ensemble or has its address."""
-    known = {member.name for member in members if member.described.role != "client"}
+    kafka_names = {member.name for member in members if member.described.role != "client"}
     ensemble = {member.name for member in group.ensemble}
     address = _address_of(group.ensemble)
     for program in programs:
-        if program.name not in known:
+        if program.name not in kafka_names:
             yield not ensemble.isdisjoint(program.waits_for)
             yield any(map(address.search, program.texts))
 
@@ -335,8 +342,8 @@ def _address_of(ensemble: Sequence[ContainerMember]) -> re.Pattern[str]:
     hosts = {
         name for container in ensemble for name in (container.name, *container.container.names)
     }
-    anyone = "|".join(map(re.escape, sorted(hosts)))
-    return re.compile(rf"(?i)(?<![\w.])(?<![\w.]-)(?:{anyone}):(?:\d{{2,5}}(?!\.?\w)|\$)")
+    alternatives = "|".join(map(re.escape, sorted(hosts)))
+    return re.compile(rf"(?i)(?<![\w.])(?<![\w.]-)(?:{alternatives}):(?:\d{{2,5}}(?!\.?\w)|\$)")
 
 
 def _unrelated_notice(group: Group, reason: str) -> Notice:

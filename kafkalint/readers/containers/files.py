@@ -26,7 +26,7 @@ _COPY = regex(
 _EDIT = regex(r"(?s)\bsed\s.*")
 _SUBSTITUTION = regex(r"(?<![\w])s([/|#,%])((?:(?!\1)[^\n])+)\1((?:(?!\1)[^\n])*)\1")
 _LITERAL = regex(r"[\w@{}%<>:=.,/ -]+\Z")
-_BEGINNING = regex(r"\^?(?P<text>(?:[\w@%:/ -]|\\[.=/-]){4,})")
+_LITERAL_PREFIX = regex(r"\^?(?P<text>(?:[\w@%:/ -]|\\[.=/-]){4,})")
 """The literal prefix of a sed pattern."""
 _SED_SCRIPT_FILE = regex(r"\bsed\s+(?:-\w+\s+)*-f\s")
 _ASSIGNED = regex(r"(?<![\w.-])([a-z]+(?:\.[a-z0-9]+)+)=")
@@ -106,12 +106,13 @@ class ContainerFiles:
 
     def in_directories(self, name: str, rivals: Iterable[str] = ()) -> list[str]:
         """Return the paths of files called `name` in mounted directories without any `rivals`."""
-        has = self._files.has
-        return [
-            join(target, name)
-            for target, source in self._provided
-            if has(join(source, name)) and not any(has(join(source, rival)) for rival in rivals)
-        ]
+        paths = []
+        for target, source in self._provided:
+            if not self._files.has(join(source, name)):
+                continue
+            if not any(self._files.has(join(source, rival)) for rival in rivals):
+                paths.append(join(target, name))
+        return paths
 
     def script(self, path: str) -> str | None:
         """Return the text of a script, or None if it is missing or binary.
@@ -161,8 +162,10 @@ def join(directory: str, relative: str) -> str:
 
 def deleted_directories(start: Start) -> Iterator[Value[str]]:
     """Yield the directories that the start command unconditionally deletes with `rm -r`."""
-    script = start.text.or_else("") or ""
-    for command in shell.commands(script) if "rm" in script else ():
+    script = start.text.or_else("")
+    if "rm" not in script:
+        return
+    for command in shell.commands(script):
         if command.program == "rm" and not command.is_conditional:
             yield from (Value(path, start.text.origins) for path in _removed(command.words[1:]))
 
@@ -194,10 +197,10 @@ def copied_file(script: str, target: str, text_at: Callable[[str], Text | None])
     Return None if the source is missing or an edit cannot be evaluated.
     """
     directory, name = posixpath.split(target)
-    for source, to in _copies(script):
-        if to.rstrip("/") == directory and posixpath.basename(source) != name:
+    for source, destination in _copies(script):
+        if destination.rstrip("/") == directory and posixpath.basename(source) != name:
             source = posixpath.join(source.rstrip("*"), name)
-        elif to != target and to.rstrip("/") != directory:
+        elif destination != target and destination.rstrip("/") != directory:
             continue
         text = text_at(source)
         if text is not None:
@@ -213,14 +216,18 @@ def is_appended_to(script: str, target: str) -> bool:
 
 def copy_targets(script: str, present: Collection[str]) -> Iterator[str]:
     """Yield the destination paths of a script's copies, expanding `*` against `present`."""
-    for source, to in _copies(script):
+    for source, destination in _copies(script):
         directory, name = posixpath.split(source)
         if name == "*":
             names = [path for path in present if posixpath.dirname(path) == directory]
-            yield from (posixpath.join(to, posixpath.basename(path)) for path in names)
+            yield from (posixpath.join(destination, posixpath.basename(path)) for path in names)
             continue
-        is_directory = to.endswith("/") or "." not in posixpath.basename(to)
-        yield posixpath.join(to, name) if is_directory and name != posixpath.basename(to) else to
+        is_directory = destination.endswith("/") or "." not in posixpath.basename(destination)
+        yield (
+            posixpath.join(destination, name)
+            if is_directory and name != posixpath.basename(destination)
+            else destination
+        )
 
 
 def _search_commands(pattern: re.Pattern[str], script: str) -> Iterator[re.Match[str]]:
@@ -232,33 +239,33 @@ def _copies(script: str) -> list[tuple[str, str]]:
 
 
 def _edited(text: Text, script: str) -> Text | None:
+    """Apply a script's sed commands; return None if one cannot be evaluated."""
     content = text.content
-    for edit in (match[0] for match in _search_commands(_EDIT, script)):
-        substitutions = _SUBSTITUTION.findall(edit)
-        if _SED_SCRIPT_FILE.match(
-            edit
-        ):  # A generated sed program may change any key in the script.
+    for edit in _search_commands(_EDIT, script):
+        if _SED_SCRIPT_FILE.match(edit[0]):
+            # A generated sed program may change any key in the script.
             keys = dict.fromkeys(_ASSIGNED.findall(script))
             content = "\n".join([content, *(f"{key}={_PLACEHOLDER}" for key in keys)])
             continue
+        substitutions = _SUBSTITUTION.findall(edit[0])
         if not substitutions:
             return None
         for _, pattern, replacement in substitutions:
-            if not _LITERAL.match(pattern):
-                beginning = _BEGINNING.match(pattern)
-                if beginning is None:
-                    return None
-                content = _with_unknown_values(content, beginning["text"].replace("\\", ""))
-                continue
-            is_computed = re.search(r"[$`&\\]", replacement)
-            content = content.replace(pattern, _PLACEHOLDER if is_computed else replacement)
+            if _LITERAL.match(pattern):
+                is_computed = re.search(r"[$`&\\]", replacement)
+                content = content.replace(pattern, _PLACEHOLDER if is_computed else replacement)
+            elif prefix := _LITERAL_PREFIX.match(pattern):
+                content = _with_unknown_values(content, prefix["text"].replace("\\", ""))
+            else:
+                return None
     return text._replace(content=content)
 
 
 def _with_unknown_values(content: str, text: str) -> str:
     """Replace the value with a placeholder in every settings line that contains `text`."""
     lines = content.splitlines(keepends=True)
-    return "".join(
-        f"{line.partition('=')[0]}={_PLACEHOLDER}\n" if text in line and "=" in line else line
-        for line in lines
-    )
+    for index, line in enumerate(lines):
+        key, equals, _ = line.partition("=")
+        if equals and text in line:
+            lines[index] = f"{key}={_PLACEHOLDER}\n"
+    return "".join(lines)

@@ -15,7 +15,7 @@ from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, Node, Topic, Variable
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voter_host, voters
-from kafkalint.model.kinds import SOFTWARE
+from kafkalint.model.kinds import SOFTWARE, Software
 from kafkalint.readers.assembly.identity import external_ensemble_reason, listener_addresses
 from kafkalint.readers.containers import jobs, nodes
 from kafkalint.readers.containers.jobs import ContainerCommand
@@ -35,7 +35,7 @@ class ContainerMember(NamedTuple):
     Attributes:
         node: The Kafka node or ZooKeeper server, or None for a related service.
         links: (container, alias) pairs that only this container can resolve.
-        incomplete: Why other nodes of its cluster must be defined elsewhere, or "".
+        incomplete: Why other nodes of its cluster must be defined elsewhere, or NO_REASON.
         workload: An identifier shared by replicas of one definition.
     """
 
@@ -49,6 +49,10 @@ class ContainerMember(NamedTuple):
     links: tuple[tuple[str, str], ...] = ()
     incomplete: Reason = NO_REASON
     workload: str = ""
+
+    def runs(self, software: Software) -> bool:
+        """Return whether it is a node of Kafka or of ZooKeeper, as specified."""
+        return self.node is not None and self.node.software == software
 
     def open_ports(self) -> set[str]:
         """Return the ports that the node listens on according to its settings."""
@@ -79,8 +83,8 @@ def member(
     """
     commands = tuple(jobs.read(described))
     if described.role not in SOFTWARE:
-        written = tuple(Variable(*item) for item in described.environment.items())
-        container = replace(container, variables=written)
+        variables = tuple(Variable(*item) for item in described.environment.items())
+        container = replace(container, variables=variables)
         return ContainerMember(
             described.name, described, container, {}, commands=commands, links=links
         )
@@ -166,8 +170,8 @@ class NetworkNames:
                 if member.container.network_mode.or_else("") == mode
                 and address.port in member.open_ports()
             ]
-        shares = mode == "host"
-        if shares and (_is_local(address.host) or not address.is_literal):
+        uses_host_network = mode == "host"
+        if uses_host_network and (_is_local(address.host) or not address.is_literal):
             return self._on_host_port(address.port)
         if address.host in (*DOCKER_HOST, "172.17.0.1") or not address.is_literal:
             return self._published.get(address.port, [])
@@ -189,9 +193,7 @@ class NetworkNames:
     ) -> list[ContainerMember]:
         """Return the ZooKeeper servers at `address` if the broker advertises the same machine."""
         servers_on_port = [
-            member
-            for member in self._on_host_port(address.port)
-            if member.node and member.node.software == "zookeeper"
+            member for member in self._on_host_port(address.port) if member.runs("zookeeper")
         ]
         if not servers_on_port or broker.node is None:
             return []
@@ -230,19 +232,26 @@ class Group:
 
 def cluster_groups(members: list[ContainerMember], names: NetworkNames) -> list[Group]:
     """Return one group per Kafka cluster, followed by one per unused ZooKeeper ensemble."""
-    zookeepers = [m for m in members if m.node is not None and m.node.software == "zookeeper"]
-    brokers = [m for m in members if m.node is not None and m.node.software == "kafka"]
+    zookeepers = [member for member in members if member.runs("zookeeper")]
+    brokers = [member for member in members if member.runs("kafka")]
     ensembles = _ensembles(zookeepers, names)
-    groups = [
-        part
-        for together in _kafka_groups(brokers, ensembles, names)
-        for part in _split_by_profile(together)
-    ]
+
+    groups: list[Group] = []
+    for group in _kafka_groups(brokers, ensembles, names):
+        groups += _split_by_profile(group)
+    is_only_pair = len(groups) == 1 and len(ensembles) == 1
     for group in groups:
-        group.ensemble = _ensemble_of(group, ensembles, names, len(groups))
-    used = {member.name for group in groups for member in group.ensemble}
-    lone = [[m for m in ensemble if m.name not in used] for ensemble in ensembles]
-    return [*groups, *(Group([], ensemble) for ensemble in lone if ensemble)]
+        group.ensemble = _ensemble_of(group, ensembles, names, is_only_pair)
+    return [*groups, *_unused_ensembles(ensembles, groups)]
+
+
+def _unused_ensembles(
+    ensembles: list[list[ContainerMember]], groups: Sequence[Group]
+) -> Iterator[Group]:
+    used_names = {server.name for group in groups for server in group.ensemble}
+    for ensemble in ensembles:
+        if unused := [server for server in ensemble if server.name not in used_names]:
+            yield Group([], unused)
 
 
 def _ensembles(
@@ -253,16 +262,16 @@ def _ensembles(
         yield member.name
         if member.workload:
             yield ("workload", member.workload)
-        listed = [
+        server_lines = [
             (key, value.data.strip())
             for key, value in member.node.settings.items()
             if key.startswith("server.") and value.is_known
         ]
-        if len(listed) > 1:
-            yield ("ensemble", *sorted(listed))
-        for _, text in listed:
+        if len(server_lines) > 1:
+            yield ("ensemble", *sorted(server_lines))
+        for _, text in server_lines:
             for other in names.find(Address(text.partition(":")[0].lower(), ""), member):
-                if other.node is not None and other.node.software == "zookeeper":
+                if other.runs("zookeeper"):
                     yield other.name
 
     return connected_components(zookeepers, links)
@@ -271,40 +280,71 @@ def _ensembles(
 def _kafka_groups(
     brokers: list[ContainerMember], ensembles: list[list[ContainerMember]], names: NetworkNames
 ) -> list[Group]:
-    ensemble_of = {m.name: index for index, servers in enumerate(ensembles) for m in servers}
-    ties = {member.name: [*_membership_keys(member, ensemble_of, names)] for member in brokers}
-    tied = {name for name, keys in ties.items() if keys}
-    for identity, members in _split_quorums(brokers, names).items():
+    """Group Kafka nodes by their membership keys.
+
+    Nodes without keys are clusters of their own, unless unknown settings could link them. Those
+    join the only linked cluster, or else form one together.
+    """
+    keys = _keys_by_name(brokers, ensembles, names)
+    linked: list[Group] = []
+    standalone: list[Group] = []
+    undetermined: list[ContainerMember] = []
+    for component in connected_components(brokers, lambda node: [node.name, *keys[node.name]]):
+        unlinked = [member for member in component if not keys[member.name]]
+        if len(unlinked) < len(component):
+            linked.append(Group(component))
+        for member in unlinked:
+            if _has_unknown_membership(member):
+                undetermined.append(member)
+            else:
+                standalone.append(Group([member]))
+
+    if len(linked) == 1:
+        linked[0].members.extend(undetermined)
+    elif undetermined:
+        linked.append(Group(undetermined))
+    return [*linked, *standalone]
+
+
+def _keys_by_name(
+    brokers: list[ContainerMember], ensembles: list[list[ContainerMember]], names: NetworkNames
+) -> dict[str, list[Hashable]]:
+    """Return the membership keys of each Kafka node."""
+    ensemble_indexes = {
+        server.name: index for index, ensemble in enumerate(ensembles) for server in ensemble
+    }
+    keys = {member.name: _membership_keys(member, ensemble_indexes, names) for member in brokers}
+    for cluster_id, members in _split_quorums(brokers, names).items():
         for member in members:
-            ties[member.name].append(("id", identity))
-    sets = connected_components(brokers, lambda member: [member.name, *ties[member.name]])
-    firm = [members for members in sets if any(m.name in tied for m in members)]
-    loose = [m for members in sets for m in members if m.name not in tied]
-    open_ended = [member for member in loose if _has_unknown_membership(member)]
-    alone = [member for member in loose if not _has_unknown_membership(member)]
-    if open_ended and len(firm) == 1:
-        firm[0].extend(open_ended)
-    elif open_ended:
-        firm.append(open_ended)
-    return [Group(members) for members in (*firm, *([member] for member in alone))]
+            keys[member.name].append(("id", cluster_id))
+    return keys
 
 
 def _split_quorums(
     brokers: list[ContainerMember], names: NetworkNames
 ) -> dict[str, list[ContainerMember]]:
     """Return, by shared cluster ID, nodes with distinct IDs that are their own only voter."""
-    alone: dict[str, list[ContainerMember]] = {}
+    sole_voters: dict[str, list[ContainerMember]] = {}
     for member in brokers:
-        identity = member.metadata.get("cluster.id")
-        voters = _quorum_addresses(member)
-        is_alone = len(voters) == 1 and names.find(voters[0], member) == [member]
-        if is_alone and identity is not None and identity.is_known and not identity.is_default:
-            alone.setdefault(identity.data, []).append(member)
-    return {
-        identity: members
-        for identity, members in alone.items()
-        if len({_quorum_addresses(member)[0].id for member in members}) == len(members) > 1
-    }
+        cluster_id = _explicit_cluster_id(member)
+        quorum = _quorum_addresses(member)
+        is_sole_voter = len(quorum) == 1 and names.find(quorum[0], member) == [member]
+        if is_sole_voter and cluster_id is not None:
+            sole_voters.setdefault(cluster_id, []).append(member)
+
+    split = {}
+    for cluster_id, members in sole_voters.items():
+        node_ids = {_quorum_addresses(member)[0].id for member in members}
+        if len(members) > 1 and len(node_ids) == len(members):
+            split[cluster_id] = members
+    return split
+
+
+def _explicit_cluster_id(member: ContainerMember) -> str | None:
+    cluster_id = member.metadata.get("cluster.id")
+    if cluster_id is None or cluster_id.is_default:
+        return None
+    return cluster_id.or_else(None)
 
 
 def _has_unknown_membership(member: ContainerMember) -> bool:
@@ -318,88 +358,121 @@ def _has_unknown_membership(member: ContainerMember) -> bool:
 
 
 def _membership_keys(
-    member: ContainerMember, ensemble_of: dict[str, int], names: NetworkNames
-) -> Iterator[Hashable]:
-    """Yield keys that the member shares with the other members of its cluster."""
-    yielded = False
+    member: ContainerMember, ensemble_indexes: dict[str, int], names: NetworkNames
+) -> list[Hashable]:
+    """Return keys that the member shares with the other members of its cluster.
+
+    The cluster ID counts only if neither its quorum nor its ensemble yields a key.
+    """
+    keys = [*_quorum_keys(member, names), *_zookeeper_keys(member, ensemble_indexes, names)]
+    cluster_id = _explicit_cluster_id(member)
+    if not keys and cluster_id is not None:
+        keys.append(("id", cluster_id))
     if member.workload:
-        yield ("workload", member.workload)
+        keys.append(("workload", member.workload))
+    return keys
+
+
+def _quorum_keys(member: ContainerMember, names: NetworkNames) -> Iterator[Hashable]:
     quorum = _quorum_addresses(member)
     for address in quorum:
-        for other in names.find(address, member):
-            if other.node is not None and other.node.software == "kafka":
-                yielded = True
-                yield other.name
+        yield from (voter.name for voter in names.find(address, member) if voter.runs("kafka"))
         if len(quorum) > 1 or not _is_private_loopback(address, member):
-            yielded = True
             yield ("voter", address.host, address.port)
+
+
+def _zookeeper_keys(
+    member: ContainerMember, ensemble_indexes: dict[str, int], names: NetworkNames
+) -> Iterator[Hashable]:
     connect = text_of(member, "zookeeper.connect")
-    if connect:
-        listed, chroot = servers(connect)
-        for address in listed:
-            servers_here = [m for m in names.find(address, member) if m.name in ensemble_of]
-            for other in servers_here:
-                yielded = True
-                yield ("ensemble", ensemble_of[other.name], chroot)
-            if not servers_here and not _is_private_loopback(address, member):
-                yielded = True
-                yield ("zookeeper", address.host, address.port, chroot)
-    identity = member.metadata.get("cluster.id")
-    if not yielded and identity is not None and identity.is_known and not identity.is_default:
-        yield ("id", identity.data)
+    if not connect:
+        return
+    addresses, chroot = servers(connect)
+    for address in addresses:
+        reached = [other for other in names.find(address, member) if other.name in ensemble_indexes]
+        for server in reached:
+            yield ("ensemble", ensemble_indexes[server.name], chroot)
+        if not reached and not _is_private_loopback(address, member):
+            yield ("zookeeper", address.host, address.port, chroot)
 
 
 def _quorum_addresses(member: ContainerMember) -> list[Address]:
     """Return the node's quorum voters and controller bootstrap servers."""
-    return [a for key in QUORUM_KEYS if (text := text_of(member, key)) for a in voters(text)]
+    addresses: list[Address] = []
+    for key in QUORUM_KEYS:
+        if text := text_of(member, key):
+            addresses += voters(text)
+    return addresses
 
 
 def _split_by_profile(group: Group) -> list[Group]:
     """Split a group by Compose profile if nodes in disjoint profiles share a node ID."""
-    seen: dict[str, ContainerMember] = {}
-    clash = False
-    for member in group.members:
-        identity = next((text for key in _ID_KEYS if (text := text_of(member, key))), "")
-        other = seen.setdefault(identity, member) if identity else member
-        one = set(member.container.profiles)
-        two = set(other.container.profiles)
-        clash = clash or (other is not member and bool(one and two) and not one & two)
-    if not clash:
+    if not _has_alternative_nodes(group):
         return [group]
-    profiles = dict.fromkeys(p for member in group.members for p in member.container.profiles)
-    return [
-        Group([m for m in group.members if profile in m.container.profiles]) for profile in profiles
-    ]
+    members_by_profile: dict[str, list[ContainerMember]] = {}
+    for member in group.members:
+        for profile in dict.fromkeys(member.container.profiles):
+            members_by_profile.setdefault(profile, []).append(member)
+    return [Group(members) for members in members_by_profile.values()]
+
+
+def _has_alternative_nodes(group: Group) -> bool:
+    """Return whether a node has no profile in common with the first node of the same ID."""
+    profiles_by_id: dict[str, set[str]] = {}
+    for member in group.members:
+        node_id = text_of(member, "node.id") or text_of(member, "broker.id")
+        if not node_id:
+            continue
+        profiles = set(member.container.profiles)
+        first_profiles = profiles_by_id.setdefault(node_id, profiles)
+        if profiles and first_profiles and profiles.isdisjoint(first_profiles):
+            return True
+    return False
 
 
 def _ensemble_of(
-    group: Group, ensembles: list[list[ContainerMember]], names: NetworkNames, groups: int
+    group: Group, ensembles: list[list[ContainerMember]], names: NetworkNames, is_only_pair: bool
 ) -> list[ContainerMember]:
-    """Return the ZooKeeper servers that the group's brokers connect to."""
-    used: dict[str, ContainerMember] = {}
-    unclear = False
-    for member in group.members:
-        value = _setting(member, "zookeeper.connect")
-        if ignores_zookeeper(member):
-            continue
-        if value is None:
-            unclear = unclear or _may_use_zookeeper(member)
-            continue
-        listed = servers(str(value.data))[0] if value.is_known else []
-        unclear = unclear or not listed or any(not address.is_literal for address in listed)
-        for address in listed:
-            for other in names.find(address, member):
-                used[other.name] = other
-    if not used and unclear and len(ensembles) == 1 and groups == 1:
+    """Return the ZooKeeper servers that the group's brokers connect to.
+
+    `is_only_pair` means that the deployment has one Kafka cluster and one ensemble. They then
+    belong together even if the addresses are unknown.
+    """
+    brokers = [member for member in group.members if not ignores_zookeeper(member)]
+    reached_names: set[str] = set()
+    for broker in brokers:
+        for address in _zookeeper_addresses(broker):
+            reached_names.update(server.name for server in names.find(address, broker))
+    if is_only_pair and not reached_names and any(map(_has_unknown_ensemble, brokers)):
         return ensembles[0]
-    return [m for ensemble in ensembles if any(m.name in used for m in ensemble) for m in ensemble]
+
+    used_servers: list[ContainerMember] = []
+    for ensemble in ensembles:
+        if any(server.name in reached_names for server in ensemble):
+            used_servers += ensemble
+    return used_servers
+
+
+def _zookeeper_addresses(member: ContainerMember) -> Sequence[Address]:
+    connect = _setting(member, "zookeeper.connect")
+    if connect is None or not connect.is_known:
+        return ()
+    addresses, _ = servers(str(connect.data))
+    return addresses
+
+
+def _has_unknown_ensemble(member: ContainerMember) -> bool:
+    if _setting(member, "zookeeper.connect") is None:
+        return _may_use_zookeeper(member)
+    addresses = _zookeeper_addresses(member)
+    return not addresses or not all(address.is_literal for address in addresses)
 
 
 def ignores_zookeeper(member: ContainerMember) -> bool:
     """Return whether the node ignores zookeeper.connect, as KRaft nodes do since Kafka 4."""
     node = member.node
-    is_new = node is not None and versions.at_least(node.version, "4.0").or_else(False)
-    return bool(is_new and text_of(member, "process.roles"))
+    is_kafka_4 = node is not None and versions.at_least(node.version, "4.0").or_else(False)
+    return bool(is_kafka_4 and text_of(member, "process.roles"))
 
 
 def _may_use_zookeeper(member: ContainerMember) -> bool:
@@ -412,7 +485,7 @@ def _may_use_zookeeper(member: ContainerMember) -> bool:
 
 def unknown_nodes_reason(group: Group, names: NetworkNames) -> Reason:
     """Return why the cluster may have nodes outside the audited files, or NO_REASON."""
-    ids = {text for m in group.members for key in _ID_KEYS if (text := text_of(m, key))}
+    ids = {text for node in group.members for key in _ID_KEYS if (text := text_of(node, key))}
     controllers = sum(text_of(member, "process.roles") != "broker" for member in group.members)
     for member in group.members:
         if member.incomplete:
@@ -434,16 +507,16 @@ def _unseen_voter(
     for key in QUORUM_KEYS:
         value = _setting(member, key)
         if key != QUORUM_KEYS[0] and text_of(member, QUORUM_KEYS[0]):
-            continue  # the voters are all controllers, whatever the bootstrap servers are
+            continue  # Static voters list every controller, so the bootstrap servers add none.
         if value is not None and value.is_unknown and not text_of(member, "zookeeper.connect"):
             return because(phrase("unknown.because-unknown", name=key), value.reason)
-        listed = voters(text_of(member, key))
-        for address in listed:
+        addresses = voters(text_of(member, key))
+        for address in addresses:
             if address.id in ids:
                 continue
             if not address.is_literal and not address.port:  # It may stand for a whole list.
                 return no_value(address.host)
-            if not address.is_literal and len(listed) <= controllers:
+            if not address.is_literal and len(addresses) <= controllers:
                 continue
             if not names.reaches_member(address, member):
                 return phrase("quorum.host-missing", key=key, host=address.host)

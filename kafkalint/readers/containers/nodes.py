@@ -52,13 +52,16 @@ _NEEDED_AT_START = frozenset(
 )
 """Settings that Kafka may need to start, and that an unidentified image may set itself."""
 _METRICS_OPTION = regex(r"-javaagent:|jmxremote\.port=|JMX_PORT=")
-_LOGIN_FILES = (
+_BITNAMI_JAAS_FILES = (
     "/opt/bitnami/kafka/config/kafka_jaas.conf",
     "/opt/bitnami/kafka/conf/kafka_jaas.conf",
 )
 """bitnami/kafka, scripts/kafka/run.sh: where this file exists, Java is pointed to it."""
 
 _DISTRIBUTION_FILES = ("kraft/server.properties", "server.properties", "zookeeper.properties")
+
+_MountedConfiguration = dict[str, list[Property] | None]
+"""The entries of each mounted configuration file, or None if they cannot be determined."""
 
 
 def build(
@@ -71,18 +74,19 @@ def build(
     described = _identified(described)
     version = _version(described)
     applied = _image_configuration(described, version)
-    declared = described.family.volumes if described.family else ()
+    family_volumes = described.family.volumes if described.family else ()
     container = replace(
         container,
         variables=tuple(Variable(*mapped) for mapped in applied.variables),
         emptied=tuple(map(described.expand, container_files.deleted_directories(described.start))),
-        volumes_from_image=tuple(dict.fromkeys((*declared, *described.image_volumes))),
+        volumes_from_image=tuple(dict.fromkeys((*family_volumes, *described.image_volumes))),
     )
-    written = _without_guesses(described, applied.settings)
-    settings = _with_command_line(described, written)
-    if place := _random_id(described):
-        applied.metadata.setdefault("cluster.id", unknown(RANDOM_ID, *place))
-    login = _jaas(described, applied)
+    image_settings = _without_rejected_values(described, applied.settings)
+    image_settings = _without_assumed_data_directory(described, image_settings)
+    settings = _with_command_line(described, image_settings)
+    if format_origins := _random_id(described):
+        applied.metadata.setdefault("cluster.id", unknown(RANDOM_ID, *format_origins))
+    jaas_text = _jaas(described, applied)
     partial = described.missing or applied.partial
     open_keys = None
     if not partial and not _shows_dockerfile(described) and _is_guessed(described.family):
@@ -96,7 +100,9 @@ def build(
         settings_anchor=_start_of_only_file(applied),
         command_line_keys=frozenset(key for key, _ in command_lines.overrides(described.start)),
         replaced={
-            key: (old,) for key, old in written.items() if old.origins != settings[key].origins
+            key: (value,)
+            for key, value in image_settings.items()
+            if value.origins != settings[key].origins
         },
         partial=partial,
         open_keys=open_keys,
@@ -109,8 +115,8 @@ def build(
         jvm_options=tuple(applied.jvm_options),
         unknown_jvm_options_reason=_unknown_jvm_options_reason(described),
         certificates=certificates.load(settings, described.files.text),
-        jaas=login,
-        refusals=_startup_errors(described, applied, login),
+        jaas=jaas_text,
+        refusals=_startup_errors(described, applied, jaas_text),
         not_found=_not_found(described, applied),
         discards_defaults=applied.discards_defaults,
         has_fragile_defaults=applied.has_fragile_defaults and not partial,
@@ -129,7 +135,7 @@ def _scripted_keys(start: Start, container: Container) -> frozenset[str]:
 
 
 def _start_of_only_file(applied: ImageConfiguration) -> Origin | None:
-    """Return the first setting of a mounted file that has all settings; more belong there."""
+    """Return the location for new settings if one mounted file has all of them, or None."""
     file = applied.mounted_file or applied.mounted_as("fallback")
     if not file:
         return None
@@ -145,11 +151,12 @@ def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
     for script in (start.script, *(path for path in sourced if not files.has(path))):
         if script:
             yield UnreadInput(phrase("container.script-missing", path=script))
-    is_manual = start.runs in ("kafka", "zookeeper")
-    # An image's own start script writes the configuration after these have run.
-    for script in command_lines.custom_scripts(start) if is_manual else ():
-        if files.script(script) is None:
-            yield UnreadInput(phrase("container.script-missing", path=script))
+    # An image's start script writes the configuration after any custom script has run, so these
+    # matter only if the command starts the server itself.
+    if start.runs in ("kafka", "zookeeper"):
+        for script in command_lines.custom_scripts(start):
+            if files.script(script) is None:
+                yield UnreadInput(phrase("container.script-missing", path=script))
     if command_lines.edits_configuration(start):
         yield UnreadInput(phrase("container.command-edits"))
     if described.missing:
@@ -172,7 +179,7 @@ def _unknown_jvm_options_reason(described: DescribedContainer) -> Reason:
 
 def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
     """Return where the command or its scripts format storage with a random cluster ID."""
-    line = described.start.text.or_else("") or ""
+    line = described.start.text.or_else("")
     if not _RANDOM_ID.search(line):  # The text includes the called scripts.
         return ()
     scripts = (described.files.text(path) for path in described.files.named(r"\.sh\Z"))
@@ -183,17 +190,17 @@ def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
 
 
 def _startup_errors(
-    described: DescribedContainer, applied: ImageConfiguration, login: Value[str]
+    described: DescribedContainer, applied: ImageConfiguration, jaas_text: Value[str]
 ) -> tuple[StartupError, ...]:
-    refusals = [
+    errors = [
         *startup_errors.mount_errors(described),
         *startup_errors.secret_file_errors(described),
     ]
     if not applied.partial:
-        refusals += applied.refusals
-        refusals += startup_errors.missing_store_errors(described, applied.needed_files)
-        refusals += startup_errors.zookeeper_jaas_errors(described, applied.settings, login)
-    return tuple(refusals) if startup_errors.starts_unmodified(described) else ()
+        errors += applied.refusals
+        errors += startup_errors.missing_store_errors(described, applied.needed_files)
+        errors += startup_errors.zookeeper_jaas_errors(described, applied.settings, jaas_text)
+    return tuple(errors) if startup_errors.starts_unmodified(described) else ()
 
 
 def _not_found(
@@ -213,10 +220,14 @@ def _identified(described: DescribedContainer) -> DescribedContainer:
     is_named = name not in ("", "kafka", "zookeeper") or bool(family and family.is_known)
     if is_named or _shows_dockerfile(described):
         return described
-    role: ServerRole = "broker" if described.role == "kafka" else "zookeeper"
-    targets = (mount.target.or_else("") or "" for mount in described.mounts)
+    role = _server_role(described)
+    targets = (mount.target.or_else("") for mount in described.mounts)
     identified = images.identify(role, described.environment, targets)
     return described._replace(family=identified or family)
+
+
+def _server_role(described: DescribedContainer) -> ServerRole:
+    return "broker" if described.role == "kafka" else "zookeeper"
 
 
 def _shows_dockerfile(described: DescribedContainer) -> bool:
@@ -228,38 +239,40 @@ def _is_guessed(family: Family | None) -> bool:
     return family is None or not family.repository or not family.is_known
 
 
-def _without_guesses(
+def _without_rejected_values(
     described: DescribedContainer, settings: dict[str, Value[str]]
 ) -> dict[str, Value[str]]:
-    """Mark settings as unknown if an unidentified image may handle them differently.
+    """Mark the values that Kafka rejects as unknown if an unidentified image may replace them."""
+    if described.role != "kafka" or not _is_guessed(described.family):
+        return settings
+    result = dict(settings)
+    for key, value in settings.items():
+        if not value.is_known or value.is_default or placeholder(value.data):
+            continue
+        if rejection_of(key, value.data, versions.NEWEST):
+            reason = invalid_value(phrase("image.may-replace", key=key), key)
+            result[key] = unknown(reason, *value.origins)
+    return result
 
-    This covers values that Kafka rejects, and the inferred default data directory when a volume
-    is mounted elsewhere.
-    """
+
+def _without_assumed_data_directory(
+    described: DescribedContainer, settings: dict[str, Value[str]]
+) -> dict[str, Value[str]]:
+    """Mark an inferred image's default data directory as unknown if a data volume is elsewhere."""
     family = described.family
     key = "log.dirs" if described.role == "kafka" else "dataDir"
-    if described.role == "kafka" and _is_guessed(family):
-        settings = {
-            name: unknown(
-                invalid_value(phrase("image.may-replace", key=name), name), *value.origins
-            )
-            if value.is_known
-            and not value.is_default
-            and not placeholder(value.data)
-            and rejection_of(name, value.data, versions.NEWEST)
-            else value
-            for name, value in settings.items()
-        }
-    path = settings.get(key, absent())
-    if family is None or family.repository or not (path.is_known and path.is_default):
+    directory = settings.get(key, absent())
+    if family is None or family.repository or not directory.is_default:
         return settings
-    kept = [
-        mount.target.or_else("") or ""
+
+    targets = [
+        mount.target.or_else("").rstrip("/")
         for mount in described.mounts
         if mount.kind in _PERSISTENT_MOUNTS
     ]
-    for_data = [target for target in kept if _FOR_DATA.search(target.rstrip("/"))]
-    if not for_data or any(f"{path.data}/".startswith(f"{target.rstrip('/')}/") for target in kept):
+    has_data_volume = any(map(_FOR_DATA.search, targets))
+    is_mounted = any(f"{directory.data}/".startswith(f"{target}/") for target in targets)
+    if is_mounted or not has_data_volume:
         return settings
     reason = phrase("volume.image-directory", image=described.written_image or "its image")
     return {**settings, key: unknown(reason, described.anchor)}
@@ -269,25 +282,24 @@ def _with_command_line(
     described: DescribedContainer, settings: dict[str, Value[str]]
 ) -> dict[str, Value[str]]:
     """Return the settings with the command's appended lines and `--override` options applied."""
-    written = [
+    assignments = [
         *command_lines.appended(described.start).items(),
         *command_lines.overrides(described.start),
     ]
-    return {**settings, **_resolved(described, written)} if written else settings
+    return {**settings, **_resolved(described, assignments)} if assignments else settings
 
 
 def _image_configuration(described: DescribedContainer, version: Value[str]) -> ImageConfiguration:
-    family = described.family
     start = described.start
     environment = {**described.environment, **_exported(start)}
     if start.runs in ("kafka", "zookeeper"):
         return _manual_configuration(described, environment, version)
-    family = family or _generic_family(described)
-    tag = described.image.tag if described.image else absent()
-    effects = family.config_paths(environment, tag.or_else("") or "")
-    mounted = dict.fromkeys(_mounted_from_elsewhere(described, effects)) | _mounted(
-        described.files, family, effects
-    )
+
+    family = described.family or _generic_family(described)
+    tag = described.image.tag.or_else("") if described.image else ""
+    effects = family.config_paths(environment, tag)
+    mounted: _MountedConfiguration = dict.fromkeys(_mounted_from_elsewhere(described, effects))
+    mounted |= _mounted(described.files, family, effects)
     applied = images.apply(
         family,
         environment,
@@ -295,33 +307,42 @@ def _image_configuration(described: DescribedContainer, version: Value[str]) -> 
         anchor=described.anchor,
         mounted={path: entries or [] for path, entries in mounted.items()},
         hostname=described.hostname,
-        tag=tag.or_else("") or "",
+        tag=tag,
     )
-    unread = [path for path, entries in mounted.items() if entries is None]
-    if applied.discards_defaults:
-        unread = [path for path in unread if effects.get(path) != "fallback"]
-    if unread:
-        applied.partial = phrase("container.mount-unreadable", path=unread[0])
-        applied.settings = {key: x for key, x in applied.settings.items() if not x.is_default}
+    _mark_unread_files(applied, mounted, effects)
     if start.runs == "unknown" and not applied.partial:
         applied.partial = phrase("container.script-missing", path=start.script)
     return applied
 
 
+def _mark_unread_files(
+    applied: ImageConfiguration, mounted: _MountedConfiguration, effects: dict[str, str]
+) -> None:
+    """Make the configuration partial and drop its defaults if the image uses an unread file."""
+    unread = [path for path, entries in mounted.items() if entries is None]
+    if applied.discards_defaults:
+        unread = [path for path in unread if effects.get(path) != "fallback"]
+    if unread:
+        applied.partial = phrase("container.mount-unreadable", path=unread[0])
+        applied.settings = {
+            key: value for key, value in applied.settings.items() if not value.is_default
+        }
+
+
 def _mounted(
     files: ContainerFiles, family: Family, effects: dict[str, str]
-) -> dict[str, list[Property] | None]:
+) -> _MountedConfiguration:
     """Parse the mounted configuration files by path; an invalid file or template maps to None."""
     paths: Iterable[str] = effects
     if not family.is_known:
         paths = files.named(_CONFIG[family.role])
         paths = paths or files.in_directories(_IN_DIRECTORIES[family.role], _ALTERNATIVE_FILES)
-    read = {
-        path: None if effects.get(path) == "template" else files.properties(path) for path in paths
-    }
-    return {
-        path: entries for path, entries in read.items() if entries is not None or files.text(path)
-    }
+    mounted: _MountedConfiguration = {}
+    for path in paths:
+        entries = None if effects.get(path) == "template" else files.properties(path)
+        if entries is not None or files.text(path):
+            mounted[path] = entries
+    return mounted
 
 
 def _mounted_from_elsewhere(
@@ -349,7 +370,7 @@ def _exported(start: Start) -> dict[str, Value[str]]:
 
 
 def _shell_text(value: Value[str], name: str, keeps_placeholders: bool = False) -> Value[str]:
-    """Return a value of the start command, in which what the shell computes is unknown."""
+    """Return a value of the start command, with the parts that the shell computes unknown."""
     text = value.or_else("")
     if "$" not in text and "`" not in text:
         return value
@@ -361,21 +382,21 @@ def _shell_text(value: Value[str], name: str, keeps_placeholders: bool = False) 
 
 
 def _resolved(
-    described: DescribedContainer, written: Iterable[tuple[str, Value[str]]]
+    described: DescribedContainer, assignments: Iterable[tuple[str, Value[str]]]
 ) -> dict[str, Value[str]]:
     """Expand the container's environment variables in command-line settings."""
-    resolved = {key: described.expand(value) if value.is_known else value for key, value in written}
-    return {
-        key: conceal(key, _shell_text(value, key, keeps_placeholders=True))
-        for key, value in resolved.items()
-    }
+    settings = {}
+    for key, value in assignments:
+        expanded = described.expand(value) if value.is_known else value
+        settings[key] = conceal(key, _shell_text(expanded, key, keeps_placeholders=True))
+    return settings
 
 
 def _generic_family(described: DescribedContainer) -> Family:
     """Return a generic family for an unknown or unresolved image."""
-    written = described.written_image
-    role: ServerRole = "broker" if described.role == "kafka" else "zookeeper"
-    return Family("", role, f"the image {written}" if written else "its image")
+    reference = described.written_image
+    role = _server_role(described)
+    return Family("", role, f"the image {reference}" if reference else "its image")
 
 
 def _version(described: DescribedContainer) -> Value[str]:
@@ -384,10 +405,10 @@ def _version(described: DescribedContainer) -> Value[str]:
     if family is not None and not (family.is_known and _uses_family_tags(image, family)):
         family = None
     if family is None:
-        written = described.environment.get("KAFKA_VERSION")  # Such images install this version.
-        numbers = _NUMBERS.match(written.data) if written and written.is_known else None
-        if written is not None and numbers and described.role == "kafka":
-            return Value(numbers[1], written.origins)
+        variable = described.environment.get("KAFKA_VERSION")  # Such images install this version.
+        numbers = _NUMBERS.match(variable.data) if variable and variable.is_known else None
+        if variable is not None and numbers and described.role == "kafka":
+            return Value(numbers[1], variable.origins)
     if image is None:
         return unknown(phrase("image.missing"))
     if image.tag.is_unknown:
@@ -410,8 +431,10 @@ def _uses_family_tags(image: Image | None, family: Family) -> bool:
 
 def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[str]:
     """Return the JAAS file's text: absent if there is none, unknown if it cannot be loaded."""
-    if not (named := jaas.logins_from_options(applied.jvm_options, described.files.text)).is_absent:
-        return named
+    if not (
+        from_options := jaas.logins_from_options(applied.jvm_options, described.files.text)
+    ).is_absent:
+        return from_options
     for option in applied.jvm_options:
         if option.is_unknown or placeholder(option.data):
             is_private = option.is_known and "password" in option.data.lower()  # with a $ in it
@@ -419,7 +442,7 @@ def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[s
             reason = option.reason or phrase("unknown.no-value", name=part or "")
             return unknown(reason, *option.origins)
     if described.family is not None and described.family.name == "bitnami-kafka":
-        for path in _LOGIN_FILES:
+        for path in _BITNAMI_JAAS_FILES:
             if described.files.source(path):
                 anchor = Value(path, (described.anchor,))
                 return jaas.jaas_text(described.files.text, path, anchor)
@@ -430,13 +453,13 @@ def _manual_configuration(
     described: DescribedContainer, environment: dict[str, Value[str]], version: Value[str]
 ) -> ImageConfiguration:
     """Load settings from the command's properties file instead of the environment variables."""
-    role: ServerRole = "broker" if described.role == "kafka" else "zookeeper"
+    role = _server_role(described)
     family = described.family or Family("", role, "its image")
     draft = ImageConfiguration(
         family, environment, version, {}, described.hostname, described.anchor
     )
     draft.ignores_environment = True
-    path = command_lines.properties_file(described.start.text.data or "")
+    path = command_lines.properties_file(described.start.text.or_else(""))
     entries = described.files.properties(path) if path else None
     if path and entries is None:
         entries = _copied_properties(described, path)
@@ -457,7 +480,7 @@ def _is_below(path: str, target: str) -> bool:
 
 def _copied_properties(described: DescribedContainer, path: str) -> list[Property] | None:
     """Parse the properties file that the command copies to `path` from a project file."""
-    text = copied_file(described.start.text.data or "", path, described.files.text)
+    text = copied_file(described.start.text.or_else(""), path, described.files.text)
     try:
         return properties.read(text) if text is not None else None
     except InputError:
@@ -473,9 +496,8 @@ def _load_distribution_file(draft: ImageConfiguration, path: str, uses_zookeeper
             except KeyError:
                 break
             return NO_REASON
-    what = (
-        phrase("container.configuration", path=path)
-        if path
-        else phrase("container.start-configuration")
-    )
-    return phrase("unknown.file-missing", subject=what)
+    if path:
+        subject = phrase("container.configuration", path=path)
+    else:
+        subject = phrase("container.start-configuration")
+    return phrase("unknown.file-missing", subject=subject)

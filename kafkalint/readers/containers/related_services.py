@@ -57,21 +57,30 @@ def attach(
     for index, group in enumerate(groups):
         for member in group.everyone:
             groups_by_member.setdefault(member.name, set()).add(index)
-    kafka = [index for index, group in enumerate(groups) if group.members]
+    only_group = _only_group(groups)
+
     for member in members:
         if member.node is not None:
             continue
-        named = {
+        reached_groups = {
             index
             for address in addresses(member)
             for other in names.find(address, member)
             for index in groups_by_member.get(other.name, ())
         }
-        if not named and len(kafka or groups) == 1:
-            named = set(kafka or range(1))
-        for index in named:
+        if not reached_groups and only_group is not None:
+            reached_groups = {only_group}
+        for index in reached_groups:
             related[index].append(member)
     return related
+
+
+def _only_group(groups: Sequence[Group]) -> int | None:
+    """Return the index of the only group, or of the only one with Kafka nodes; otherwise None."""
+    if len(groups) == 1:
+        return 0
+    with_kafka = [index for index, group in enumerate(groups) if group.members]
+    return with_kafka[0] if len(with_kafka) == 1 else None
 
 
 def addresses(member: ContainerMember) -> list[Address]:

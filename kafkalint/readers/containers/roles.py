@@ -14,7 +14,7 @@ from kafkalint.knowledge.images import Family, recognise
 from kafkalint.knowledge.roles import SERVER_ROLES, ServerRole, ServiceRole
 from kafkalint.model import Image, Mount
 from kafkalint.model.kinds import Software
-from kafkalint.readers.containers.command_lines import Start, starts_no_server
+from kafkalint.readers.containers.command_lines import Program, Start, starts_no_server
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.syntax.tree_node import Scalar
 
@@ -57,6 +57,8 @@ _SERVER_SERVICE = regex(
 _KAFKA_SERVICE = regex(r"(?i)(?:[a-z0-9]+[-_.])*kafka[-_.]?\d*\Z")
 _ZOOKEEPER_NAME = regex(r"(?:^|[-_.])(?:zookeeper|zk)\d*\Z")
 
+_JOB_PROGRAMS: tuple[Program, ...] = ("tool", "one_off")
+
 UNRENDERED_VARIABLES = phrase("template.adds-variables")
 """A reason for `missing`. In Kubernetes, the last variable with a name overrides the others."""
 
@@ -70,7 +72,6 @@ class Role(NamedTuple):
 
     name: ContainerRole | None
     family: Family | None
-    start: Start
 
 
 class DescribedContainer(NamedTuple):
@@ -81,10 +82,11 @@ class DescribedContainer(NamedTuple):
         command_line: The source scalars of the command, with their logical paths.
         written_image: The image reference, including unresolved variables.
         image_volumes: The volumes that the project's Dockerfile declares.
-        missing: Why the description is incomplete, or "".
+        missing: Why the description is incomplete, or NO_REASON.
         is_built: Whether the project builds the image.
         dockerfile: The text of the image's Dockerfile; "" if none was read.
         may_be_partial: Whether another file may hold the rest of the description.
+        read_only: Whether the root file system is read-only.
     """
 
     name: str
@@ -105,7 +107,7 @@ class DescribedContainer(NamedTuple):
     is_built: bool = False
     dockerfile: str = ""
     may_be_partial: bool = False
-    read_only: Value[bool] = absent()  # whether it can write to its mounts alone
+    read_only: Value[bool] = absent()
 
 
 def assign(
@@ -114,52 +116,77 @@ def assign(
     environment: Mapping[str, Value[str]],
     start: Start,
     family: Family | None,
+    *,
     is_bare: bool = False,
     is_awaited: bool = False,
     shares_env_file: bool = False,
 ) -> Role:
     """Determine a service's role from its image, then its command, then its variables.
 
-    `is_bare` means that it has neither an image nor a build, as in an override file.
-    `is_awaited` means that another service waits for it to complete.
+    Args:
+        service: The name of the service.
+        image: Its image, or the base image of its Dockerfile.
+        environment: Its variables.
+        start: Its classified start command.
+        family: The family of its image, or None if that is not recognised.
+        is_bare: Whether it has neither an image nor a build, as in an override file.
+        is_awaited: Whether another service waits for it to complete.
+        shares_env_file: Whether another service loads one of its env files.
     """
-    if start.runs == "nothing":
-        return Role(None, family, start)
-    is_job = start.runs in ("tool", "one_off") or (
-        start.runs == "unknown"
-        and family is None
-        and not _SERVER_NAME.search(image.repository if image else service)
-    )
-    if is_job and shares_env_file and not _SERVER_SERVICE.match(service):
+    program = start.runs
+    if program == "nothing":
+        return Role(None, family)
+    if shares_env_file and _looks_like_job(service, image, program, family):
         environment = _without_shared_broker_variables(environment)
-    is_configured = _is_configured(environment)
-    if is_configured and start.runs in ("tool", "one_off") and not starts_no_server(start):
-        start = start._replace(runs="unknown")
+    if program in _JOB_PROGRAMS and _is_configured(environment) and not starts_no_server(start):
+        program = "unknown"  # The command may also start the broker that the variables configure.
+
     if family is None:
-        return Role(_role_of_unknown_image(image, environment, start, is_bare), None, start)
-    serves = family.role in ("broker", "zookeeper")
-    if start.runs == "tool" or (serves and start.runs == "one_off"):
-        return Role("init", family, start)
+        return Role(_role_of_unknown_image(image, environment, program, is_bare), None)
+    if program == "tool":
+        return Role("init", family)
+    if family.role == "broker" or family.role == "zookeeper":
+        role = _role_of_server_image(service, environment, program, family, is_awaited)
+        return Role(role, family)
     if family.role == "client" and _is_server(environment, "broker"):
-        return Role("kafka", None, start)
-    if family.role != "broker" and family.role != "zookeeper":
-        return Role(family.role, family, start)
-    related_service = _by_variable(environment)
-    if (
-        related_service
-        and start.runs in ("image", "unknown")
-        and not _is_server(environment, "broker")
-    ):
-        return Role(related_service, family, start)
+        return Role("kafka", None)
+    return Role(family.role, family)
+
+
+def _looks_like_job(
+    service: str, image: Image | None, program: Program, family: Family | None
+) -> bool:
+    if _SERVER_SERVICE.match(service):
+        return False
+    if program == "unknown" and family is None:
+        return not _SERVER_NAME.search(image.repository if image else service)
+    return program in _JOB_PROGRAMS
+
+
+def _role_of_server_image(
+    service: str,
+    environment: Mapping[str, Value[str]],
+    program: Program,
+    family: Family,
+    is_awaited: bool,
+) -> ContainerRole:
+    """Return the role of a Kafka or ZooKeeper image, which jobs and related services also use."""
+    if program == "one_off":
+        return "init"
+    if program not in ("image", "unknown"):
+        return parse_member(program, _ROLES)
+    related_service = _related_service_role(environment)
+    if related_service and not _is_server(environment, "broker"):
+        return related_service
+
+    server_role: ServerRole = "broker" if family.role == "broker" else "zookeeper"
     # Strimzi's image has no command of its own, and is also the base of Kafka Connect images.
-    lacks_command = start.runs == "image" and family.name == "strimzi-kafka"
-    if (start.runs == "unknown" or lacks_command) and (
-        (is_awaited and not is_configured) or not _may_serve(service, environment, family.role)
-    ):
-        return Role("init", family, start)
-    if start.runs in ("image", "unknown"):
-        return Role("kafka" if family.role == "broker" else "zookeeper", family, start)
-    return Role(parse_member(start.runs, _ROLES), family, start)
+    if program == "unknown" or family.name == "strimzi-kafka":
+        if is_awaited and not _is_configured(environment):
+            return "init"
+        if not _may_serve(service, environment, server_role):
+            return "init"
+    return "kafka" if server_role == "broker" else "zookeeper"
 
 
 def _without_shared_broker_variables(
@@ -168,11 +195,11 @@ def _without_shared_broker_variables(
     """Return only a job's own variables if it also loads the env file of a broker."""
     if not _is_server(environment, "broker"):
         return environment
-    return {
-        name: value
-        for name, value in environment.items()
-        if not any(".env_file." in origin.logical for origin in value.origins[:1])
-    }
+    return {name: value for name, value in environment.items() if not _is_from_env_file(value)}
+
+
+def _is_from_env_file(value: Value[str]) -> bool:
+    return bool(value.origins) and ".env_file." in value.origins[0].logical
 
 
 def may_concern_kafka(
@@ -214,7 +241,7 @@ def _may_serve(service: str, environment: Mapping[str, Value[str]], role: Server
     """Return whether the variables or name suggest that a missing script starts a server."""
     return (
         _is_server(environment, role)
-        or any(_BROKER_OVERLAY.match(variable) for variable in environment)
+        or _has_broker_setting(environment)
         or _SERVER_SERVICE.match(service) is not None
     )
 
@@ -227,29 +254,43 @@ def family_of(image: Image | None) -> Family | None:
 
 
 def _role_of_unknown_image(
-    image: Image | None, environment: Mapping[str, Value[str]], start: Start, is_bare: bool
+    image: Image | None, environment: Mapping[str, Value[str]], program: Program, is_bare: bool
 ) -> ContainerRole | None:
-    if start.runs == "tool":
+    if program == "tool":
         return "init"
-    if role := find_member(start.runs, _ROLES):
+    if role := find_member(program, _ROLES):
         return role
-    if start.runs != "one_off" and _can_start_broker(environment):
+
+    may_start_server = program != "one_off"
+    if may_start_server and _can_start_broker(environment):
         return "kafka"
-    if related_service := _by_variable(environment):
+    if related_service := _related_service_role(environment):
         return related_service
-    name = image.repository.rpartition("/")[2].lower() if image else ""
-    if start.runs != "one_off" and _is_server(environment, "broker"):
+    if may_start_server and _is_server(environment, "broker"):
         return "kafka"
-    if is_bare and any(_BROKER_OVERLAY.match(variable) for variable in environment):
+    if is_bare and _has_broker_setting(environment):
         return "kafka"
-    if name == "zookeeper" and start.runs != "one_off":
-        return "zookeeper"
-    if _is_server(environment, "zookeeper") and (not name or _ZOOKEEPER_NAME.search(name)):
+    if _looks_like_zookeeper(image, environment, may_start_server):
         return "zookeeper"
     return None
 
 
-def _by_variable(environment: Mapping[str, Value[str]]) -> ServiceRole | None:
+def _looks_like_zookeeper(
+    image: Image | None, environment: Mapping[str, Value[str]], may_start_server: bool
+) -> bool:
+    image_name = image.repository.rpartition("/")[2].lower() if image else ""
+    if image_name == "zookeeper" and may_start_server:
+        return True
+    if image_name and not _ZOOKEEPER_NAME.search(image_name):
+        return False
+    return _is_server(environment, "zookeeper")
+
+
+def _has_broker_setting(environment: Mapping[str, Value[str]]) -> bool:
+    return any(map(_BROKER_OVERLAY.match, environment))
+
+
+def _related_service_role(environment: Mapping[str, Value[str]]) -> ServiceRole | None:
     """Return the related service's role that the variables imply, or None."""
     return next((role for variable, role in _BY_VARIABLE if variable in environment), None)
 
@@ -265,14 +306,13 @@ def _is_server(environment: Mapping[str, Value[str]], role: ServerRole) -> bool:
 
 def _can_start_broker(environment: Mapping[str, Value[str]]) -> bool:
     """Return whether the environment has the settings that Kafka needs to start."""
-    return any(
-        prefix + "PROCESS_ROLES" in environment
-        or (
-            prefix + "ZOOKEEPER_CONNECT" in environment
-            and any(prefix + name in environment for name in _BROKER_TOGETHER)
-        )
-        for prefix in _PREFIXES
-    )
+    for prefix in _PREFIXES:
+        if prefix + "PROCESS_ROLES" in environment:
+            return True
+        uses_zookeeper = prefix + "ZOOKEEPER_CONNECT" in environment
+        if uses_zookeeper and any(prefix + name in environment for name in _BROKER_TOGETHER):
+            return True
+    return False
 
 
 def _is_configured(environment: Mapping[str, Value[str]]) -> bool:
@@ -281,5 +321,5 @@ def _is_configured(environment: Mapping[str, Value[str]]) -> bool:
     Confluent's images require some of these variables even to run a tool.
     """
     return _can_start_broker(
-        {name: value for name, value in environment.items() if value.data != "ignored"}
+        {name: value for name, value in environment.items() if value.or_else("") != "ignored"}
     )

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value
+from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import jaas, versions
 from kafkalint.knowledge.images import confluent_security
 from kafkalint.knowledge.startup import StartupError
@@ -60,10 +60,10 @@ def starts_unmodified(described: DescribedContainer) -> bool:
         return False
     if described.is_built or not (family.is_known and family.repository):
         return False
-    line = (described.start.text.or_else("") or "").strip()
+    line = described.start.text.or_else("").strip()
     if line and line not in family.starts and not _delegates_to_image(line):
         return False
-    return not any(_SCRIPTS.search(mount.target.or_else("") or "") for mount in described.mounts)
+    return not any(_SCRIPTS.search(mount.target.or_else("")) for mount in described.mounts)
 
 
 def _delegates_to_image(line: str) -> bool:
@@ -78,7 +78,7 @@ def mount_errors(described: DescribedContainer) -> Iterator[StartupError]:
     if family is None:
         return
     for mount in described.mounts:
-        target = mount.target.or_else("") or ""
+        target = mount.target.or_else("")
         if _is_one_of(family.replaces, target, tag):
             yield StartupError("file-not-replaceable", target, (mount.origin,))
         elif mount.read_only and _is_one_of(family.writes, target, tag):
@@ -86,15 +86,19 @@ def mount_errors(described: DescribedContainer) -> Iterator[StartupError]:
     directory = posixpath.dirname(next(iter(family.writes), ""))
     if not described.read_only.or_else(False) or not directory or "(" in directory:
         return
-    writable = (f"{mount.target.data}/" for mount in described.mounts if not mount.read_only)
-    if not f"{directory}/".startswith((*writable,)):
+    writable = tuple(
+        f"{mount.target.data}/"
+        for mount in described.mounts
+        if mount.target.is_known and not mount.read_only
+    )
+    if not f"{directory}/".startswith(writable):
         yield StartupError("filesystem-read-only", directory, described.read_only.origins)
 
 
 def _tag(described: DescribedContainer) -> str:
     """Return the image's tag: "latest" if omitted, "" if unknown."""
     image = described.image
-    return (image.tag.data or "latest") if image and not image.tag.is_unknown else ""
+    return image.tag.or_else("latest") if image and not image.tag.is_unknown else ""
 
 
 def _is_one_of(patterns: Iterable[str], path: str, tag: str) -> bool:
@@ -110,15 +114,19 @@ def missing_store_errors(
     described: DescribedContainer, needed: Iterable[Value[str]]
 ) -> Iterator[StartupError]:
     """Yield an error for each required keystore or truststore that no mount can provide."""
-    targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
+    targets = [mount.target.or_else("").rstrip("/") for mount in described.mounts]
     for file in needed:
         paths = [f"{directory}/{file.data}" for directory in _CERTIFICATES]
-        elsewhere = _ignored_store_location(described, file.data)
-        holding = [target for target in targets if not elsewhere or target not in _DATA]
+        ignored_location = _ignored_store_location(described, file.data)
+        usable_targets = [
+            target for target in targets if not ignored_location or target not in _DATA
+        ]
         if not any(
-            path == target or path.startswith(f"{target}/") for path in paths for target in holding
+            path == target or path.startswith(f"{target}/")
+            for path in paths
+            for target in usable_targets
         ):
-            origins = (elsewhere or file).origins
+            origins = (ignored_location or file).origins
             details = {"directory": _CERTIFICATES[0]}
             yield StartupError("store-not-mounted", file.data, origins, details)
 
@@ -126,30 +134,40 @@ def missing_store_errors(
 def secret_file_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for TLS files missing from a secrets directory that has the other ones."""
     family = described.family
-    variables = described.environment
-    advertised, wanted = (
-        str(variables[name].or_else("")) if name in variables else ""
-        for name in ("KAFKA_ADVERTISED_LISTENERS", "KAFKA_SSL_CLIENT_AUTH")
-    )
     if family is None or family.behaviour not in ("cp_kafka", "apache"):
         return
-    names = (
-        *_KEYSTORE_VARIABLES,
-        *(_TRUSTSTORE_VARIABLES if wanted in ("required", "requested") else ()),
-    )
-    paths = {
-        name: confluent_security.SECRETS + str(variables[name].data).strip()
-        for name in (f"KAFKA_SSL_{suffix}" for suffix in names if "SSL://" in advertised)
-        if name in variables and variables[name].data and not placeholder(variables[name].data)
-    }
-    if any(map(described.files.has, paths.values())):
-        for name in filter(lambda name: described.files.lacks(paths[name]), paths):
-            yield StartupError("secret-file-missing", name, variables[name].origins)
+    paths = _required_secret_files(described.environment)
+    if not any(map(described.files.has, paths.values())):
+        return
+    for name, path in paths.items():
+        if described.files.lacks(path):
+            yield StartupError("secret-file-missing", name, described.environment[name].origins)
+
+
+def _required_secret_files(variables: Mapping[str, Value[str]]) -> dict[str, str]:
+    """Return the path of each TLS file that the start script needs, by its variable."""
+
+    def text_of(name: str) -> str:
+        return variables.get(name, absent()).or_else("")
+
+    if "SSL://" not in text_of("KAFKA_ADVERTISED_LISTENERS"):
+        return {}
+    suffixes = list(_KEYSTORE_VARIABLES)
+    if text_of("KAFKA_SSL_CLIENT_AUTH") in ("required", "requested"):
+        suffixes += _TRUSTSTORE_VARIABLES
+
+    paths = {}
+    for suffix in suffixes:
+        name = f"KAFKA_SSL_{suffix}"
+        file_name = text_of(name)
+        if file_name and not placeholder(file_name):
+            paths[name] = confluent_security.SECRETS + file_name.strip()
+    return paths
 
 
 def jvm_file_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for files in JVM options that neither a mount nor the image can provide."""
-    targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
+    targets = [mount.target.or_else("").rstrip("/") for mount in described.mounts]
     directories = tuple(f"{path}/" for path in (*targets, *_IMAGE_DIRECTORIES))
     for name, value in described.environment.items():
         file = _JVM_OPTION_FILE.search(str(value.or_else(""))) if name.endswith("_OPTS") else None
@@ -172,7 +190,7 @@ def missing_class_errors(
 
 
 def zookeeper_jaas_errors(
-    described: DescribedContainer, settings: Mapping[str, Value[str]], login: Value[str]
+    described: DescribedContainer, settings: Mapping[str, Value[str]], jaas_text: Value[str]
 ) -> Iterator[StartupError]:
     """Yield an error if the JAAS file has no Client section for ZooKeeper.
 
@@ -186,15 +204,17 @@ def zookeeper_jaas_errors(
         return
     if options is None or "login.config" not in (text := str(options.or_else(""))):
         return
-    is_off = (
+    is_sasl_disabled = (
         sasl_enabled is not None and str(sasl_enabled.or_else("false")).strip().lower() == "false"
     )
     is_skipped = "process.roles" in settings or (
         zookeeper_tls and zookeeper_tls.or_else("true") == "true"
     )
-    is_named = "sasl.clientconfig" in text or "Client" in jaas.sections(login.or_else("Client{}"))
-    if not (is_off or is_skipped or is_named):
-        yield StartupError("zookeeper-jaas-missing", "", (*options.origins, *login.origins))
+    has_client_section = "sasl.clientconfig" in text or "Client" in jaas.sections(
+        jaas_text.or_else("Client{}")
+    )
+    if not (is_sasl_disabled or is_skipped or has_client_section):
+        yield StartupError("zookeeper-jaas-missing", "", (*options.origins, *jaas_text.origins))
 
 
 def _ignored_store_location(described: DescribedContainer, file: str) -> Value[str] | None:
@@ -202,7 +222,7 @@ def _ignored_store_location(described: DescribedContainer, file: str) -> Value[s
     owner, store, *_ = file.upper().split(".")
     key = f"{'ZOOKEEPER_' if owner == 'ZOOKEEPER' else ''}SSL_{store}_LOCATION"
     value = described.environment.get(f"KAFKA_CFG_{key}")
-    path = str(value.or_else("") or "") if value else ""
+    path = str(value.or_else("")) if value else ""
     return value if path.startswith("/") and not path.startswith(_CERTIFICATES) else None
 
 
