@@ -102,6 +102,14 @@ def _items(data: Any) -> list[list[Any]]:
     return [list(item) for item in data.items()]
 
 
+def _compare_versions(left: object, right: object, relation: str = "eq") -> bool:
+    return bool(_COMPARISONS[relation](_version_numbers(left), _version_numbers(right)))
+
+
+def _version_numbers(version: object) -> list[int]:
+    return [int(part) for part in str(version).split(".")]
+
+
 _Functions = Mapping[str, Callable[..., Any]]
 _STRUCTURAL: _Functions = {
     **confluent_filters.FILTERS,
@@ -170,9 +178,7 @@ _TESTS: _Functions = {
     "number": lambda data: isinstance(data, (int, float)),
     "string": lambda data: isinstance(data, str),
     "true": lambda data: data is True,
-    "version": lambda one, other, relation="eq": _COMPARISONS[relation](
-        *([int(part) for part in str(version).split(".")] for version in (one, other))
-    ),
+    "version": _compare_versions,
 }
 _SELECTIONS = ("select", "reject", "selectattr", "rejectattr")
 _ERRORS = (TypeError, ValueError, AttributeError, ArithmeticError, LookupError, RecursionError)
@@ -194,6 +200,12 @@ def _parse(source: str) -> list[Any]:
     if level:
         raise UnresolvedError
     return tree.body
+
+
+def _has_unsupported_arguments(call: Any) -> bool:
+    """Return whether a call has `*args`, `**kwargs` or a repeated keyword."""
+    keywords = {option.key for option in call.kwargs}
+    return bool(call.dyn_args or call.dyn_kwargs) or len(keywords) < len(call.kwargs)
 
 
 def passes_value(source: str) -> bool:
@@ -288,11 +300,12 @@ class Evaluator:
         self.budget.spend()
         if data is _UNKNOWN_ITEM:
             raise UnresolvedError
-        if isinstance(data, (list, dict)):
-            for item in data.values() if isinstance(data, dict) else data:
-                yield from self._leaves(item)
-        else:
+        if not isinstance(data, (list, dict)):
             yield data
+            return
+        items = data.values() if isinstance(data, dict) else data
+        for item in items:
+            yield from self._leaves(item)
 
     def _exact(self, data: Any) -> Any:
         for leaf in self._leaves(data):
@@ -316,14 +329,15 @@ class Evaluator:
         if not isinstance(data, dict):
             return data if data is UNDEFINED else certain(data)[key]
         if not isinstance(data.get(key), dict):
-            written = next((name for name in data if name == key), None)
-            self.used.append(written.origins if isinstance(written, Key) else ())
+            stored_key = next((name for name in data if name == key), None)
+            self.used.append(stored_key.origins if isinstance(stored_key, Key) else ())
         return data.get(key, UNDEFINED)
 
     def _call(self, node: Any) -> Any:
         is_filter = hasattr(node, "name")
-        name, subject = (node.name, node.node) if is_filter else (node.node.attr, node.node.node)
-        if node.dyn_args or node.dyn_kwargs or len({x.key for x in node.kwargs}) < len(node.kwargs):
+        name = node.name if is_filter else node.node.attr
+        subject = node.node if is_filter else node.node.node
+        if _has_unsupported_arguments(node):
             raise UnresolvedError
         if name == "append" and not is_filter:
             return self._append(subject.name, *node.args)
@@ -348,29 +362,43 @@ class Evaluator:
             raise
 
     def _apply(self, name: str, arguments: list[Any], options: dict[str, Any]) -> Any:
+        """Apply a filter or method; the first argument is its subject."""
         data, *rest = arguments
-        if name == "map" and options.keys() == {"attribute"}:
-            return [self._member(item, options["attribute"]) for item in certain(data)]
         if name == "map":
-            return [self._apply(rest[0], [item, *rest[1:]], options) for item in certain(data)]
+            return self._map(certain(data), rest, options)
         if name in _SELECTIONS:
             return self._select(name, certain(data), rest)
         if name == "get" and isinstance(data, Lazy):
             return _default(self._member(data, rest[0]), *(rest[1:] or [None]))
         if name == "extract":
-            data = self._member(rest[0], data)
-            keys = rest[1:]
-            for key in keys[0] if keys and isinstance(keys[0], list) else keys:
-                data = self._member(data, key)
-            return data
+            return self._extract(data, *rest)
         if name == "product":
-            (others,) = rest
-            self.budget.spend(len(data) * len(others))
-            return [[item, other] for item in certain(data) for other in certain(others)]
+            return self._product(data, *rest)
+
         function = _STRUCTURAL.get(name) or _EXACT[name]
-        result = function(*(self._exact(arguments) if name in _EXACT else arguments), **options)
+        if name in _EXACT:
+            self._exact(arguments)
+        result = function(*arguments, **options)
         self.budget.write(len(result) if isinstance(result, (str, list, dict)) else 0)
         return result
+
+    def _map(self, items: Any, arguments: list[Any], options: dict[str, Any]) -> list[Any]:
+        """Return an attribute of each item, or the result of the filter named in `arguments`."""
+        if options.keys() == {"attribute"}:
+            return [self._member(item, options["attribute"]) for item in items]
+        return [self._apply(arguments[0], [item, *arguments[1:]], options) for item in items]
+
+    def _extract(self, key: Any, container: Any, *more_keys: Any) -> Any:
+        """Look up `key` and then `more_keys`, which may be passed as one list."""
+        data = self._member(container, key)
+        path = more_keys[0] if more_keys and isinstance(more_keys[0], list) else more_keys
+        for inner_key in path:
+            data = self._member(data, inner_key)
+        return data
+
+    def _product(self, items: Any, others: Any) -> list[list[Any]]:
+        self.budget.spend(len(items) * len(others))
+        return [[item, other] for item in certain(items) for other in certain(others)]
 
     def _select(self, name: str, items: Any, arguments: list[Any]) -> list[Any]:
         """Apply one of the filters that keep or drop the items which pass a test."""

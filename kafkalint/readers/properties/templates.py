@@ -16,7 +16,7 @@ from enum import Enum
 from functools import cached_property
 from operator import attrgetter
 from posixpath import dirname, join, normpath
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.phrases import phrase
@@ -61,12 +61,10 @@ _MAX_INCLUDED_LENGTH = 500_000
 
 _OPENINGS = regex(r"\{\{|\{%|\{#")
 _WORD = regex(r"[A-Za-z_]*")
-_OPENERS = {
-    "{%": frozenset(
-        "if for macro call filter block raw with autoescape load_yaml load_json load_text".split()
-    ),
-    "{{": frozenset("if range with define block".split()),
-}
+_JINJA_BLOCKS = frozenset(
+    "if for macro call filter block raw with autoescape load_yaml load_json load_text".split()
+)
+_GO_BLOCKS = frozenset("if range with define block".split())
 _CONDITIONAL = frozenset({"if", "for", "macro", "call", "range"})
 _OTHER_LANGUAGE = regex(
     r"^[ \t]*(?:<%(?![#=])|</?#[a-z]|\{\{[#^])|\A#jinja2:.*_(?:string|prefix)\b", re.MULTILINE
@@ -76,17 +74,24 @@ _VARIABLE = regex(r"""(?<![\w.'"])\w+""")
 _WRITES_A_COMMENT = regex(r"\|\s*comment\b")  # {{ ansible_managed | comment }}
 
 
-class _Statement(NamedTuple):
-    """A control statement or a comment: offsets of its text, and what it does.
+_StatementKind = Literal["open", "middle", "close", "other", "comment"]
+"""A statement's part in a block: `if` opens one, `else` is in its middle, and `set` has none."""
 
-    `kind`: "open", "middle", "close", "other" or "comment". `condition` is the expression of
-    a Jinja `if`, `elif`, `for`, `set` or `include`; `names` are those that it sets itself.
-    If it appends to the list `appends_to`, `condition` is the new item.
+
+class _Statement(NamedTuple):
+    """A control statement or a comment, between two offsets of its template.
+
+    Attributes:
+        word: Its first word, such as "for".
+        condition: The expression of a Jinja `if`, `elif`, `for`, `set` or `include`, or the item
+            that it appends.
+        names: The variables that it binds.
+        appends_to: The list to which it appends, or "".
     """
 
     start: int
     end: int
-    kind: str
+    kind: _StatementKind
     word: str
     trims_before: bool
     trims_after: bool
@@ -104,12 +109,21 @@ class _State(Enum):
 
 
 class _Block:
-    """An open block: the state around it, and whether one of its branches was written."""
+    """A block whose closing statement has not been reached.
+
+    Attributes:
+        index: The index of its opening statement.
+        outer: The variables outside a loop; None for other blocks.
+        passes: The variables of each remaining pass of a loop.
+        is_decided: Whether all its conditions so far could be evaluated.
+        around: The state of the text that encloses it.
+        taken: Whether an earlier branch was written; None if that is unknown.
+    """
 
     def __init__(self, around: _State, index: int) -> None:
-        self.index = index  # of the opening statement
-        self.outer: Locals | None = None  # the variables around a loop
-        self.passes: list[Locals] = []  # those that remain
+        self.index = index
+        self.outer: Locals | None = None
+        self.passes: list[Locals] = []
         self.is_decided = True
         self.around = around
         self.taken: bool | None = False
@@ -135,26 +149,49 @@ class _Piece(NamedTuple):
     origins: tuple[Origin, ...] = ()
 
 
+class _UndecidedStatement(NamedTuple):
+    """A statement that could not be evaluated, at its offset in the output."""
+
+    offset: int
+    kind: _StatementKind
+
+
+class _Setting(NamedTuple):
+    """An entry of the output, located in its template.
+
+    `is_generated` means that its value depends on statements that could not be evaluated.
+    """
+
+    entry: Property
+    state: _State
+    is_generated: bool
+    value: Value[str]
+
+    @property
+    def is_certain(self) -> bool:
+        return self.state is _State.WRITTEN and not self.is_generated
+
+
 class _Template:
     """A template's output, in which unknown expressions remain as placeholders."""
 
     def __init__(self, text: Text, control: list[_Statement], variables: Variables) -> None:
         self._lines = Lines(text)
         self._pieces = [_Piece(self._lines, 0, 0, _State.WRITTEN)]
-        self._statements: list[tuple[int, str]] = []  # where each was, and its kind
+        self._undecided: list[_UndecidedStatement] = []
         self.adds_lines: Origin | None = None  # a statement that brings in unknown lines
-        self.written = ""
+        self.output = ""
         self._variables = variables
         self.included: list[str] = []
         self._included_length = 0
         self._open_paths = [text.path]
         self._mutated: Locals = {}  # the variables with changes that cannot be evaluated
-        self._lists: list[list[object]] = []  # those that the template has created
+        self._lists: list[list[object]] = []  # the lists that the template has created
         self._local: Locals = {}
         self._blocks: list[_Block] = []
         self._passes = 0
         self._run(text.content, control)
-        self._starts = Lines(Text("", self.written)).starts
+        self._starts = Lines(Text("", self.output)).starts
 
     def _run(self, content: str, control: list[_Statement]) -> None:
         self._mark_mutated(_MUTATED.findall(_APPEND.sub("", content)))
@@ -184,7 +221,7 @@ class _Template:
     def _include(self, text: Text, state: _State) -> None:
         """Render another template here. The variables that it sets stay local to it."""
         content = text.content
-        is_within_line = bool(self.written.rpartition("\n")[2].strip())
+        is_within_line = bool(self.output.rpartition("\n")[2].strip())
         if is_within_line:
             content = content.removesuffix("\n").removesuffix("\r")
         outer = self._lines, self._local, self._blocks
@@ -192,43 +229,72 @@ class _Template:
         self._blocks = []
         self.included.append(text.path)
         self._open_paths.append(text.path)
-        self._pieces.append(_Piece(self._lines, len(self.written), 0, state))
+        self._pieces.append(_Piece(self._lines, len(self.output), 0, state))
         self._run(content, [*_statements(content)])
         self._open_paths.pop()
         self._lines, self._local, self._blocks = outer
         self._local = self._local | self._mutated
 
     def _execute(self, statement: _Statement, index: int) -> tuple[int, _State]:
-        """Apply a statement; return the index of the one that output follows, and its state."""
+        """Apply the statement at `index`.
+
+        Returns:
+            The index of the statement after which rendering continues, which is the start of a
+            loop if it has another pass, and the state of the text there.
+        """
         state = self._pieces[-1].state
-        block = self._blocks[-1] if self._blocks else None
-        is_decided = state is _State.LEFT_OUT
-        if statement.word in _ADDS_LINES and not is_decided:
-            if statement.word == "include" and (included := self._included_text(statement)):
-                self._include(included, state)
+        is_decided = True
+        if state is not _State.LEFT_OUT:
+            if statement.word in _ADDS_LINES and self._add_lines(statement, state):
                 return index, state
-            self.adds_lines = self.adds_lines or self._lines.origin(statement.start, 0)
-        if statement.appends_to and not is_decided:
-            self._append_item(statement, state)
-            is_decided = True
-        if statement.word == "set" and not is_decided:
-            self._assign(statement, state)
-            is_decided = True
+            is_decided = self._update_variables(statement, state)
+
         if statement.kind == "open":
-            self._blocks.append(block := _Block(state, index))
-            state = self._open(statement, block)
-        elif statement.kind == "middle" and block:
-            state = block.enter(self._holds(statement))
-        elif statement.kind == "close" and block and block.passes:
-            self._local = block.passes.pop(0) | self._mutated
-            return block.index, block.around
-        elif statement.kind == "close" and block:
-            state = self._blocks.pop().around
-            self._local = self._local if block.outer is None else block.outer | self._mutated
-        if not (block.is_decided if block and statement.kind != "other" else is_decided):
-            is_below = statement.trims_before and not self.written.endswith("\n")
-            self._statements.append((len(self.written) + is_below, statement.kind))
+            self._blocks.append(_Block(state, index))
+        if self._blocks and statement.kind != "other":
+            block = self._blocks[-1]
+            if statement.kind == "close" and block.passes:
+                self._local = block.passes.pop(0) | self._mutated
+                return block.index, block.around
+            state = self._advance_block(statement, block, state)
+            is_decided = block.is_decided
+
+        if not is_decided:
+            is_on_next_line = statement.trims_before and not self.output.endswith("\n")
+            offset = len(self.output) + int(is_on_next_line)
+            self._undecided.append(_UndecidedStatement(offset, statement.kind))
         return index, state
+
+    def _add_lines(self, statement: _Statement, state: _State) -> bool:
+        """Render an included template, or else record unknown lines and return False."""
+        if statement.word == "include" and (included := self._included_text(statement)):
+            self._include(included, state)
+            return True
+        self.adds_lines = self.adds_lines or self._lines.origin(statement.start, 0)
+        return False
+
+    def _update_variables(self, statement: _Statement, state: _State) -> bool:
+        """Apply an assignment or an append; return False for any other statement."""
+        if statement.appends_to:
+            self._append_item(statement, state)
+            return True
+        if statement.word == "set":
+            self._assign(statement, state)
+            return True
+        return False
+
+    def _advance_block(self, statement: _Statement, block: _Block, state: _State) -> _State:
+        """Open, continue or close the innermost block, and return the state that follows."""
+        if statement.kind == "open":
+            return self._open(statement, block)
+        if statement.kind == "middle":
+            return block.enter(self._holds(statement))
+        if statement.kind == "close":
+            self._blocks.pop()
+            if block.outer is not None:
+                self._local = block.outer | self._mutated
+            return block.around
+        return state
 
     def _assign(self, statement: _Statement, state: _State) -> None:
         value = None
@@ -247,8 +313,8 @@ class _Template:
         name = statement.appends_to
         items = self._local.get(name, unresolved(name)).data
         item = self._variables.evaluate(f"{{{{ {statement.condition} }}}}", self._local)
-        is_own_list = any(items is created for created in self._lists)
-        if is_own_list and item is not None and state is _State.WRITTEN:
+        is_template_list = any(items is created for created in self._lists)
+        if is_template_list and item is not None and state is _State.WRITTEN:
             items.append(item.data)
             return
         aliases = [alias for alias, value in self._local.items() if value.data is items]
@@ -281,25 +347,25 @@ class _Template:
         try:
             passes = iterations(statement.names, data)
         except UnresolvedError:
-            self._local = self._local | {x: unresolved(x) for x in (*statement.names, "loop")}
+            loop_variables = {name: unresolved(name) for name in (*statement.names, "loop")}
+            self._local = self._local | loop_variables
             return block.enter(None)
         self._passes += len(passes)
-        block.passes = [
-            self._local | {name: Resolved(item, origins) for name, item in local.items()}
-            for local in passes
-        ]
+        for pass_variables in passes:
+            resolved = {name: Resolved(item, origins) for name, item in pass_variables.items()}
+            block.passes.append(self._local | resolved)
         self._local = block.passes.pop(0) if passes else self._local
         return block.enter(bool(passes))
 
-    def _write(self, content: str, behind: _Statement | None) -> None:
-        """Render the current piece, up to the statement `behind`."""
+    def _write(self, content: str, following: _Statement | None) -> None:
+        """Render the current piece, up to the `following` statement or to the end."""
         start = self._pieces[-1].source
         state = self._pieces[-1].state
         self._append("")
         if state is _State.LEFT_OUT:
             return
-        piece = content[start : behind.start if behind else None]
-        end = start + len(piece.rstrip() if behind and behind.trims_before else piece)
+        piece = content[start : following.start if following else None]
+        end = start + len(piece.rstrip() if following and following.trims_before else piece)
         for match in _EXPRESSION.finditer(content, start, end):
             result = self._variables.resolve(match[0], self._local)
             if result is None or (result.data and not _EXPRESSION.sub("", result.data)):
@@ -312,7 +378,7 @@ class _Template:
             self._pieces.append(
                 _Piece(
                     self._lines,
-                    len(self.written),
+                    len(self.output),
                     match.start(),
                     state,
                     match.end(),
@@ -321,7 +387,7 @@ class _Template:
             )
             self._append(result.data)
             start = end - len(after.lstrip() if match[0].endswith("-}}") else after)
-            self._pieces.append(_Piece(self._lines, len(self.written), start, state))
+            self._pieces.append(_Piece(self._lines, len(self.output), start, state))
         self._append(content[start:end])
 
     def _joins_lines(self, expression: str) -> bool:
@@ -333,8 +399,8 @@ class _Template:
         return is_in_loop and (expression.startswith("{{-") or expression.endswith("-}}"))
 
     def _append(self, text: str) -> None:
-        self.written += text
-        if len(self.written) + 10 * len(self._pieces) > _MAX_OUTPUT or self._passes > _MAX_PASSES:
+        self.output += text
+        if len(self.output) + 10 * len(self._pieces) > _MAX_OUTPUT or self._passes > _MAX_PASSES:
             raise LimitExceeded("expands to too much text", path=self._lines.text.path)
 
     def _start_piece(
@@ -349,41 +415,49 @@ class _Template:
         if statement.trims_after:
             position = len(content) - len(content[position:].lstrip())
         elif match := _BREAK.match(content, position):
-            is_alone = not self.written.rpartition("\n")[2].strip()
+            is_alone = not self.output.rpartition("\n")[2].strip()
             if is_alone or (is_ansible and not _NEW_LINE.match(content, match.end())):
                 position = match.end()
-        self._pieces.append(_Piece(self._lines, len(self.written), position, state))
+        self._pieces.append(_Piece(self._lines, len(self.output), position, state))
 
     @cached_property
-    def entries(self) -> list[tuple[Property, _State, bool, Value[str]]]:
-        """Each entry with its state, whether undecided statements generate it, and its value."""
-        entries = []
-        for entry in properties.read(Text(self._lines.text.path, self.written)):
-            (start, end), (value, _) = map(self._offsets, (entry.origin, entry.value_origin))
-            inside = [tag for tag in self._statements if start < tag[0] <= end]
-            is_generated = any(
-                kind in ("other", "open") or (kind != "comment" and self.written[at:end].strip())
-                for at, kind in inside
-            )
-            is_generated |= any(map(self._uses_mutated, _EXPRESSION.findall(entry.value)))
-            first, last = (bisect_right(self._pieces, at, key=_START) for at in (start, end))
-            pieces = self._pieces[first - 1 : last]
-            rendered = [piece for piece in pieces if piece.source_end]
-            template = pieces[0].template
-            if all(piece.template is template for piece in pieces if piece.start < end):
-                ends = (piece.source_end for piece in rendered)
-                source = max(self._source(end - 1) + 1, self._source(value), *ends)
-                origin = template.origin(self._source(start), source)
-                value_origin = template.origin(self._source(value), source)
-            else:  # another template supplies a part of the entry
-                source = self._source(start)
-                origin = value_origin = template.origin(source, source + len(entry.key))
-            origin = origin.supplied_by(self._variables_of_value(rendered, value, end))
-            placed = entry._replace(origin=origin, value_origin=value_origin)
-            entries.append(
-                (placed, self._piece(start).state, is_generated, _value(placed, rendered))
-            )
-        return entries
+    def settings(self) -> list[_Setting]:
+        """The entries of the output. Raises SyntaxProblem if Java would reject it."""
+        output = Text(self._lines.text.path, self.output)
+        return [self._setting(entry) for entry in properties.read(output)]
+
+    def _setting(self, entry: Property) -> _Setting:
+        """Locate an entry of the output in its template."""
+        start, end = self._offsets(entry.origin)
+        value_start, _ = self._offsets(entry.value_origin)
+        first = bisect_right(self._pieces, start, key=_START) - 1
+        pieces = self._pieces[first : bisect_right(self._pieces, end, key=_START)]
+        expressions = [piece for piece in pieces if piece.source_end]
+
+        template = pieces[0].template
+        source_start = self._source(start)
+        if all(piece.template is template for piece in pieces if piece.start < end):
+            source_value_start = self._source(value_start)
+            expression_ends = (piece.source_end for piece in expressions)
+            source_end = max(self._source(end - 1) + 1, source_value_start, *expression_ends)
+            origin = template.origin(source_start, source_end)
+            value_origin = template.origin(source_value_start, source_end)
+        else:  # Another template supplies a part of the entry.
+            origin = value_origin = template.origin(source_start, source_start + len(entry.key))
+        origin = origin.supplied_by(self._variables_of_value(expressions, value_start, end))
+
+        located = entry._replace(origin=origin, value_origin=value_origin)
+        is_generated = self._is_generated(entry, start, end)
+        return _Setting(located, pieces[0].state, is_generated, _value(located, expressions))
+
+    def _is_generated(self, entry: Property, start: int, end: int) -> bool:
+        """Return whether undecided statements affect the entry between two output offsets."""
+        for offset, kind in self._undecided:
+            if kind == "comment" or not start < offset <= end:
+                continue
+            if kind in ("other", "open") or self.output[offset:end].strip():
+                return True
+        return any(map(self._uses_mutated, _EXPRESSION.findall(entry.value)))
 
     def _variables_of_value(
         self, rendered: list[_Piece], start: int, end: int
@@ -395,7 +469,7 @@ class _Template:
         if not rendered or rendered[-1].start != start:
             return ()
         piece = rendered[-1]
-        last_character = start + len(self.written[start:end].rstrip()) - 1
+        last_character = start + len(self.output[start:end].rstrip()) - 1
         expression = piece.template.text.content[piece.source : piece.source_end]
         if self._piece(last_character) is not piece or not passes_value(expression):
             return ()
@@ -410,7 +484,7 @@ class _Template:
             return self._piece(start).template.origin(offset, offset + end - start)
 
         return Script(
-            source._replace(content=self.written),
+            source._replace(content=self.output),
             is_certain=all(piece.state is not _State.OPTIONAL for piece in self._pieces),
             rendered={piece.start: piece.origins for piece in self._pieces if piece.source_end},
             source_origin=source_origin,
@@ -418,22 +492,23 @@ class _Template:
 
     def agrees_with(self, plain: _Template) -> bool:
         """Return whether the output has all Kafka settings of `plain` and no other certain ones."""
-        settings = [item for item in self.entries if exists_in_any_version(item[0].key)]
+        lines = set()
+        certain = set()
+        for setting in self.settings:
+            entry = setting.entry
+            if exists_in_any_version(entry.key):
+                lines.add(entry.line)
+                if setting.is_certain:
+                    certain.add((entry.line, entry.key, entry.value))
         literal = {
             (entry.line, entry.key, entry.value)
-            for entry, *_ in plain.entries
+            for entry, *_ in plain.settings
             if exists_in_any_version(entry.key)
         }
-        certain = {
-            (entry.line, entry.key, entry.value)
-            for entry, state, is_generated, _ in settings
-            if state is _State.WRITTEN and not is_generated
-        }
-        lines = {entry.line for entry, *_ in settings}
         return certain <= literal and all(line in lines for line, _, _ in literal)
 
-    def _offsets(self, place: Origin) -> tuple[int, int]:
-        line, column, end_line, end_column = place.span or Span(1, 1, 1, 1)
+    def _offsets(self, origin: Origin) -> tuple[int, int]:
+        line, column, end_line, end_column = origin.span or Span(1, 1, 1, 1)
         return self._starts[line - 1] + column - 1, self._starts[end_line - 1] + end_column - 1
 
     def _piece(self, offset: int) -> _Piece:
@@ -480,12 +555,12 @@ def read_template(
     file.included = tuple(dict.fromkeys(template.included))
     file.release = _release(variables)
     if template.adds_lines:
-        place = template.adds_lines
-        name = "the template" if place.path == text.path else place.path
-        file.partial = phrase("template.include", line=place.line, source=name)
+        origin = template.adds_lines
+        name = "the template" if origin.path == text.path else origin.path
+        file.partial = phrase("template.include", line=origin.line, source=name)
         file.is_open = True
     entries = []
-    for entry, state, is_generated, value in template.entries:
+    for entry, state, is_generated, value in template.settings:
         if entry.origin.path == text.path:
             entries.append(entry)
         if has_placeholder_in_key(entry):
@@ -509,10 +584,13 @@ def read_lines(text: Text, workspace: Workspace, variables: Variables | None = N
         role.run_tasks()
     template = _Template(text, [*_statements(text.content)], variables)
     lines = []
-    for entry, state, is_generated, value in template.entries:
-        is_certain = state is _State.WRITTEN and not is_generated and value.is_known
-        written = value if value.is_known else Value(entry.value, value.origins, sensitive=True)
-        lines.append(Line(entry.key, written, is_certain))
+    for setting in template.settings:
+        entry = setting.entry
+        if setting.value.is_known:
+            lines.append(Line(entry.key, setting.value, setting.is_certain))
+        else:
+            raw_value = Value(entry.value, setting.value.origins, sensitive=True)
+            lines.append(Line(entry.key, raw_value, is_certain=False))
     return lines
 
 
@@ -561,32 +639,52 @@ def _statements(content: str) -> Iterator[_Statement]:
     for start, end, source in placeholders.closed_tags(content, _OPENINGS):
         opening = source[:2]
         body = source[2:-2]
-        written = body.strip("-+ \t\r\n")
-        word = _WORD.match(written)[0]  # type: ignore[index]
-        rest = written[len(word) :].strip()
+        source_text = body.strip("-+ \t\r\n")
+        word = _WORD.match(source_text)[0]  # type: ignore[index]
+        rest = source_text[len(word) :].strip()
         kind = _statement_kind(opening, word, rest)
         trims = body.startswith("-"), body.endswith("-")
         if call := _APPEND.fullmatch(source):
-            kind, word = ("open", "if") if call["word"] == "if" else ("other", "do")
+            is_condition = call["word"] == "if"
+            kind = "open" if is_condition else "other"
+            word = "if" if is_condition else "do"
             yield _Statement(start, end, kind, word, *trims, call["item"], appends_to=call["list"])
         elif kind:
             statement = _Statement(start, end, kind, word, *trims)
             yield _with_condition(statement, rest) if opening == "{%" else statement
 
 
-def _statement_kind(opening: str, word: str, rest: str) -> str:
-    """Return a tag's `_Statement.kind`, or "". Jinja expressions never start with Go keywords."""
-    is_go = opening == "{{"
-    if opening == "{#" or (is_go and (rest.startswith("/*") or _WRITES_A_COMMENT.search(rest))):
+def _statement_kind(opening: str, word: str, rest: str) -> _StatementKind | None:
+    """Classify a tag by its first word; return None for an expression."""
+    if opening == "{#":
         return "comment"
-    if word == "end" or (word.startswith("end") and not is_go):
+    if opening == "{{":
+        return _go_statement_kind(word, rest)
+    if word.startswith("end"):
         return "close"
-    if word == "elif" or (word == "else" and (not rest or rest.startswith("if "))):
-        return "" if is_go and word == "elif" else "middle"
-    if is_go and (not rest or word not in (*_OPENERS[opening], "template")):
-        return ""
-    is_block = word in _OPENERS[opening] or (word == "set" and "=" not in rest)
-    return "open" if is_block else "other"
+    if word == "elif" or _is_else(word, rest):
+        return "middle"
+    is_block_assignment = word == "set" and "=" not in rest
+    return "open" if word in _JINJA_BLOCKS or is_block_assignment else "other"
+
+
+def _go_statement_kind(word: str, rest: str) -> _StatementKind | None:
+    """Classify a `{{ }}` tag. Jinja expressions never start with Go keywords."""
+    if rest.startswith("/*") or _WRITES_A_COMMENT.search(rest):
+        return "comment"
+    if word == "end":
+        return "close"
+    if _is_else(word, rest):
+        return "middle"
+    if rest and word in _GO_BLOCKS:
+        return "open"
+    if rest and word == "template":
+        return "other"
+    return None
+
+
+def _is_else(word: str, rest: str) -> bool:
+    return word == "else" and (not rest or rest.startswith("if "))
 
 
 def _with_condition(statement: _Statement, rest: str) -> _Statement:
