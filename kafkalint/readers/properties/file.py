@@ -68,7 +68,7 @@ class PropertyFile:
 
     def write(self, key: str, value: Value[str]) -> None:
         """Set `key` unconditionally."""
-        self._texts[key] = {value.data}
+        self._texts[key] = {value.or_else(None)}
         self.settings[key] = value
 
     def set_conditionally(self, key: str, value: Value[str]) -> None:
@@ -79,11 +79,11 @@ class PropertyFile:
         """
         before = self.settings.get(key)
         texts = self._texts.setdefault(key, set())
-        texts.add(value.data)
+        texts.add(value.or_else(None))
         if value.sensitive and value.is_known:
             origins = (*(before.origins if before else ()), *value.origins)[:_MAX_ORIGINS]
             self.settings[key] = value.at(origins)
-        elif before and texts == {value.data}:
+        elif before and texts == {value.or_else(None)}:
             self.settings[key] = value
         else:
             reason = phrase("template.conditional-key", key=key)
@@ -127,8 +127,8 @@ class PropertyFile:
 
     def _unknown(self, key: str, reason: Reason | str, origins: tuple[Origin, ...]) -> Value[str]:
         before = self.settings.get(key)
-        places = dict.fromkeys((*(before.origins if before else ()), *origins))
-        return unknown(reason, *list(places)[:_MAX_ORIGINS])
+        all_origins = dict.fromkeys((*(before.origins if before else ()), *origins))
+        return unknown(reason, *list(all_origins)[:_MAX_ORIGINS])
 
 
 def has_placeholder_in_key(entry: Property) -> bool:

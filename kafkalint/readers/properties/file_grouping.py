@@ -6,9 +6,10 @@ node are alternatives, such as test and production, and are separated by path.
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.prefixes import common_prefix
@@ -82,6 +83,13 @@ _SUFFIX = regex(r"[-_.]?\d+")
 _MAX_DEPTH = 5
 
 
+class Footprint(NamedTuple):
+    """The settings that must differ between nodes on one host; "" if they are not set."""
+
+    address: str
+    data_directory: str
+
+
 class Member:
     """A node's property file before it is assigned to a cluster."""
 
@@ -106,7 +114,7 @@ class Member:
         raise NotImplementedError
 
     @property
-    def place(self) -> tuple[str, str]:
+    def footprint(self) -> Footprint:
         """The listen address and data directory, which distinguish nodes on one host."""
         raise NotImplementedError
 
@@ -121,10 +129,14 @@ M = TypeVar("M", bound=Member)
 def grouped(members: Sequence[M]) -> list[list[M]]:
     """Group files by cluster, and sort each group by node ID."""
     return [
-        sorted(part, key=lambda file: (int(file.id) if file.id else 1 << 40, file.path))
+        sorted(part, key=_node_order)
         for group in connected_components(members, lambda member: member.links())
         for part in _without_alternatives(group)
     ]
+
+
+def _node_order(member: Member) -> tuple[float, str]:
+    return (int(member.id) if member.id else math.inf), member.path
 
 
 def names(members: Sequence[Member]) -> tuple[str, list[str]]:
@@ -132,8 +144,10 @@ def names(members: Sequence[Member]) -> tuple[str, list[str]]:
     paths = sorted(member.path for member in members)
     directory = "/".join(common_prefix([path.split("/")[:-1] for path in paths]))
     start = len(f"{directory}/") if directory else 0
-    together = paths[0] if len(paths) == 1 else f"{directory}#{','.join(x[start:] for x in paths)}"
-    return together, [member.path[start:] for member in members]
+    node_names = [member.path[start:] for member in members]
+    if len(paths) == 1:
+        return paths[0], node_names
+    return f"{directory}#{','.join(sorted(node_names))}", node_names
 
 
 def _without_alternatives(members: list[M], depth: int = 0) -> list[list[M]]:
@@ -146,13 +160,16 @@ def _without_alternatives(members: list[M], depth: int = 0) -> list[list[M]]:
     if len({*ids}) == len(ids) or _are_numbered_nodes(members) or _are_copies(members):
         return [members]
     best = [[member] for member in members]
-    shared = len(common_prefix([member.path.split("/")[:-1] for member in members]))
+    if depth >= _MAX_DEPTH:
+        return best
+
+    common_depth = len(common_prefix([member.path.split("/")[:-1] for member in members]))
     partitions = (
         _group_by(members, lambda member: _SUFFIX.sub("", member.path)),
-        _group_by(members, lambda member: tuple(member.path.split("/")[shared:-1][:1])),
+        _group_by(members, lambda member: tuple(member.path.split("/")[common_depth:-1][:1])),
         _group_by(members, lambda member: member.kind),
     )
-    for parts in partitions if depth < _MAX_DEPTH else ():
+    for parts in partitions:
         if len(parts) > 1:
             groups = [group for part in parts for group in _without_alternatives(part, depth + 1)]
             best = min(best, groups, key=len)
@@ -166,12 +183,9 @@ def _are_numbered_nodes(members: Sequence[Member]) -> bool:
     """
     shapes = {mask_numbers(member.path) for member in members}
     numbers = {tuple(_NUMBER.findall(member.path)) for member in members}
-    places = {member.place for member in members}
-    if (
-        len(shapes) > 1
-        or len(members[0].peers) < 2
-        or not len(numbers) == len(places) == len(members)
-    ):
+    footprints = {member.footprint for member in members}
+    are_distinct = len(numbers) == len(footprints) == len(members)
+    if len(shapes) > 1 or len(members[0].peers) < 2 or not are_distinct:
         return False
     return sum(len(set(column)) > 1 for column in zip(*numbers, strict=True)) == 1
 
@@ -183,9 +197,10 @@ def _are_copies(members: Sequence[Member]) -> bool:
     server-1.properties.
     """
     stems = {_SUFFIX.sub("", member.path) for member in members}
-    listens, stores = ({*part} for part in zip(*(file.place for file in members), strict=True))
-    is_complete = "" not in listens | stores and len(listens) == len(stores) == len(members)
-    return len(stems) == 1 and is_complete
+    footprints = [member.footprint for member in members]
+    addresses = {footprint.address for footprint in footprints} - {""}
+    directories = {footprint.data_directory for footprint in footprints} - {""}
+    return len(stems) == 1 and len(addresses) == len(directories) == len(members)
 
 
 def mask_numbers(path: str) -> str:

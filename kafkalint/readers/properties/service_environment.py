@@ -55,9 +55,13 @@ class ServiceUnit:
     path: str = ""
     lines: Sequence[Line] = ()
 
+    def directives(self, *keys: str) -> list[Line]:
+        """Return the lines with any of these names, in order."""
+        return [line for line in self.lines if line.key in keys]
+
     def setting(self, *keys: str) -> Value[str]:
         """Return the last value of a directive with any of these names."""
-        lines = [line for line in self.lines if line.key in keys]
+        lines = self.directives(*keys)
         if not lines:
             return absent()
         last = lines[-1]
@@ -112,10 +116,10 @@ def _drop_ins(files: ServiceFiles, unit_names: Sequence[str]) -> list[Line]:
 
 def _properties_pattern(files: ServiceFiles, unit: ServiceUnit) -> str:
     """Return the path that a unit passes to Kafka, with `*` for its unknown parts."""
-    written = unit.setting("ExecStart")
-    if not written.is_known:
+    start_command = unit.setting("ExecStart")
+    if not start_command.is_known:
         return "*"
-    command = _expanded("", written, broker_environment(files, unit))
+    command = _expanded("", start_command, broker_environment(files, unit))
     words = [word for word in _command_words(command.data) if word != "-daemon"]
     for program, argument in pairwise(words):
         if STARTS_KAFKA.search(program):
@@ -123,58 +127,68 @@ def _properties_pattern(files: ServiceFiles, unit: ServiceUnit) -> str:
     return "*"
 
 
-def broker_environment(files: ServiceFiles, service: ServiceUnit) -> dict[str, Value[str]]:
+def broker_environment(files: ServiceFiles, unit: ServiceUnit) -> dict[str, Value[str]]:
     """Return the variables of the broker that a unit starts."""
-    unit = service.lines
-    commands = [line for line in unit if line.key == "ExecStart"]
-    loads_script = any(_LOADS_SCRIPT.search(line.value.data) for line in commands)
-    has_unread_source = loads_script
     environment: dict[str, Value[str]] = {}
-
-    for line in unit:
-        if line.key != "Environment":
-            continue
+    for line in unit.directives("Environment"):
         if line.is_certain and not line.value.data:
             environment.clear()
-        words = _words(line.value.data)
-        environment.update(_assignments(words, line))
-        has_unread_source |= any(placeholder(word.partition("=")[0]) for word in words)
+        environment.update(_assignments(_words(line.value.data), line))
 
-    for line in unit:
-        if line.key != "EnvironmentFile" or not line.value.data:
-            continue
-        path = _find(files, line.value.data.removeprefix("-"))
-        if path is None or not line.is_certain:
-            has_unread_source = True
-        else:
-            _load(files[path], environment)
+    for path in _loaded_files(files, unit):
+        _load(files[path], environment)
 
-    if loads_script or not unit:
-        for path in filter(ENVIRONMENT_FILE.search, files):
-            _load(files[path], environment)
-
-    for line in commands[-1:]:
-        environment.update(_assignments(_command_words(line.value.data), line))
+    if commands := unit.directives("ExecStart"):
+        environment.update(_assignments(_command_words(commands[-1].value.data), commands[-1]))
 
     port = environment.get("JMX_PORT")
-    if has_unread_source and port is not None:
+    if port is not None and _may_set_other_variables(files, unit):
         # Kafka's default applies only if nothing sets this variable.
         environment.setdefault("KAFKA_JMX_OPTS", Value("$KAFKA_JMX_OPTS", port.origins))
     return environment
 
 
+def _loaded_files(files: ServiceFiles, unit: ServiceUnit) -> Iterator[str]:
+    """Yield the environment files that a unit or its start command loads, in order."""
+    for line in _environment_file_lines(unit):
+        path = _find_environment_file(files, line)
+        if path is not None and line.is_certain:
+            yield path
+    if not unit.lines or _loads_script(unit):
+        yield from filter(ENVIRONMENT_FILE.search, files)
+
+
+def _may_set_other_variables(files: ServiceFiles, unit: ServiceUnit) -> bool:
+    """Return whether a script, an unread file or an unresolved name may add variables."""
+    if _loads_script(unit) or has_missing_environment_file(files, unit):
+        return True
+    if not all(line.is_certain for line in _environment_file_lines(unit)):
+        return True
+    words = [word for line in unit.directives("Environment") for word in _words(line.value.data)]
+    return any(placeholder(word.partition("=")[0]) for word in words)
+
+
+def _loads_script(unit: ServiceUnit) -> bool:
+    return any(_LOADS_SCRIPT.search(line.value.data) for line in unit.directives("ExecStart"))
+
+
 def has_missing_environment_file(files: ServiceFiles, unit: ServiceUnit) -> bool:
     """Return whether a unit loads a file that is not among `files`, and may set any variable."""
-    paths = [line.value.data for line in unit.lines if line.key == "EnvironmentFile"]
-    return any(_find(files, path.removeprefix("-")) is None for path in paths if path)
+    lines = _environment_file_lines(unit)
+    return any(_find_environment_file(files, line) is None for line in lines)
+
+
+def _environment_file_lines(unit: ServiceUnit) -> list[Line]:
+    return [line for line in unit.directives("EnvironmentFile") if line.value.data]
 
 
 def _installed_name(path: str) -> str:
     return basename(path).removesuffix(".j2")
 
 
-def _find(files: ServiceFiles, installed_path: str) -> str | None:
-    """Return the file with this path, or else the only one with its name."""
+def _find_environment_file(files: ServiceFiles, line: Line) -> str | None:
+    """Return the file at the path of an `EnvironmentFile=`, or else the only one with its name."""
+    installed_path = line.value.data.removeprefix("-")  # The prefix makes the file optional.
     if installed_path in files:
         return installed_path
     name = basename(installed_path)

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable
+from posixpath import basename
 from typing import NamedTuple
 
 from kafkalint.core.notices import NoticeKind
@@ -81,9 +82,11 @@ _CLIENT = frozenset(
     key.deserializer key.serializer schema.registry.url value.deserializer value.serializer
     """.split()
 )
-_MARKS = tuple(key.encode() for key in sorted(BROKER_ONLY_KEYS | SHARED))
-_STORED = frozenset("broker.id cluster.id directory.id node.id version".split())
-_PLACE = frozenset("advertised.host.name advertised.listeners broker.id log.dir log.dirs".split())
+_ENCODED_KEYS = tuple(key.encode() for key in sorted(BROKER_ONLY_KEYS | SHARED))
+_META_PROPERTIES_KEYS = frozenset("broker.id cluster.id directory.id node.id version".split())
+_PER_NODE_KEYS = frozenset(
+    "advertised.host.name advertised.listeners broker.id log.dir log.dirs".split()
+)
 
 # Conventional file names, which decide only if the keys are ambiguous.
 _NAMED_FOR_KAFKA = regex(r"kafka|broker|controller|kraft|server", re.IGNORECASE)
@@ -91,7 +94,7 @@ _NAMED_FOR_OTHERS = regex(
     r"(?i)(?:^|[._-])(?:application|bootstrap|clients?|connect|consumers?|cruise\W?control|ksql(?:db)?"
     r"|log4j2?|mirror\W?maker|mm2|producers?|registry|rest|streams|workers?)(?=[._-]|$)"
 )
-_UNREAD_KEY = regex(r"[\r\n][ \t\f]*+([A-Za-z][\w.-]*+)[ \t\f=:]")
+_KEY_AT_LINE_START = regex(r"[\r\n][ \t\f]*+([A-Za-z][\w.-]*+)[ \t\f=:]")
 _DEFINES = regex(rb"(?m)^\{\{-? ?define ")
 _BROKER_FILE_NAME = "server.properties"
 
@@ -105,6 +108,7 @@ class Verdict(NamedTuple):
     reason: str = ""
 
 
+_BROKER = Verdict(True)
 _NO_BROKER = Verdict(False)
 
 
@@ -113,7 +117,7 @@ def may_be_broker(path: str, content: bytes) -> bool:
     if has_other_format_name(path):
         return False
     is_template = _BROKER_FILE_NAME in path and (b"{{" in content or b"{%" in content)
-    if is_template or mentions(path, content, _MARKS):
+    if is_template or mentions(path, content, _ENCODED_KEYS):
         return may_be_properties(path, content) or _starts_a_broker(content)
     return False
 
@@ -126,53 +130,69 @@ def _starts_a_broker(content: bytes) -> bool:
     if b"define " in content and _DEFINES.search(content):
         return False
     text = unescaped(content).decode("latin-1")
-    keys = [key for key in _UNREAD_KEY.findall(f"\n{text}") if "." in key or key in SHARED]
+    keys = [key for key in _KEY_AT_LINE_START.findall(f"\n{text}") if "." in key or key in SHARED]
     lines = [line for line in text.splitlines() if line.strip()[:1] not in "#!"]
     return 2 * len(keys) > len(lines) and _can_start(keys)
 
 
 def classify(file: PropertyFile) -> Verdict:
-    """Decide whether the settings are those of a Kafka broker or controller.
+    """Decide whether the settings are those of a Kafka broker or controller."""
+    keys = file.settings.keys()
+    if keys <= _META_PROPERTIES_KEYS:
+        return _NO_BROKER
+    is_zookeeper_client = all(key.startswith("zookeeper.") for key in keys)
+    if is_zookeeper_client and not _has_broker_file_name(file):
+        return _NO_BROKER  # Kafka's tools take such a file with --zk-tls-config-file.
+
+    foreign_key = next(filter(_is_foreign, keys), "")
+    other_key = foreign_key or next((key for key in keys if key in _CLIENT), "")
+    if other_key:
+        return _classify_mixed(file, other_key)
+    if _has_brokers_keys(keys):
+        return _BROKER
+    return _classify_sparse(file)
+
+
+def _classify_mixed(file: PropertyFile, other_key: str) -> Verdict:
+    """Classify a file that has `other_key`, a setting of a client or of another program.
 
     Kafka ignores unknown settings. Another program's keys therefore exclude a file only if a
     broker could not start with it, or if it is named after that program.
     """
     keys = file.settings.keys()
-    if keys <= _STORED:
+    is_named_for_broker = _has_broker_file_name(file) and not _serves_http(file)
+    can_start = _can_start(keys) or (is_named_for_broker and "zookeeper.connect" in keys)
+    is_named_for_other = _is_foreign(other_key) and _NAMED_FOR_OTHERS.search(basename(file.path))
+    if can_start and ("process.roles" in keys or not is_named_for_other):
+        return _BROKER
+    if not _has_brokers_keys(keys):
         return _NO_BROKER
-    foreign = next((key for key in keys if _is_foreign(key)), "")
-    client = next((key for key in keys if key in _CLIENT), "")
-    name = file.path.rsplit("/", 1)[-1]
-    is_zookeeper_client = all(key.startswith("zookeeper.") for key in keys)
-    if is_zookeeper_client and _BROKER_FILE_NAME not in name:
-        return _NO_BROKER  # Kafka's tools take such a file with --zk-tls-config-file.
-    if foreign or client:
-        is_named = _BROKER_FILE_NAME in name and not file.text("listeners").startswith("http")
-        can_start = _can_start(keys) or (is_named and "zookeeper.connect" in keys)
-        is_for_another = foreign and _NAMED_FOR_OTHERS.search(name) and "process.roles" not in keys
-        if can_start and not is_for_another:
-            return Verdict(True)
-        if _has_brokers_keys(keys):
-            program = f"{foreign or client} belongs to another program"
-            return Verdict(
-                False, f"has broker settings, but was not checked as a broker: {program}"
-            )
+    cause = f"{other_key} belongs to another program"
+    return Verdict(False, f"has broker settings, but was not checked as a broker: {cause}")
+
+
+def _classify_sparse(file: PropertyFile) -> Verdict:
+    """Classify a file with so few broker keys that every key must be a Kafka setting."""
+    keys = file.settings.keys()
+    has_broker_only_key = not BROKER_ONLY_KEYS.isdisjoint(keys)
+    is_likely = not SHARED.isdisjoint(keys) and _NAMED_FOR_KAFKA.search(basename(file.path))
+    if not (has_broker_only_key or is_likely) or _serves_http(file):
         return _NO_BROKER
-    if _has_brokers_keys(keys):
-        return Verdict(True)
-    exclusive = BROKER_ONLY_KEYS & keys
-    shared = SHARED & keys
-    if not exclusive and not (shared and _NAMED_FOR_KAFKA.search(name)):
-        return _NO_BROKER
-    # With so little evidence, every key must be a Kafka setting.
-    if file.text("listeners").startswith("http"):
-        return _NO_BROKER
-    unknown = next((key for key in keys if not exists_in_any_version(key)), "")
-    if not unknown:
-        return Verdict(True)
-    if _BROKER_FILE_NAME in name and (exclusive or "zookeeper.connect" in keys):
-        return Verdict(False, f"too few Kafka settings; {unknown} is not one")
+
+    unknown_key = next((key for key in keys if not exists_in_any_version(key)), "")
+    if not unknown_key:
+        return _BROKER
+    if _has_broker_file_name(file) and (has_broker_only_key or "zookeeper.connect" in keys):
+        return Verdict(False, f"too few Kafka settings; {unknown_key} is not one")
     return _NO_BROKER
+
+
+def _has_broker_file_name(file: PropertyFile) -> bool:
+    return _BROKER_FILE_NAME in basename(file.path)
+
+
+def _serves_http(file: PropertyFile) -> bool:
+    return file.text("listeners").startswith("http")
 
 
 def _is_foreign(key: str) -> bool:
@@ -183,7 +203,7 @@ def _can_start(keys: Collection[str]) -> bool:
     """Return whether the keys suffice to identify and start a broker."""
     if "process.roles" in keys:
         return True
-    if "zookeeper.connect" in keys and not _PLACE.isdisjoint(keys):
+    if "zookeeper.connect" in keys and not _PER_NODE_KEYS.isdisjoint(keys):
         return True
     return len(BROKER_ONLY_KEYS.intersection(keys)) >= 3 and not IDENTITY.isdisjoint(keys)
 
@@ -191,7 +211,7 @@ def _can_start(keys: Collection[str]) -> bool:
 def looks_like_broker(text: Text) -> bool:
     """Return whether the lines of an unparsable file start with broker keys."""
     plain = unescaped(text.content.encode(errors="replace")).decode(errors="replace")
-    return _has_brokers_keys(_UNREAD_KEY.findall(f"\n{plain}"))
+    return _has_brokers_keys(_KEY_AT_LINE_START.findall(f"\n{plain}"))
 
 
 def _has_brokers_keys(keys: Iterable[str]) -> bool:
@@ -210,7 +230,7 @@ def is_fully_generated(file: PropertyFile, text: Text) -> bool:
 claims = may_be_broker
 
 
-def _refusal(path: str, content: bytes) -> tuple[NoticeKind | None, str]:
+def _binary_notice(path: str, content: bytes) -> tuple[NoticeKind | None, str]:
     """Return the notice kind and message for a non-text file that Kafka may still load."""
     if not looks_like_broker(Text("", content.decode("latin-1"))):
         return None, ""
@@ -220,4 +240,4 @@ def _refusal(path: str, content: bytes) -> tuple[NoticeKind | None, str]:
 read = reader("kafkalint.readers.properties.brokers.server_files")
 
 
-TRAITS = Traits(context=("zoo.cfg",), binary_notice=_refusal, is_mountable=True)
+TRAITS = Traits(context=("zoo.cfg",), binary_notice=_binary_notice, is_mountable=True)

@@ -162,13 +162,13 @@ class HostFiles:
         keys = dict.fromkeys(line.key for line in unit.lines if _KEYS.fullmatch(line.key))
         if keys:
             source = unit.lines[0].value.origins[0].path
-            if not source.endswith((".yml", ".yaml")):  # other readers need the file of a task
+            if not source.endswith((".yml", ".yaml")):  # Other readers need the task's file.
                 self._installed.add(source)
             yield source, {key: unit.setting(key) for key in keys}
 
     def may_limit_logs(self, broker: PropertyFile) -> bool:
         """Return whether a task or a nearby file may configure Log4j or delete old logs."""
-        return self._mention(dirname(broker.path), _MAY_LIMIT_LOGS, broker.task_files)
+        return self._mentions(dirname(broker.path), _MAY_LIMIT_LOGS, broker.task_files)
 
     def topics(self, brokers: Sequence[PropertyFile]) -> tuple[Topic, ...]:
         """Return the topics that the hosts create or alter, and those of scripts near the files."""
@@ -263,30 +263,40 @@ class HostFiles:
         """Return the JVM options that systemd passes to a node configured in `directory`."""
         unit = self.unit(broker)
         options = tuple(start_script_options(broker_environment(self._files_of_host(broker), unit)))
-        started = unit.setting("ExecStart")
+        start_command = unit.setting("ExecStart")
         may_set_heap = any("-Xmx" in option.or_else("-Xmx") for option in options)
-        if started.is_absent or may_set_heap or self._mention(directory, _MAY_SET_HEAP):
+        if start_command.is_absent or may_set_heap or self._mentions(directory, _MAY_SET_HEAP):
             return options
         reason = phrase("image.java-options", image="kafka-server-start.sh", options="-Xmx1G")
-        return (*options, Value("-Xmx1G", started.origins, Provenance.KAFKA, reason))
+        return (*options, Value("-Xmx1G", start_command.origins, Provenance.KAFKA, reason))
 
     def _read_service_files(self, directory: str) -> ServiceFiles:
         """Return the units near `directory`, with their drop-ins and environment files."""
         paths = []
         for path in self._paths(directory):
             if self._file(path).is_unit:
-                drop_ins = self._workspace.list(f"{path.removesuffix('.j2')}.d")
-                paths += [path, *(x for x in drop_ins if x.endswith((".conf", ".conf.j2")))]
+                paths += [path, *self._drop_in_paths(path)]
             elif ENVIRONMENT_FILE.search(path) or ".service.d/" in path:
                 paths.append(path)
         files = dict(self._lines(paths))
+        return files | dict(self._lines(self._environment_file_paths(files, directory)))
+
+    def _drop_in_paths(self, unit_path: str) -> list[str]:
+        paths = self._workspace.list(f"{unit_path.removesuffix('.j2')}.d")
+        return [path for path in paths if path.endswith((".conf", ".conf.j2"))]
+
+    def _environment_file_paths(self, files: ServiceFiles, directory: str) -> list[str]:
+        """Return the files near `directory` that have the name of an `EnvironmentFile=`."""
         lines = [line for file in files.values() for line in file]
         names = {basename(line.value.data) for line in lines if line.key == "EnvironmentFile"}
         if not names:
-            return files
-        nearby = (path for place in _places(directory) for path in self._workspace.list(place))
-        loaded = [path for path in nearby if basename(path).removesuffix(".j2") in names]
-        return files | dict(self._lines(loaded))
+            return []
+        return [
+            path
+            for nearby in _host_directories(directory)
+            for path in self._workspace.list(nearby)
+            if basename(path).removesuffix(".j2") in names
+        ]
 
     def _lines(self, paths: Iterable[str]) -> Iterator[tuple[str, list[Line]]]:
         for path in paths:
@@ -294,7 +304,7 @@ class HostFiles:
                 if text := self._workspace.read(path):
                     yield path, read_lines(text, self._workspace)
 
-    def _mention(self, directory: str, words: re.Pattern[str], others: Iterable[str] = ()) -> bool:
+    def _mentions(self, directory: str, words: re.Pattern[str], others: Iterable[str] = ()) -> bool:
         """Return whether a file near `directory` or in `others` has `words` in its path or text."""
         texts = (read_or_none(self._workspace, path) for path in (*self._paths(directory), *others))
         of_brokers = (text for text in texts if text and not _STARTS_CLIENT.search(text.content))
@@ -319,7 +329,7 @@ class HostFiles:
             return False
         sources = {line.value.origins[0].path for line in unit.lines}
         others = (*sorted(sources), *broker.task_files)
-        return not self._mention(dirname(broker.path), _MAY_ADD_OPTIONS, others)
+        return not self._mentions(dirname(broker.path), _MAY_ADD_OPTIONS, others)
 
     def jaas(self, directory: str, jvm_options: Iterable[Value[str]]) -> Value[str]:
         """Return the JAAS file that systemd passes to the nodes configured in `directory`."""
@@ -340,21 +350,23 @@ class HostFiles:
 
     def _find_paths(self, directory: str) -> Iterator[str]:
         yield from filter(_LOGGING.search, self._workspace.list(directory))
-        for place in (normpath(join(directory, near)) for near in ("..", *_ROLE_DIRS)):
-            for path in filter(_LOGGING.search, self._workspace.list(place)):
+        for nearby in (normpath(join(directory, near)) for near in ("..", *_ROLE_DIRS)):
+            for path in filter(_LOGGING.search, self._workspace.list(nearby)):
                 text = read_or_none(self._workspace, path)
-                if place != directory and text is not None and "kafka" in text.content:
+                if nearby != directory and text is not None and "kafka" in text.content:
                     yield path
-        for place in _places(directory):
-            for path in self._workspace.list(place):
-                if any(kind.search(path) for kind in (*_DESCRIBING, ENVIRONMENT_FILE, _CONTEXT)):
+        for nearby in _host_directories(directory):
+            for path in self._workspace.list(nearby):
+                if any(
+                    pattern.search(path) for pattern in (*_DESCRIBING, ENVIRONMENT_FILE, _CONTEXT)
+                ):
                     yield path
 
     def _file(self, path: str) -> _HostFile:
         if path not in self._read:
             file = _HostFile({})
             text = read_or_none(self._workspace, path)
-            if text is not None and any(kind.search(path) for kind in _DESCRIBING):
+            if text is not None and any(pattern.search(path) for pattern in _DESCRIBING):
                 with suppress(InputError):
                     file = self._parsed(text)
             self._read[path] = file
@@ -367,35 +379,35 @@ class HostFiles:
         is_unit = UNIT.search(text.path) is not None
         if is_unit and not STARTS_KAFKA.search(text.content):
             client = _STARTS_CLIENT.search(text.content)
-            place = (Lines(text).origin(*client.span()),) if client else ()
-            return _HostFile({"ExecStart": Value(client[0], place)} if client else {})
+            origins = (Lines(text).origin(*client.span()),) if client else ()
+            return _HostFile({"ExecStart": Value(client[0], origins)} if client else {})
         settings = read_settings(text, self._workspace).settings
         if "log4j2" in text.path:
             appenders = dict(_appenders_of_properties(settings))
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
-        wanted = {key: value for key, value in settings.items() if _KEYS.fullmatch(key)}
-        return _HostFile(wanted, is_unit)
+        relevant = {key: value for key, value in settings.items() if _KEYS.fullmatch(key)}
+        return _HostFile(relevant, is_unit)
 
 
-def _places(directory: str) -> list[str]:
+def _host_directories(directory: str) -> list[str]:
     """Return the directories that may hold host files of the nodes configured in `directory`."""
     is_role = directory.endswith(("templates", "files"))
-    of_role = _ROLE_DIRS if is_role else ()
-    places = [join(directory, place) for place in (*_NEAR, *of_role)]
-    above = directory
-    while above != dirname(above):
-        above = dirname(above)
-        places += [join(above, place) for place in _SYSTEM_DIRS]
-    return list(dict.fromkeys(map(normpath, places)))
+    role_directories = _ROLE_DIRS if is_role else ()
+    directories = [join(directory, relative) for relative in (*_NEAR, *role_directories)]
+    ancestor = directory
+    while ancestor != dirname(ancestor):
+        ancestor = dirname(ancestor)
+        directories += [join(ancestor, relative) for relative in _SYSTEM_DIRS]
+    return list(dict.fromkeys(map(normpath, directories)))
 
 
 def memory_limit(unit: ServiceUnit) -> Value[int]:
     """Return the memory limit of a unit in bytes."""
-    written = unit.setting("MemoryMax", "MemoryLimit")
-    size = _MEMORY.fullmatch(written.or_else(""))
+    limit = unit.setting("MemoryMax", "MemoryLimit")
+    size = _MEMORY.fullmatch(limit.or_else(""))
     if size is None:
         return absent()
-    return Value(int(size["number"]) * _UNITS[size["unit"]], written.origins)
+    return Value(int(size["number"]) * _UNITS[size["unit"]], limit.origins)
 
 
 def restart_policy(unit: ServiceUnit) -> Value[str]:
@@ -403,20 +415,25 @@ def restart_policy(unit: ServiceUnit) -> Value[str]:
     if not unit.path:
         return absent()
     policy = unit.setting("Restart")
-    started = unit.setting("ExecStart")
-    if not policy.is_absent or started.is_absent:
+    start_command = unit.setting("ExecStart")
+    if not policy.is_absent or start_command.is_absent:
         return policy
-    return Value("no", started.origins, Provenance.PLATFORM, defaults_to("systemd", "Restart=no"))
+    return Value(
+        "no", start_command.origins, Provenance.PLATFORM, defaults_to("systemd", "Restart=no")
+    )
 
 
 def _appenders(roots: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
     """Yield the name and file pattern of Log4j 2 YAML appenders without a Delete action."""
     for root in roots:
-        written = root.get("Configuration", "Appenders", "RollingFile")
-        for appender in (
-            written if isinstance(written, tree_node.Sequence) else filter(None, (written,))
-        ):
-            pattern = _written(appender, "filePattern")
+        rolling_files = root.get("Configuration", "Appenders", "RollingFile")
+        if rolling_files is None:
+            continue
+        appenders = [rolling_files]
+        if isinstance(rolling_files, tree_node.Sequence):
+            appenders = rolling_files.items
+        for appender in appenders:
+            pattern = _entry_text(appender, "filePattern")
             if pattern and appender.get("DefaultRolloverStrategy", "Delete") is None:
                 yield appender.word("name"), pattern
 
@@ -425,14 +442,14 @@ def _appenders_of_properties(
     settings: Mapping[str, Value[str]],
 ) -> Iterator[tuple[str, Value[str]]]:
     """Yield the name and file pattern of log4j2.properties appenders without a Delete action."""
-    deletes = [key for key, value in settings.items() if value.data == "Delete"]
+    deletes = [key for key, value in settings.items() if value.or_else("") == "Delete"]
     deleting = {key.removeprefix("appender.").partition(".")[0] for key in deletes}
     for key, pattern in settings.items():
         if (match := _PATTERN.fullmatch(key)) and match[1] not in deleting:
             yield match[1], pattern
 
 
-def _written(node: Node, key: str) -> Value[str] | None:
+def _entry_text(node: Node, key: str) -> Value[str] | None:
     """Return the text at `key`, located at the whole entry."""
     entry = node.entry(key)
     text = entry.value if entry else None

@@ -28,6 +28,7 @@ from kafkalint.readers.properties.brokers.host_files import (
 )
 from kafkalint.readers.properties.clients import services
 from kafkalint.readers.properties.file_grouping import (
+    Footprint,
     Member,
     is_named_properties,
     mask_node_id,
@@ -70,7 +71,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     included = {path for member in members for path in member.file.included}
     members = [member for member in members if member.path not in included]
     reading.consumed.update(included)
-    surroundings = NearbyZooKeeper(members, workspace)
+    nearby_zookeeper = NearbyZooKeeper(members, workspace)
     host = HostFiles(workspace)
     roles = RoleServices(workspace, host)
     for group in file_grouping.grouped(members):
@@ -78,10 +79,10 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             message = f"only the first {MAX_NODES} nodes of its cluster are checked"
             reading.notices.append(Notice("unreadable", group[MAX_NODES].path, 0, message))
             del group[MAX_NODES:]
-        ensemble = surroundings.local_zookeeper(group)
+        ensemble = nearby_zookeeper.local_zookeeper(group)
         programs = [*services.services((member.directory for member in group), workspace)]
-        of_tasks = roles.attach(group)
-        reading.clusters.append(cluster(group, ensemble, host, [*programs, *of_tasks]))
+        task_services = roles.attach(group)
+        reading.clusters.append(cluster(group, ensemble, host, [*programs, *task_services]))
         reading.consumed.update(path for node in ensemble for path in node.files)
         reading.consumed.update(program.anchor.path for program in programs)
     reading.consumed.update(host.units())
@@ -128,27 +129,27 @@ def broker_files(
 
 def cluster(
     members: Sequence[BrokerFile],
-    others: Sequence[Node],
+    zookeepers: Sequence[Node],
     host: HostFiles,
     programs: Iterable[RelatedService] = (),
 ) -> Cluster:
-    """Build a cluster from the broker files `members` and the ZooKeeper nodes `others`."""
+    """Build a cluster from the broker files `members` and the ZooKeeper nodes `zookeepers`."""
     name, names = file_grouping.names(members)
     nodes = [member.node(node_name, host) for member, node_name in zip(members, names, strict=True)]
     property_files = [member.file for member in members]
-    beside = (*host.services(property_files), *programs)
+    related_services = (*host.services(property_files), *programs)
     topics = host.topics(property_files)
     files = sorted(member.path for member in members)
-    files += [path for node in (*nodes, *others) for path in node.files]
-    files += [subject.anchor.path for subject in (*beside, *topics)]
+    files += [path for node in (*nodes, *zookeepers) for path in node.files]
+    files += [subject.anchor.path for subject in (*related_services, *topics)]
     return Cluster(
         name=name.removeprefix("#"),
         anchor=nodes[0].anchor,
         id=name,
         unit=members[0].file.unit,
-        nodes=(*nodes, *others),
+        nodes=(*nodes, *zookeepers),
         declared_topics=topics,
-        related_services=beside,
+        related_services=related_services,
         gaps=Gaps(
             unknown_nodes_reason=_unknown_nodes_reason(members),
             commands=host.command_effects(property_files),
@@ -184,15 +185,16 @@ class NearbyZooKeeper:
         port = ports.pop() if len(ports) == 1 else ""
         if not port:
             return ()
+        directories = dict.fromkeys(member.directory for member in members)
         servers = [
             server
-            for directory in dict.fromkeys(member.directory for member in members)
-            for server in self._in(directory)
+            for directory in directories
+            for server in self._servers_in(directory)
             if not server.peers and server.file.text("clientPort") == port
         ]
         return (servers[0].node(servers[0].name),) if len(servers) == 1 else ()
 
-    def _in(self, directory: str) -> tuple[Server, ...]:
+    def _servers_in(self, directory: str) -> tuple[Server, ...]:
         if directory not in self.servers:
             self.servers[directory] = tuple(self._read(directory))
         return self.servers[directory]
@@ -259,11 +261,11 @@ class BrokerFile(Member):
         return (*_entries(hosts), slash + chroot.strip("/ "))
 
     @property
-    def place(self) -> tuple[str, str]:
+    def footprint(self) -> Footprint:
         """The listener addresses and the log directories."""
-        listens = ("advertised.listeners", "listeners", "port", "host.name")
-        addresses = " ".join(filter(None, map(self.file.text, listens)))
-        return addresses, self.file.text("log.dirs") or self.file.text("log.dir")
+        address_keys = ("advertised.listeners", "listeners", "port", "host.name")
+        addresses = " ".join(filter(None, map(self.file.text, address_keys)))
+        return Footprint(addresses, self.file.text("log.dirs") or self.file.text("log.dir"))
 
     def _literal_list(self, key: str) -> tuple[str, ...]:
         text = self.file.text(key)
@@ -286,9 +288,9 @@ class BrokerFile(Member):
                     yield ("voter", voter, "numbered", mask_numbers(self.path))
         if not self.id:
             return
-        numbers = mask_node_id(self.path, self.id)
-        if numbers and any(map(_is_distinctive, (self.peers, self.zookeeper))):
-            yield ("alike", numbers, self._shared)
+        masked_path = mask_node_id(self.path, self.id)
+        if masked_path and any(map(_is_distinctive, (self.peers, self.zookeeper))):
+            yield ("alike", masked_path, self._shared)
         for kind, addresses in (
             ("voters", self.peers),
             ("bootstrap", self.bootstrap),
@@ -299,8 +301,8 @@ class BrokerFile(Member):
                 yield (kind, addresses, "numbered", mask_numbers(self.path))
                 if _is_distinctive(addresses):
                     yield (kind, addresses, "beside", self.directory.rpartition("/")[0], self.name)
-                    if numbers:
-                        yield (kind, "of brokers", numbers, *map(_without_number, addresses))
+                    if masked_path:
+                        yield (kind, "of brokers", masked_path, *map(_mask_host_number, addresses))
 
     @property
     def _shared(self) -> frozenset[tuple[str, str]]:
@@ -310,12 +312,12 @@ class BrokerFile(Member):
             (key, self.file.text(key)) for key in settings if not _PER_NODE_KEY.match(key)
         )
 
-    def node(self, name: str, beside: HostFiles) -> Node:
+    def node(self, name: str, host_files: HostFiles) -> Node:
         """Build the node that this file configures."""
-        unit = beside.unit(self.file)
+        unit = host_files.unit(self.file)
         release = self._release(release_of(unit.setting("ExecStart")))
-        jvm_options = beside.jvm_options(self.directory, self.file)
-        overrides = beside.commands(self.file).overrides()
+        jvm_options = host_files.jvm_options(self.directory, self.file)
+        overrides = host_files.commands(self.file).overrides()
         replaced = dict(self.file.replaced)
         for key in sorted(overrides.keys() & self.file.settings.keys()):
             replaced[key] = (*replaced.get(key, ()), self.file.settings[key])
@@ -337,11 +339,11 @@ class BrokerFile(Member):
             host=self._host(),
             replicas=self._replicas(),
             jvm_options=jvm_options,
-            has_all_jvm_options=beside.has_all_jvm_options(self.file),
-            jaas=beside.jaas(self.directory, jvm_options),
+            has_all_jvm_options=host_files.has_all_jvm_options(self.file),
+            jaas=host_files.jaas(self.directory, jvm_options),
             memory_limit=memory_limit(unit),
             restart=restart_policy(unit),
-            certificates=beside.certificates(self.file.settings, self.directory),
+            certificates=host_files.certificates(self.file.settings, self.directory),
             files=(self.path, *self.file.included),
         )
 
@@ -359,11 +361,10 @@ class BrokerFile(Member):
         if self.file.release.is_absent:
             unpacked = release_of(known(self.path, self.file.anchor))
             return started if unpacked.is_absent else unpacked
-        is_for_zookeeper = self.file.text("zookeeper.connect") and "process.roles" not in (
-            self.file.settings
-        )
-        is_new = versions.at_least(self.file.release, "4.0").or_else(False)
-        return absent() if is_for_zookeeper and is_new else self.file.release
+        is_kraft = "process.roles" in self.file.settings
+        is_for_zookeeper = self.file.text("zookeeper.connect") and not is_kraft
+        is_kafka_4 = versions.at_least(self.file.release, "4.0").or_else(False)
+        return absent() if is_for_zookeeper and is_kafka_4 else self.file.release
 
     def _replicas(self) -> Value[int]:
         """Return unknown for a template rendered per node, otherwise absent (one node)."""
@@ -400,19 +401,19 @@ class BrokerFile(Member):
 
     def _agreed_host(self, text: str) -> str:
         """Return the host of the inter-broker listener, or the one that all listeners share."""
-        points = {
+        hosts_by_listener = {
             match[1].strip().upper(): match[2].strip()
             for entry in split_list(text)
             if (match := _ENDPOINT.match(entry)) and not is_loopback(match[2])
         }
-        internal = self.file.text("inter.broker.listener.name").upper()
-        if internal in points:
-            return points[internal]
-        hosts = set(points.values()) - _ANYWHERE
+        inter_broker_listener = self.file.text("inter.broker.listener.name").upper()
+        if inter_broker_listener in hosts_by_listener:
+            return hosts_by_listener[inter_broker_listener]
+        hosts = set(hosts_by_listener.values()) - _ANYWHERE
         return hosts.pop() if len(hosts) == 1 else ""
 
 
-def _without_number(address: str) -> str:
+def _mask_host_number(address: str) -> str:
     """Normalise the numbers in the first DNS label, so that zk-4 matches zk-1."""
     host, dot, domain = address.partition(".")
     return mask_numbers(host) + dot + domain

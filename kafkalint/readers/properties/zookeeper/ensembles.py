@@ -16,7 +16,7 @@ from kafkalint.model import Cluster, Gaps, Node
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties import file_grouping
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.file_grouping import Member, mask_numbers
+from kafkalint.readers.properties.file_grouping import Footprint, Member, mask_numbers
 from kafkalint.readers.properties.settings import read_settings
 from kafkalint.readers.properties.zookeeper import is_zookeeper, may_be_zookeeper
 from kafkalint.syntax.placeholders import placeholder
@@ -98,9 +98,9 @@ class Server(Member):
         return {key: self.file.text(key).strip() for key in sorted(keys)}
 
     @property
-    def place(self) -> tuple[str, str]:
+    def footprint(self) -> Footprint:
         """The client port and the data directory."""
-        return self.file.text("clientPort"), self.file.text("dataDir")
+        return Footprint(self.file.text("clientPort"), self.file.text("dataDir"))
 
     def links(self) -> Iterator[Hashable]:
         """Yield keys that files of one ensemble share. A non-local server list is unique."""
