@@ -1,4 +1,4 @@
-"""The values of commands that bear on the requirements. Unresolved values have no effect."""
+"""The effects of shell commands on the requirements. Unresolved values have no effect."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def script_effects(script: Script) -> Iterator[CommandEffect]:
 
 
 def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
-    """Return what a call may change, or None if it is of no concern to a cluster."""
+    """Return the effect of a call, or None if it cannot affect a cluster."""
     effect = CommandEffect(invocation.program, origin)
     if invocation.program == "kafka-acls":
         return _with_acls(effect, invocation)
@@ -65,7 +65,7 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
 
 
 def _with_acls(effect: CommandEffect, invocation: Invocation) -> CommandEffect:
-    """Add what everybody is allowed. AclCommand defaults to all hosts and all operations."""
+    """Add the grants to `User:*`. AclCommand defaults to all hosts and all operations."""
     arguments = invocation.arguments
     hosts = invocation.values("--allow-host") or ["*"]
     is_for_everybody = "User:*" in invocation.values("--allow-principal") and "*" in hosts
@@ -195,18 +195,25 @@ def _with_file_edit(effect: CommandEffect, invocation: Invocation) -> CommandEff
     if program == "crudini" and "--get" not in invocation.arguments:
         return replace(effect, edited_files=operands[:1])
     if invocation.outputs:
-        name = program if program in _NAMED_WRITERS else ">"
-        words = (program, *operands)
-        is_copy = words[-2:-1] == ("cat",) and words[-1].endswith(".properties")
-        copied_file = words[-1] if is_copy else ""
-        return replace(
-            effect, program=name, edited_files=invocation.outputs, copied_file=copied_file
-        )
+        return _with_redirection(effect, invocation, operands)
     return None
 
 
+def _with_redirection(
+    effect: CommandEffect, invocation: Invocation, operands: Sequence[str]
+) -> CommandEffect:
+    words = (invocation.program, *operands)
+    is_copy = words[-2:-1] == ("cat",) and words[-1].endswith(".properties")
+    return replace(
+        effect,
+        program=invocation.program if invocation.program in _NAMED_WRITERS else ">",
+        edited_files=invocation.outputs,
+        copied_file=words[-1] if is_copy else "",
+    )
+
+
 def _only_fills_in(operands: Sequence[str]) -> bool:
-    """Return whether an edit sets only images and placeholders, on which no met status rests."""
+    """Return whether an edit sets only images and placeholders, which no requirement uses."""
     expressions = [word for word in operands[:-1] if word not in ("", "e", "eval")]
     return bool(expressions) and all(map(_fills_in, expressions))
 

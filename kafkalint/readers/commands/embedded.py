@@ -112,16 +112,20 @@ def _environment(node: Mapping) -> dict[str, Value[str]]:
 
 
 def _argument_line(node: Mapping) -> Text | None:
-    """Return the command that a list of arguments spells, unless it passes a script to a shell."""
+    """Return the command in a list of arguments, unless it passes a script to a shell."""
     words: list[Scalar] = []
     for key in _ARGUMENT_KEYS:
         words += [item for item in node.sequence(key) or () if isinstance(item, Scalar)]
     if not words or basename(words[0].text) in ("sh", "bash"):
         return None
+    line = " ".join(_as_shell_word(word.text) for word in words)
+    return Text(words[0].path, line, within=words[0].span)
+
+
+def _as_shell_word(argument: str) -> str:
     # Kubernetes refers to variables as Make does.
-    texts = [_MAKE_VARIABLE.sub(r"${\1}", word.text) for word in words]
-    quoted = [shell_words.quote(text) if " " in text else text for text in texts]
-    return Text(words[0].path, " ".join(quoted), within=words[0].span)
+    word = _MAKE_VARIABLE.sub(r"${\1}", argument)
+    return shell_words.quote(word) if " " in word else word
 
 
 def _logical_lines(text: Text) -> Iterator[Text]:

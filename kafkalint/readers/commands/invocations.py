@@ -155,8 +155,7 @@ def _invocations(script: str, variables: _Variables, depth: int = 0) -> Iterator
 
 
 def _invocation(command: shell.Command, words: Sequence[str], outputs: Sequence[str]) -> Invocation:
-    names = [basename(word).removesuffix(".sh") for word in words]
-    names = [SERVER if name == "kafka.Kafka" else name for name in names]
+    names = [_program_name(word) for word in words]
     index = _program_index(names)
     offset = max(command.text.find(names[index]), 0)
     return Invocation(
@@ -166,6 +165,11 @@ def _invocation(command: shell.Command, words: Sequence[str], outputs: Sequence[
         start=command.start + offset,
         end=command.end,
     )
+
+
+def _program_name(word: str) -> str:
+    name = basename(word).removesuffix(".sh")
+    return SERVER if name == "kafka.Kafka" else name
 
 
 def _program_index(names: Sequence[str]) -> int:

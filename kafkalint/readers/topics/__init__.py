@@ -17,9 +17,11 @@ _MARKERS = (
 
 def claims(path: str, content: bytes) -> bool:
     """Return whether the file may declare topics or settings that topics share."""
-    return is_named_manifest(path) and any(
-        all(word in content for word in words) for words in _MARKERS
-    )
+    return is_named_manifest(path) and any(_has_all(content, words) for words in _MARKERS)
+
+
+def _has_all(content: bytes, words: tuple[bytes, ...]) -> bool:
+    return all(word in content for word in words)
 
 
 read = reader("kafkalint.readers.topics.declarations")
