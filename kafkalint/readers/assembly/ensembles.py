@@ -43,41 +43,51 @@ def is_near(first: Cluster, other: Cluster) -> bool:
 
 def match(clusters: Sequence[Cluster], ensembles: Sequence[Cluster]) -> dict[Cluster, Cluster]:
     """Return the ensemble of each cluster that has one candidate, which no other cluster has."""
-    hosts = {ensemble: ensemble_hosts(ensemble) for ensemble in ensembles}
-    lacking = [
-        cluster for cluster in clusters if uses_zookeeper(cluster) and not zookeepers(cluster)
-    ]
-    candidates = {cluster: _by_hosts(cluster, hosts) for cluster in lacking}
-    named = {ensemble for matches in candidates.values() for ensemble in matches}
-    unnamed = [ensemble for ensemble in ensembles if ensemble not in named]
-    for cluster in lacking:
-        candidates[cluster] = candidates[cluster] or _by_layout(cluster, unnamed, clusters)
-
-    users = Counter(ensemble for matches in candidates.values() for ensemble in matches)
+    candidates = _candidates(clusters, ensembles)
+    user_counts = Counter(ensemble for matches in candidates.values() for ensemble in matches)
     return {
         cluster: matches[0]
         for cluster, matches in candidates.items()
-        if len(matches) == 1 and users[matches[0]] == 1
+        if len(matches) == 1 and user_counts[matches[0]] == 1
     }
 
 
-def _by_hosts(cluster: Cluster, offered: Mapping[Cluster, Set[str]]) -> list[Cluster]:
+def _candidates(
+    clusters: Sequence[Cluster], ensembles: Sequence[Cluster]
+) -> dict[Cluster, list[Cluster]]:
+    """Return the possible ensembles of each cluster that lacks one, by host or else by layout."""
+    hosts = {ensemble: ensemble_hosts(ensemble) for ensemble in ensembles}
+    candidates = {}
+    matched_by_host: set[Cluster] = set()
+    for cluster in clusters:
+        if uses_zookeeper(cluster) and not zookeepers(cluster):
+            candidates[cluster] = _by_hosts(cluster, hosts)
+            matched_by_host.update(candidates[cluster])
+
+    unmatched = [ensemble for ensemble in ensembles if ensemble not in matched_by_host]
+    return {
+        cluster: matches or _by_layout(cluster, unmatched, clusters)
+        for cluster, matches in candidates.items()
+    }
+
+
+def _by_hosts(cluster: Cluster, hosts_by_ensemble: Mapping[Cluster, Set[str]]) -> list[Cluster]:
     """Return the nearby ensembles that have all hosts of zookeeper.connect, or else most of them.
 
-    A server's own line often says 0.0.0.0. Kubernetes Service names only match within Kubernetes.
+    A server often lists itself as 0.0.0.0. Kubernetes Service names only match within Kubernetes.
     """
-    wanted = {address.host for address in zookeeper_addresses(cluster)}
-    if wanted <= container_names(cluster) | {""}:
+    used_hosts = {address.host for address in zookeeper_addresses(cluster)}
+    if used_hosts <= container_names(cluster) | {""}:
         return []
     complete = []
     partial = []
-    for ensemble, hosts in offered.items():
+    for ensemble, hosts in hosts_by_ensemble.items():
         is_same_network = (cluster.platform == "kubernetes") == (ensemble.platform == "kubernetes")
         if not is_same_network or not is_near(cluster, ensemble):
             continue
-        if wanted <= hosts:
+        if used_hosts <= hosts:
             complete.append(ensemble)
-        elif len(wanted & hosts) > len(wanted - hosts):
+        elif len(used_hosts & hosts) > len(used_hosts - hosts):
             partial.append(ensemble)
     return complete or partial
 
@@ -93,8 +103,8 @@ def _by_layout(
         distances = (_distance(other, ensemble) for other in clusters if other.nodes)
         if _distance(cluster, ensemble) == min(distances):
             possible.append(ensemble)
-    least = min((_distance(cluster, ensemble) for ensemble in possible), default=0)
-    return [ensemble for ensemble in possible if _distance(cluster, ensemble) == least]
+    shortest = min((_distance(cluster, ensemble) for ensemble in possible), default=0)
+    return [ensemble for ensemble in possible if _distance(cluster, ensemble) == shortest]
 
 
 def _may_use(cluster: Cluster, ensemble: Cluster) -> bool:
@@ -117,8 +127,8 @@ def _may_use(cluster: Cluster, ensemble: Cluster) -> bool:
 def _is_filed_with(cluster: Cluster, ensemble: Cluster) -> bool:
     """Return whether the ensemble's directory is not that of another product, such as hbase/."""
     directories = [_directory(part).lower().split("/") for part in (cluster, ensemble)]
-    own_parts = directories[1][len(common_prefix(directories)) :]
-    return not own_parts or any(word in "/".join(own_parts) for word in _DIRECTORY_WORDS)
+    distinct_parts = directories[1][len(common_prefix(directories)) :]
+    return not distinct_parts or any(word in "/".join(distinct_parts) for word in _DIRECTORY_WORDS)
 
 
 def _may_serve(ensemble: Cluster, addresses: Set[Address]) -> bool:
@@ -140,7 +150,11 @@ def _are_sibling_roles(*parts: Cluster) -> bool:
 
     Host names are unknown without the inventory, so the layout is the only evidence.
     """
-    roles = [x.unit.path for x in parts if x.platform == "vm" and x.unit and x.unit.uses_defaults]
+    roles = [
+        part.unit.path
+        for part in parts
+        if part.platform == "vm" and part.unit and part.unit.uses_defaults
+    ]
     return len(roles) == len(parts) and len({*map(dirname, roles)}) == 1
 
 

@@ -23,6 +23,8 @@ _THIS_MACHINE = frozenset({"localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""}
 _ANY_BLANK = "<host>"
 _CLIENT_PORT = "2181"  # for an address without one (ConnectStringParser)
 
+_UNRELATED = (0, 0)  # the similarity of clusters that share nothing
+
 
 class Identity(NamedTuple):
     """The identifying settings of a group of Kafka nodes.
@@ -41,7 +43,7 @@ class Identity(NamedTuple):
     @property
     def ensemble_hosts(self) -> frozenset[str]:
         """The ZooKeeper hosts, with "" for localhost."""
-        return frozenset("" if host in _THIS_MACHINE else host for host, _ in self.ensemble)
+        return frozenset(_unless_local(host) for host, _ in self.ensemble)
 
     @property
     def has_blank_ensemble(self) -> bool:
@@ -82,8 +84,8 @@ def _comparable(host: str) -> str:
 def quorum(cluster: Cluster) -> tuple[Address, ...]:
     """Return the literal voters or quorum bootstrap servers that all nodes agree on."""
     texts = {_text(node, key) for node in cluster.nodes for key in QUORUM_KEYS} - {""}
-    named = {tuple(sorted(voters(text))) for text in texts}
-    addresses = named.pop() if len(named) == 1 else ()
+    quorums = {tuple(sorted(voters(text))) for text in texts}
+    addresses = quorums.pop() if len(quorums) == 1 else ()
     return addresses if all(address.is_literal for address in addresses) else ()
 
 
@@ -98,8 +100,7 @@ def zookeeper_addresses(cluster: Cluster) -> frozenset[Address]:
     for node in cluster.nodes:
         listed, _ = servers(_text(node, "zookeeper.connect").lower())
         for server in listed:
-            host = "" if server.host in _THIS_MACHINE else server.host
-            addresses.add(Address(host, server.port or _CLIENT_PORT))
+            addresses.add(Address(_unless_local(server.host), server.port or _CLIENT_PORT))
     return frozenset(addresses)
 
 
@@ -127,7 +128,11 @@ def _host(entry: str) -> str:
     """Return the host of an address such as "zk1:2888:3888", or "" for localhost."""
     bracketed = entry.startswith("[")
     name = entry[1:].partition("]")[0] if bracketed else entry.partition(":")[0]
-    return "" if name in _THIS_MACHINE else name
+    return _unless_local(name)
+
+
+def _unless_local(host: str) -> str:
+    return "" if host in _THIS_MACHINE else host
 
 
 def listener_addresses(node: Node) -> Iterator[str]:
@@ -154,36 +159,43 @@ def matching_cluster(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
     Match by cluster ID, then by node IDs, addresses and topics. A sole candidate matches
     unless its ID differs. Raises UsageError if there is no unique match.
     """
-    kafka = [
-        cluster
-        for cluster in clusters
-        if cluster.declared_topics or any(node.software == "kafka" for node in cluster.nodes)
-    ]
-    if not kafka:
+    candidates = [cluster for cluster in clusters if _describes_kafka(cluster)]
+    if not candidates:
         raise UsageError("these files describe no Kafka cluster to compare with the running one")
-    likeness = {cluster: _similarity(cluster, running) for cluster in kafka}
-    theirs = _cluster_id(kafka[0])
-    ours = _cluster_id(running)
-    if len(kafka) == 1 and theirs and ours and theirs != ours:
-        raise UsageError(
-            f"these files describe cluster {theirs}, but the running cluster is {ours}",
-            remedy="pass the files of the running cluster: --against PATH",
-        )
-    best = max(likeness.values())
-    fitting = [cluster for cluster in kafka if likeness[cluster] == best]
-    if len(kafka) == 1 or (len(fitting) == 1 and best > (0, 0)):
-        return fitting[0]
-    names = ", ".join(cluster.id for cluster in fitting[:5])
+    if len(candidates) == 1:
+        _reject_other_id(candidates[0], running)
+        return candidates[0]
+
+    similarities = {cluster: _similarity(cluster, running) for cluster in candidates}
+    highest = max(similarities.values())
+    most_similar = [cluster for cluster in candidates if similarities[cluster] == highest]
+    if len(most_similar) == 1 and highest > _UNRELATED:
+        return most_similar[0]
+    names = ", ".join(cluster.id for cluster in most_similar[:5])
     raise UsageError(
-        f"these files describe {len(kafka)} clusters, and none clearly matches the running one: "
-        f"{names}",
+        f"these files describe {len(candidates)} clusters, and none clearly matches the running "
+        f"one: {names}",
         remedy="pass only that cluster's files: --against PATH",
     )
 
 
+def _describes_kafka(cluster: Cluster) -> bool:
+    return bool(cluster.declared_topics) or any(node.software == "kafka" for node in cluster.nodes)
+
+
+def _reject_other_id(described: Cluster, running: Cluster) -> None:
+    described_id = _cluster_id(described)
+    running_id = _cluster_id(running)
+    if described_id and running_id and described_id != running_id:
+        raise UsageError(
+            f"these files describe cluster {described_id}, but the running cluster is {running_id}",
+            remedy="pass the files of the running cluster: --against PATH",
+        )
+
+
 def is_recognised(described: Cluster, running: Cluster) -> bool:
     """Return whether the clusters share an ID, node ID, address or topic."""
-    return _similarity(described, running) > (0, 0)
+    return _similarity(described, running) > _UNRELATED
 
 
 def _cluster_id(cluster: Cluster) -> str:
@@ -201,11 +213,11 @@ def _similarity(cluster: Cluster, running: Cluster) -> tuple[int, int]:
 
 
 def _identifiers(cluster: Cluster) -> set[str]:
-    marks = {f"topic {topic.name}" for topic in cluster.declared_topics}
+    identifiers = {f"topic {topic.name}" for topic in cluster.declared_topics}
     for node in cluster.nodes:
-        marks.add(f"node {numeric_node_id(node)}")
+        identifiers.add(f"node {numeric_node_id(node)}")
         for key in ("advertised.listeners", "listeners"):
             value = node.settings.get(key)
             if value is not None and value.is_known:
-                marks.update(part.strip() for part in value.data.split(","))
-    return marks - {"node None"}
+                identifiers.update(part.strip() for part in value.data.split(","))
+    return identifiers - {"node None"}

@@ -10,7 +10,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
-from itertools import combinations
+from itertools import chain, combinations
+from typing import TypeVar
 
 from kafkalint.core.hosts import DOCKER_HOST
 from kafkalint.core.phrases import NO_REASON, phrase
@@ -18,7 +19,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
-from kafkalint.model import Cluster, Mirror, Node, RelatedService
+from kafkalint.model import Cluster, Gaps, Mirror, Node, RelatedService
 from kafkalint.model.cluster import HOST_BROKER_REASON
 from kafkalint.model.facts.orchestrators import spans_machines
 from kafkalint.readers.assembly import ensembles
@@ -28,6 +29,8 @@ from kafkalint.readers.assembly.identity import (
     external_ensemble_reason,
     listener_addresses,
 )
+
+T = TypeVar("T")
 
 _MAYBE_MORE = phrase("quorum.more-nodes")
 
@@ -43,15 +46,13 @@ def assemble(
     `kafka_version` ("3.9" or "3.9.1") overrides the version of every Kafka node.
     """
     joined = _join_voters(clusters)
+    joined = _attach_services(joined)
     # Merge the files of one directory first, then those in sibling directories (one per host).
-    joined = _join_ensembles(_join_nodes(_join_nodes(_attach_services(joined), 1), 2))
+    joined = _join_nodes(joined, levels=1)
+    joined = _join_nodes(joined, levels=2)
+    joined = _join_ensembles(joined)
     if kafka_version is not None:
-        joined = [
-            replace(
-                cluster, nodes=tuple(_with_version(node, kafka_version) for node in cluster.nodes)
-            )
-            for cluster in joined
-        ]
+        joined = [_with_version(cluster, kafka_version) for cluster in joined]
     return _with_mirrors(sorted(with_unique_ids(joined), key=_by_id))
 
 
@@ -60,15 +61,17 @@ def as_one(parts: Sequence[Cluster]) -> Cluster:
 
     A part whose files another one includes, like the base of a Compose override, is left out.
     """
-    distinct = [x for x in parts if not any({*x.files} < {*other.files} for other in parts)]
-    distinct.sort(key=lambda part: all(map(_is_zookeeper, part.nodes)))
-    whole = _merge(distinct) if distinct[1:] else distinct[0]
-    has_brokers = not all(map(_is_zookeeper, whole.nodes))
-    return (
-        replace(whole, gaps=replace(whole.gaps, unknown_nodes_reason=NO_REASON))
-        if has_brokers
-        else whole
-    )
+    distinct = [part for part in parts if not _is_included(part, parts)]
+    distinct.sort(key=_lacks_kafka_nodes)
+    whole = _merge(distinct) if len(distinct) > 1 else distinct[0]
+    if _lacks_kafka_nodes(whole):
+        return whole
+    return replace(whole, gaps=replace(whole.gaps, unknown_nodes_reason=NO_REASON))
+
+
+def _is_included(part: Cluster, parts: Iterable[Cluster]) -> bool:
+    files = set(part.files)
+    return any(files < set(other.files) for other in parts)
 
 
 def _by_id(cluster: Cluster) -> str:
@@ -85,21 +88,25 @@ def _join_voters(clusters: Iterable[Cluster]) -> list[Cluster]:
     """Merge container clusters that have the same voters and distinct node IDs."""
     groups: dict[Hashable, list[Cluster]] = {}
     for cluster in clusters:
-        is_open = cluster.gaps.unknown_nodes_reason and cluster.platform in (
-            "compose",
-            "swarm",
-            "vm",
-        )
-        is_open = is_open and all(node.container for node in cluster.nodes)
-        named = cluster_identity.quorum(cluster) if is_open else ()
-        groups.setdefault(named or cluster, []).append(cluster)
+        voters = cluster_identity.quorum(cluster) if _may_have_more_containers(cluster) else ()
+        groups.setdefault(voters or cluster, []).append(cluster)
+
     result: list[Cluster] = []
     for parts in groups.values():
         ids = [cluster_identity.number(node) for part in parts for node in part.nodes]
-        is_one = "" not in ids and len({*ids}) == len(ids)
-        is_one = is_one and len({part.files for part in parts}) == len(parts) > 1
-        result += [_merge_quorum(parts, ids)] if is_one else parts
+        has_distinct_ids = "" not in ids and len(set(ids)) == len(ids)
+        has_distinct_files = len({part.files for part in parts}) == len(parts)
+        if len(parts) > 1 and has_distinct_ids and has_distinct_files:
+            result.append(_merge_quorum(parts, ids))
+        else:
+            result += parts
     return result
+
+
+def _may_have_more_containers(cluster: Cluster) -> bool:
+    if not cluster.gaps.unknown_nodes_reason or cluster.platform not in ("compose", "swarm", "vm"):
+        return False
+    return all(node.container for node in cluster.nodes)
 
 
 def _merge_quorum(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
@@ -108,12 +115,17 @@ def _merge_quorum(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
     joined = _merge(parts)
     nodes = []
     for node, number in zip(joined.nodes, ids, strict=True):
-        host: Value[str] = unknown(phrase("placement.voter-addresses"), node.anchor)
-        host = known(machines[number], node.anchor) if number in machines else host
+        if number in machines:
+            host = known(machines[number], node.anchor)
+        else:
+            host = unknown(phrase("placement.voter-addresses"), node.anchor)
         nodes.append(replace(node, host=host))
-    missing = sorted(machines.keys() - {*ids})
-    reason = phrase("quorum.voter-missing", id=missing[0]) if missing else NO_REASON
-    reason = reason if machines else parts[0].gaps.unknown_nodes_reason
+
+    reason = NO_REASON
+    if not machines:
+        reason = parts[0].gaps.unknown_nodes_reason
+    elif missing_ids := machines.keys() - set(ids):
+        reason = phrase("quorum.voter-missing", id=min(missing_ids))
     return replace(
         joined, nodes=tuple(nodes), gaps=replace(joined.gaps, unknown_nodes_reason=reason)
     )
@@ -124,34 +136,40 @@ def _attach_services(clusters: Sequence[Cluster]) -> list[Cluster]:
 
     Without such a cluster, containers that connect to the Docker host cannot be checked.
     """
-    result = [
-        cluster for cluster in clusters if cluster.gaps.unknown_nodes_reason != HOST_BROKER_REASON
-    ]
-    for clients in (
-        cluster for cluster in clusters if cluster.gaps.unknown_nodes_reason == HOST_BROKER_REASON
-    ):
-        near = [
+    result = [cluster for cluster in clusters if not _uses_broker_on_docker_host(cluster)]
+    for clients in filter(_uses_broker_on_docker_host, clusters):
+        nearby = [
             index
             for index, cluster in enumerate(result)
-            if any(node.software == "kafka" and node.container is None for node in cluster.nodes)
-            and ensembles.is_near(cluster, clients)
+            if _runs_on_hosts(cluster) and ensembles.is_near(cluster, clients)
         ]
-        if len(near) == 1:
-            owner = result[near[0]]
-            services = (*owner.related_services, *clients.related_services)
-            files = tuple(dict.fromkeys((*owner.files, *clients.files)))
-            result[near[0]] = replace(
-                owner,
-                related_services=services,
-                files=files,
-                resources=(*owner.resources, *clients.resources),
-            )
-        elif any(
-            service.container and DOCKER_HOST.isdisjoint(service.container.other_hosts)
-            for service in clients.related_services
-        ):
+        if len(nearby) == 1:
+            result[nearby[0]] = _with_clients(result[nearby[0]], clients)
+        elif any(map(_lacks_docker_host_entry, clients.related_services)):
             result.append(clients)
     return result
+
+
+def _uses_broker_on_docker_host(cluster: Cluster) -> bool:
+    return cluster.gaps.unknown_nodes_reason == HOST_BROKER_REASON
+
+
+def _runs_on_hosts(cluster: Cluster) -> bool:
+    return any(node.software == "kafka" and node.container is None for node in cluster.nodes)
+
+
+def _lacks_docker_host_entry(service: RelatedService) -> bool:
+    """Return whether a container's `extra_hosts` and `links` omit the Docker host's names."""
+    return service.container is not None and DOCKER_HOST.isdisjoint(service.container.other_hosts)
+
+
+def _with_clients(cluster: Cluster, clients: Cluster) -> Cluster:
+    return replace(
+        cluster,
+        related_services=(*cluster.related_services, *clients.related_services),
+        files=tuple(dict.fromkeys((*cluster.files, *clients.files))),
+        resources=(*cluster.resources, *clients.resources),
+    )
 
 
 def _join_nodes(clusters: Sequence[Cluster], levels: int) -> list[Cluster]:
@@ -164,8 +182,8 @@ def _join_nodes(clusters: Sequence[Cluster], levels: int) -> list[Cluster]:
         if identity is None or not identity.is_whole or _is_self_contained(cluster, identity):
             result.append(cluster)
         else:
-            mark = identity.ensemble, identity.chroot, cluster.platform, _directory(cluster, levels)
-            groups.setdefault(mark, []).append((cluster, identity))
+            key = identity.ensemble, identity.chroot, cluster.platform, _directory(cluster, levels)
+            groups.setdefault(key, []).append((cluster, identity))
     for group in groups.values():
         members = [cluster for cluster, _ in group]
         if len(group) > 1 and _are_different([identity for _, identity in group]):
@@ -185,7 +203,9 @@ def _with_host(cluster: Cluster, hosts: Iterable[str] = ()) -> Cluster:
     machine: Value[str] = unknown(phrase("placement.node-host"), cluster.anchor)
     if len(machines) == 1:
         machine = known(machines[0], cluster.anchor)
-    nodes = (replace(node, host=machine) if node.container else node for node in cluster.nodes)
+    nodes = []
+    for node in cluster.nodes:
+        nodes.append(replace(node, host=machine) if node.container else node)
     return replace(cluster, nodes=tuple(nodes))
 
 
@@ -215,16 +235,17 @@ def _join_ensembles(clusters: Sequence[Cluster]) -> list[Cluster]:
     """Merge each separately described ZooKeeper ensemble into the only cluster that uses it."""
     separate = [cluster for cluster in clusters if ensembles.is_ensemble(cluster)]
     others = [cluster for cluster in clusters if not ensembles.is_ensemble(cluster)]
-    used = ensembles.match(others, separate)
-    joined = [
-        _with_ensemble(cluster, used[cluster]) if cluster in used else cluster for cluster in others
-    ]
-    attached = set(used.values())
+    ensemble_by_cluster = ensembles.match(others, separate)
+    joined = []
+    for cluster in others:
+        ensemble = ensemble_by_cluster.get(cluster)
+        joined.append(cluster if ensemble is None else _with_ensemble(cluster, ensemble))
+    attached = set(ensemble_by_cluster.values())
     return [*joined, *(ensemble for ensemble in separate if ensemble not in attached)]
 
 
-def _is_zookeeper(node: Node) -> bool:
-    return node.software == "zookeeper"
+def _lacks_kafka_nodes(cluster: Cluster) -> bool:
+    return all(node.software == "zookeeper" for node in cluster.nodes)
 
 
 def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:
@@ -235,50 +256,66 @@ def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:
     if identity is not None and not identity.ensemble_hosts <= names:
         parts = [_with_host(cluster, identity.hosts), _with_host(ensemble)]
     joined = _merge(parts)
-    is_seen = joined.gaps.unknown_nodes_reason in map(external_ensemble_reason, names)
-    if cluster.platform == "kubernetes" and is_seen:  # more nodes would be in these files
+    lacked_only_ensemble = joined.gaps.unknown_nodes_reason in map(external_ensemble_reason, names)
+    if cluster.platform == "kubernetes" and lacked_only_ensemble:
+        # Any further nodes would be in these files.
         return replace(joined, gaps=replace(joined.gaps, unknown_nodes_reason=NO_REASON))
     return joined
 
 
 def _merge(parts: Sequence[Cluster]) -> Cluster:
     """Merge `parts` into one cluster with the ID and platform of the first."""
-    first = parts[0]
-    brokers = [part for part in parts if not all(map(_is_zookeeper, part.nodes))]
+    metadata: dict[str, Value[str]] = {}
+    for part in reversed(parts):
+        metadata.update(part.metadata)
+    kafka_names = [part.name for part in parts if not _lacks_kafka_nodes(part)]
+    gaps = _merge_gaps([part.gaps for part in parts])
+    if len(kafka_names) != 1:
+        gaps = replace(gaps, unknown_nodes_reason=_MAYBE_MORE)
     return replace(
-        first,
-        name=", ".join(part.name for part in brokers),
-        nodes=_with_distinct_names([node for part in parts for node in part.nodes]),
-        declared_topics=tuple(topic for part in parts for topic in part.declared_topics),
-        related_services=tuple(service for part in parts for service in part.related_services),
-        acls=tuple(acl for part in parts for acl in part.acls),
-        gaps=replace(
-            first.gaps,
-            unread=tuple(unread for part in parts for unread in part.gaps.unread),
-            caveats=tuple(caveat for part in parts for caveat in part.gaps.caveats),
-            commands=tuple(command for part in parts for command in part.gaps.commands),
-            unknown_nodes_reason=first.gaps.unknown_nodes_reason
-            if len(brokers) == 1
-            else _MAYBE_MORE,
-        ),
-        resources=tuple(resource for part in parts for resource in part.resources),
-        files=tuple(dict.fromkeys(path for part in parts for path in part.files)),
-        metadata={key: value for part in reversed(parts) for key, value in part.metadata.items()},
+        parts[0],
+        name=", ".join(kafka_names),
+        nodes=_with_distinct_names(_flatten(part.nodes for part in parts)),
+        declared_topics=_flatten(part.declared_topics for part in parts),
+        related_services=_flatten(part.related_services for part in parts),
+        acls=_flatten(part.acls for part in parts),
+        gaps=gaps,
+        resources=_flatten(part.resources for part in parts),
+        files=tuple(dict.fromkeys(_flatten(part.files for part in parts))),
+        metadata=metadata,
     )
+
+
+def _merge_gaps(parts: Sequence[Gaps]) -> Gaps:
+    return replace(
+        parts[0],
+        unread=_flatten(part.unread for part in parts),
+        caveats=_flatten(part.caveats for part in parts),
+        commands=_flatten(part.commands for part in parts),
+    )
+
+
+def _flatten(groups: Iterable[Iterable[T]]) -> tuple[T, ...]:
+    return tuple(chain.from_iterable(groups))
 
 
 def _with_distinct_names(nodes: Sequence[Node]) -> tuple[Node, ...]:
     """Append the file to duplicate node names, as in "kafka (m1/compose.yml)"."""
-    names = [node.name for node in nodes]
-    return tuple(
-        replace(node, name=f"{node.name} ({node.anchor.path})")
-        if names.count(node.name) > 1
-        else node
-        for node in nodes
-    )
+    name_counts = Counter(node.name for node in nodes)
+    renamed = []
+    for node in nodes:
+        if name_counts[node.name] > 1:
+            node = replace(node, name=f"{node.name} ({node.anchor.path})")
+        renamed.append(node)
+    return tuple(renamed)
 
 
-def _with_version(node: Node, version: str) -> Node:
+def _with_version(cluster: Cluster, version: str) -> Cluster:
+    nodes = tuple(_node_with_version(node, version) for node in cluster.nodes)
+    return replace(cluster, nodes=nodes)
+
+
+def _node_with_version(node: Node, version: str) -> Node:
     if node.software != "kafka":
         return node
     origins = node.version.origins or (node.anchor,)
@@ -305,31 +342,29 @@ def _with_mirrors(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
     for cluster in clusters:
         for node in cluster.nodes:
             by_address |= dict.fromkeys(listener_addresses(node), cluster)
-    incoming = {
-        cluster: [
-            mirror
-            for service in cluster.related_services
-            for mirror in _mirrors(cluster, service, by_address)
-        ]
-        for cluster in clusters
-    }
-    return tuple(replace(cluster, mirrors=tuple(mirrors)) for cluster, mirrors in incoming.items())
+
+    result = []
+    for cluster in clusters:
+        mirrors: list[Mirror] = []
+        for service in cluster.related_services:
+            mirrors += _mirrors(cluster, service, by_address)
+        result.append(replace(cluster, mirrors=tuple(mirrors)))
+    return tuple(result)
 
 
 def _mirrors(
     cluster: Cluster, service: RelatedService, by_address: Mapping[str, Cluster]
 ) -> Iterator[Mirror]:
     for source, target in service.flows:
-        copied, home = (
-            _cluster_for_alias(service, alias, by_address) for alias in (source, target)
-        )
-        if copied is None or home is not cluster:
+        source_cluster = _cluster_for_alias(service, source, by_address)
+        target_cluster = _cluster_for_alias(service, target, by_address)
+        if source_cluster is None or target_cluster is not cluster:
             continue
         name = f"{source}->{target}"
         nothing = absent(service.anchor)
         limit = service.settings.get(f"{target}.producer.max.request.size", nothing)
         limit = service.settings.get(f"{name}.producer.override.max.request.size", limit)
-        yield Mirror(name, service.anchor, source=copied, largest_request=limit)
+        yield Mirror(name, service.anchor, source=source_cluster, largest_request=limit)
 
 
 def _cluster_for_alias(
@@ -337,7 +372,7 @@ def _cluster_for_alias(
 ) -> Cluster | None:
     servers = service.settings.get(f"{alias}.bootstrap.servers", absent()).or_else("") or ""
     for address in map(str.strip, servers.lower().split(",")):
-        service_name = _END_OF_NAME.split(address)[0]  # of Kubernetes
-        if home := by_address.get(address) or by_address.get(service_name):
-            return home
+        service_name = _END_OF_NAME.split(address)[0]  # the name of a Kubernetes Service
+        if cluster := by_address.get(address) or by_address.get(service_name):
+            return cluster
     return None

@@ -16,7 +16,7 @@ from kafkalint.readers.assembly.alert_selection import selects
 from kafkalint.readers.assembly.proximity import Proximity, may_share_environment, undeployed_reason
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
-_ELSEWHERE = phrase("monitoring.only-alerts")
+_ONLY_ALERTS_REASON = phrase("monitoring.only-alerts")
 
 _CONTENT_LABELS = frozenset({"topic", "group", "group_id", "consumergroup", "name"})
 """Labels that select something inside a cluster, which may have the name of another cluster."""
@@ -86,9 +86,9 @@ def _watched_clusters(alert: Alert, proximity: Proximity) -> Sequence[Cluster]:
     candidates = [cluster for cluster in candidates if cluster.nodes]
     has_exact_dimensions = alert.system == "cloudwatch" and alert.expression.is_absent
     if has_exact_dimensions and all(selects(alert, cluster).is_absent for cluster in candidates):
-        # This alarm gets the data of no cluster. Only its stack shows for which one it is meant.
-        own = list(filter(alert.shares_stack_with, candidates))
-        return own if len(own) == 1 else []
+        # The alarm's dimensions match no cluster, so only its stack identifies the intended one.
+        in_same_stack = list(filter(alert.shares_stack_with, candidates))
+        return in_same_stack if len(in_same_stack) == 1 else []
     return candidates
 
 
@@ -116,14 +116,13 @@ def _mentioned_clusters(alert: Alert, candidates: Sequence[Cluster]) -> Sequence
         if label not in _CONTENT_LABELS
         for word in value.or_else("").split("|")
     }
+    by_name = [cluster for cluster in candidates if _is_named_in(cluster, words)] or candidates
+    return [cluster for cluster in by_name if namespace_of(cluster) in words - {""}] or by_name
+
+
+def _is_named_in(cluster: Cluster, words: set[str]) -> bool:
     # Strimzi names a cluster's Services CLUSTER-kafka-bootstrap and CLUSTER-kafka-brokers.
-    by_name = [
-        cluster
-        for cluster in candidates
-        if any(word == cluster.name or word.startswith(f"{cluster.name}-kafka") for word in words)
-    ]
-    named = by_name or candidates
-    return [cluster for cluster in named if namespace_of(cluster) in words - {""}] or named
+    return cluster.name in words or any(word.startswith(f"{cluster.name}-kafka") for word in words)
 
 
 def attach_scrape_targets(
@@ -175,8 +174,8 @@ def _with_servers(cluster: Cluster, servers: Sequence[MonitoringResource]) -> Cl
     files = dict.fromkeys(cluster.files)
     if any(observer.resource for observer in (*monitoring.alerts, *monitoring.scrape_targets)):
         files.update(dict.fromkeys(server.spec.place.path for server in servers))
-    every = (*monitoring.prometheus_servers, *servers)
-    monitoring = replace(monitoring, prometheus_servers=every)
+    all_servers = (*monitoring.prometheus_servers, *servers)
+    monitoring = replace(monitoring, prometheus_servers=all_servers)
     return replace(cluster, monitoring=monitoring, files=tuple(files))
 
 
@@ -213,14 +212,18 @@ def _is_auditable_alone(alert: Alert) -> bool:
 
 def _placeholder_cluster(alerts: Sequence[Alert]) -> Cluster:
     paths = sorted({alert.anchor.path for alert in alerts})
-    place = "/".join(common_prefix([path.split("/") for path in paths])) or "."
+    location = "/".join(common_prefix([path.split("/") for path in paths])) or "."
     words = [environment_word(path) for path in paths]
-    if all(words) and not environment_word(place):  # keep the environment in the path
-        place = max(paths, key=lambda path: environment_of(environment_word(path)) == "production")
+    if all(words) and not environment_word(location):  # keep the environment in the path
+        location = max(
+            paths, key=lambda path: environment_of(environment_word(path)) == "production"
+        )
     return Cluster(
-        f"the cluster that {place} watches",
+        f"the cluster that {location} watches",
         alerts[0].anchor,
-        id=f"{place}#alerts",
+        id=f"{location}#alerts",
         platform="kafka",
-        gaps=Gaps(unknown_nodes_reason=_ELSEWHERE, unknown_topics_reason=_ELSEWHERE),
+        gaps=Gaps(
+            unknown_nodes_reason=_ONLY_ALERTS_REASON, unknown_topics_reason=_ONLY_ALERTS_REASON
+        ),
     )
