@@ -4,9 +4,9 @@
 untyped (see `scalar`). Aliases stay references, merges are resolved, and the last duplicate key or
 anchor wins.
 
-An alias is kept as a reference, so nothing is copied here; but a walk of the tree visits
-every use. Their sum is what is limited: a few lines of aliases to aliases (a "billion
-laughs" file) stand for more text than any machine holds.
+Nothing is copied for an alias, but a walk of the tree visits every use. The expanded size is
+therefore limited: a few lines of nested aliases (a "billion laughs" file) expand to more text than
+fits in memory.
 """
 
 from __future__ import annotations
@@ -21,12 +21,11 @@ from typing import Any, NamedTuple
 import yaml
 from yaml.events import (
     AliasEvent,
-    DocumentEndEvent,
+    DocumentStartEvent,
     MappingEndEvent,
     MappingStartEvent,
     ScalarEvent,
     SequenceEndEvent,
-    SequenceStartEvent,
 )
 
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
@@ -49,12 +48,13 @@ _PROPERTIES = regex(r"(?:[&!]\S*|#[^\r\n]*|\s)*")
 _FIRST_LINE = regex(r"^( *+)[ \t]*+[^ \t\r\n]", re.MULTILINE)
 _BREAK = regex(r"\r\n|\n|\r")
 _BLOCKS = ("|", ">")
+_new = object.__new__
 _CORE = "tag:yaml.org,2002:"
 
 # Our limits against exponential alias expansion ("billion laughs"); the first is in characters.
 MAX_EXPANSION = 4_000_000
 MAX_ALIASES = 100_000
-MAX_MERGED = 200_000  # keys that come in through merges, each with the places of its way
+MAX_MERGED = 200_000  # merged keys, plus the aliases through which each one is merged
 
 _TAGS = ("{{", "{%", "{#", "<%", "<#", "</#")
 _QUOTED = "while scanning a quoted scalar"
@@ -81,11 +81,12 @@ def read(text: Text) -> list[Document]:
     content = text.content.lstrip("\ufeff")
     if not content.isascii() and (breaks := _OTHER_BREAK.search(content)):
         # YAML 1.1 treats these as line breaks but editors do not, so line numbers would differ.
-        content, seen = _OTHER_BREAK.sub(" ", content), _OTHER_BREAK.sub("\n", content)
-        if _differ(content, seen):
+        with_line_breaks = _OTHER_BREAK.sub("\n", content)
+        content = _OTHER_BREAK.sub(" ", content)
+        if _differ(content, with_line_breaks):
             raise _hidden_line(text, content, breaks.start())
     try:
-        documents = _Builder(text, content).build(_LOADER(content).get_event)
+        documents = _Builder(text, content, _LOADER(content).get_event).documents()
         if text.places is not None:
             _move_keys(documents, text.path)
         return documents
@@ -133,7 +134,9 @@ def _move_keys(documents: list[Document], path: str) -> None:
         if root.path != path:
             root.move(Origin(path))
         for node in root.all():
-            for entry in node if isinstance(node, Mapping) else ():
+            if not isinstance(node, Mapping):
+                continue
+            for entry in node:
                 value = entry.value
                 if isinstance(value, Scalar) and value.path != entry.key.path:
                     entry.key.move(value.origin)
@@ -153,148 +156,146 @@ def _outline(content: str) -> Iterator[tuple[type, list[str]]]:
 
 
 class _Builder:
-    """Builder of the documents of one YAML stream."""
+    """Builder of the documents of one YAML stream, by recursive descent over its events.
 
-    def __init__(self, text: Text, content: str) -> None:
+    Attributes:
+        end: The end of the latest node. A block collection ends with its last child.
+    """
+
+    def __init__(self, text: Text, content: str, next_event: Callable[[], Any]) -> None:
         self.text = text
+        self.path = text.path
         self.content = content
-        self.shifted = not text.is_whole
-        self.masked = text.masked
-        self.returns = "\r" in content
+        self.events = _limited_events(text, next_event)
+        self.is_embedded = not text.is_whole
+        self.refines_all = self.is_embedded or text.masked
+        self.has_carriage_returns = "\r" in content
         self.may_have_properties = "&" in content or "!" in content  # anchors or tags
+        self.is_unterminated = not content.endswith(("\n", "\r"))
         self.anchors = Anchors(text)
         self.refined = 0
+        self.end: Mark = Point(0, 0)
 
-    def build(self, next_event: Callable[[], Any]) -> list[Document]:
-        """Build all documents from `next_event`, which returns None after the last event."""
-
-        def overflow() -> None:
-            if (event := next_event()) is not None:
-                raise self.limit(f"more than {MAX_EVENTS:,} values", event)
-
-        events = chain(islice(iter(next_event, None), MAX_EVENTS - 1), iter(overflow, None))
-        return list(iter(lambda: self.document(events), None))
-
-    def document(self, events: Iterator[Any]) -> Document | None:
-        """Build the next document, or return None at the end of the stream.
-
-        Scalars and entries are built inline: a call per event would double the parsing time,
-        and calling `__init__` alone would add a tenth.
-        """
-        new = object.__new__
-        path = self.text.path
-        shifted = self.shifted
-        named = self.may_have_properties
-        always = shifted or self.masked
-        open_ended = not self.content.endswith(("\n", "\r"))
-        stack: list[tuple[Any, Scalar | None, list[Merge] | None, Any]] = []
-        parent: Any = None  # the open collection; at the end of a document, its root
-        key: Scalar | None = None  # the key that waits for its value
-        merges: list[Merge] | None = None  # the values of `<<` in the open mapping
-        end: Any = None  # of what was read last: a block collection ends with its last child
-        node: Node
-        for event in events:
-            kind = type(event)
-            via: tuple[Origin, ...] = ()
-            if kind is ScalarEvent:
-                end = event.end_mark
-                style = event.style
-                node = scalar = new(Scalar)
-                scalar.path = path
-                scalar.tag = ""
-                scalar.uses = ()
-                scalar._start = event.start_mark
-                scalar._end = end
-                scalar.text = event.value
-                scalar.style = style or ""
-                scalar.content = None
-                if (
-                    style == "|"
-                    or style == ">"
-                    or (named and (event.anchor is not None or event.tag is not None))
-                    or always
-                    or (open_ended and not event.value)
-                ):
-                    end = self.refine(scalar, event)
-            elif kind is MappingStartEvent or kind is SequenceStartEvent:
-                stack.append((parent, key, merges, event))
-                parent = self.open(event, len(stack))
-                key = None
-                merges = None
+    def documents(self) -> list[Document]:
+        """Build all documents of the stream."""
+        documents = []
+        for event in self.events:
+            if type(event) is not DocumentStartEvent:
                 continue
-            elif kind is MappingEndEvent or kind is SequenceEndEvent:
-                outer, outer_key, outer_merges, opening = stack.pop()
-                parent._end = end = self.end_of(event) if opening.flow_style else end
-                node = self.close(parent, merges, opening, event)
-                parent = outer
-                key = outer_key
-                merges = outer_merges
-            elif kind is AliasEvent:
-                via = (self.place(event),)
-                node = self.anchors.use(event.anchor, via[0])
-                end = self.end_of(event)
-            elif kind is DocumentEndEvent:
-                empty = isinstance(parent, Scalar) and parent.is_null
-                document = Document(None if empty else parent, self.anchors.overridden)
-                self.anchors.forget()
-                return document
-            else:
-                continue
-            if type(parent) is not Mapping:
-                parent = node if parent is None else _append(parent, node, via)
-            elif key is None:
-                key = node if type(node) is Scalar and not via else self.key(node, event, end)
-            elif (name := key.text) == "<<" and not key.style:
-                merges = merges or []
-                merges.append(Merge(key, node, via, len(parent.entries)))
-                key = None
-            else:
-                entries = parent.entries
-                if name in entries:
-                    parent.duplicates.append(entries[name])
-                entries[name] = entry = new(Entry)
-                entry.key = key
-                entry.value = node
-                entry.via = via
-                key = None
-        return None
+            root = self.node(next(self.events), depth=0)
+            is_empty = isinstance(root, Scalar) and root.is_null
+            documents.append(Document(None if is_empty else root, self.anchors.overridden))
+            self.anchors.forget()
+        return documents
 
-    def open(self, event: Any, depth: int) -> Node:
-        """Create the collection that `event` starts, with its position, tag and anchor."""
-        if depth > MAX_DEPTH:
-            raise self.limit(_TOO_DEEP, event)
-        collection = Mapping if type(event) is MappingStartEvent else Sequence
-        node = collection(self.text.path, event.start_mark)
-        if self.text.places is not None:
-            node.move(self.place(event))
-        elif self.shifted:
-            node._start = self.shift(event.start_mark)
-        if event.tag is not None:
-            node.tag = _tag(event.tag)
-        if event.anchor is not None:
-            self.anchors.open(event.anchor, node, event.start_mark.index)
-        return node
+    def node(self, event: Any, depth: int) -> Node:
+        """Build the node that begins with `event`, inside `depth` collections."""
+        event_type = type(event)
+        if event_type is ScalarEvent:
+            return self.scalar(event)
+        if event_type is AliasEvent:
+            self.end = self.end_of(event)
+            return self.anchors.use(event.anchor, _origin(self.text, event))
+        if depth >= MAX_DEPTH:
+            raise _event_limit_error(self.text, _TOO_DEEP, event)
+        if event_type is MappingStartEvent:
+            return self.mapping(event, depth + 1)
+        return self.sequence(event, depth + 1)
 
-    def close(self, collection: Any, merges: list[Merge] | None, opening: Any, event: Any) -> Node:
-        """Apply a collection's merges, complete its anchor and return the resulting node."""
-        node: Node = collection
-        if merges is not None:
-            self.anchors.merge(collection, merges)
-        if opening.flow_style and type(collection) is Mapping and len(collection.entries) == 1:
-            node = self.placeholder(collection)
+    def scalar(self, event: Any) -> Scalar:
+        """Build a scalar without calling `__init__`, which would add a tenth to the time."""
+        style = event.style
+        scalar = _new(Scalar)
+        scalar.path = self.path
+        scalar.tag = ""
+        scalar.uses = ()
+        scalar._start = event.start_mark
+        scalar._end = self.end = event.end_mark
+        scalar.text = event.value
+        scalar.style = style or ""
+        scalar.content = None
+        if (
+            self.refines_all
+            or style in _BLOCKS
+            or (self.may_have_properties and (event.anchor is not None or event.tag is not None))
+            or (self.is_unterminated and not event.value)
+        ):
+            self.end = self.refine(scalar, event)
+        return scalar
+
+    def sequence(self, opening: Any, depth: int) -> Sequence:
+        """Build a sequence from the events up to its end."""
+        sequence = Sequence(self.path, opening.start_mark)
+        self.open(sequence, opening)
+        for event in self.events:
+            if type(event) is SequenceEndEvent:
+                break
+            if type(event) is AliasEvent:
+                sequence.via[len(sequence.items)] = _origin(self.text, event)
+            sequence.items.append(self.node(event, depth))
+        self.close(sequence, opening, event)
         if opening.anchor is not None:
-            self.anchors.close(opening.anchor, collection, node, event.end_mark.index)
+            self.anchors.close(opening.anchor, sequence, sequence, event.end_mark.index)
+        return sequence
+
+    def mapping(self, opening: Any, depth: int) -> Node:
+        """Build a mapping from the events up to its end, or a scalar for `{{ name }}`."""
+        mapping = Mapping(self.path, opening.start_mark)
+        self.open(mapping, opening)
+        entries = mapping.entries
+        merges: list[Merge] = []
+        for event in self.events:
+            if type(event) is ScalarEvent:
+                key = self.scalar(event)
+            elif type(event) is MappingEndEvent:
+                break
+            else:
+                key = self.complex_key(self.node(event, depth), event)
+
+            event = next(self.events)
+            value = self.scalar(event) if type(event) is ScalarEvent else self.node(event, depth)
+            via = (_origin(self.text, event),) if type(event) is AliasEvent else ()
+            name = key.text
+            if name == "<<" and not key.style:
+                merges.append(Merge(key, value, via, len(entries)))
+                continue
+            if name in entries:
+                mapping.duplicates.append(entries[name])
+            entries[name] = entry = _new(Entry)
+            entry.key = key
+            entry.value = value
+            entry.via = via
+
+        self.close(mapping, opening, event)
+        if merges:
+            self.anchors.merge(mapping, merges)
+        node: Node = mapping
+        if opening.flow_style and len(entries) == 1:
+            node = self.placeholder(mapping)
+        if opening.anchor is not None:
+            self.anchors.close(opening.anchor, mapping, node, event.end_mark.index)
         return node
+
+    def open(self, collection: Node, event: Any) -> None:
+        """Set the position, tag and anchor of the collection that `event` starts."""
+        if self.text.places is not None:
+            collection.move(_origin(self.text, event))
+        elif self.is_embedded:
+            collection._start = self.shift(event.start_mark)
+        if event.tag is not None:
+            collection.tag = _tag(event.tag)
+        if event.anchor is not None:
+            self.anchors.open(event.anchor, collection, event.start_mark.index)
+
+    def close(self, collection: Node, opening: Any, closing: Any) -> None:
+        """End a collection at its closing bracket or its last child."""
+        if opening.flow_style:
+            self.end = self.end_of(closing)
+        collection._end = self.end
 
     def end_of(self, event: Any) -> Mark:
         """Return the end position of an event in the file."""
-        return self.shift(event.end_mark, is_end=True) if self.shifted else event.end_mark
-
-    def place(self, event: Any) -> Origin:
-        """Return the origin of an event."""
-        start = event.start_mark
-        end = event.end_mark
-        return self.text.origin(start.line + 1, start.column + 1, end.line + 1, end.column + 1)
+        return self.shift(event.end_mark, is_end=True) if self.is_embedded else event.end_mark
 
     def shift(self, mark: Mark, is_end: bool = False) -> Mark:
         """Convert a mark's line and column from embedded text to the file, keeping its index."""
@@ -313,31 +314,32 @@ class _Builder:
         end: Mark = event.end_mark
         self.refined += 1
         if self.refined > MAX_REFINED:
-            raise self.limit(
-                f"more than {MAX_REFINED:,} blocks, anchors, tags or placeholders", event
-            )
+            message = f"more than {MAX_REFINED:,} blocks, anchors, tags or placeholders"
+            raise _event_limit_error(self.text, message, event)
         if event.anchor is not None or event.tag is not None:
             prefix = _PROPERTIES.match(self.content, start.index, end.index)
             start = self.forward(start, prefix.end() if prefix else start.index)
             node.tag = _tag(event.tag)
             if node.tag == "!!binary":
-                node.text, node.tag = _decoded(node.text), "!!str"
+                node.text = _decoded(node.text)
+                node.tag = "!!str"
         if node.style in _BLOCKS:
-            written = self.content[start.index : end.index].rstrip(" \t\r\n")
-            end = self.forward(start, start.index + len(written))
+            source = self.content[start.index : end.index].rstrip(" \t\r\n")
+            end = self.forward(start, start.index + len(source))
             self.locate_content(node, start, end)
         if not node.text and not node.style and start.index == len(self.content):
             start = end = self.forward(Point(0, 0), len(self.content))
-        if self.masked:
+        if self.text.masked:
             node.text = unmask(node.text)
         if self.text.places is not None:
             marks = (start.line + 1, start.column + 1, end.line + 1, end.column + 1)
             node.move(self.text.origin(*marks))
         else:
-            if self.shifted:
+            if self.is_embedded:
                 start = self.shift(start)
                 end = self.shift(end, is_end=True)
-            node._start, node._end = start, end
+            node._start = start
+            node._end = end
         if event.anchor is not None:
             self.anchors.define(event.anchor, node)
         return end
@@ -345,37 +347,38 @@ class _Builder:
     def forward(self, mark: Mark, index: int) -> Point:
         """Advance a mark to the offset `index`."""
         breaks = self.content.count("\n", mark.index, index)
-        if self.returns:
+        if self.has_carriage_returns:
             breaks = len(_BREAK.findall(self.content, mark.index, index))
         if not breaks:
             return Point(mark.line, mark.column + index - mark.index, index)
         last = self.content.rfind("\n", mark.index, index)
-        if self.returns:
+        if self.has_carriage_returns:
             last = max(last, self.content.rfind("\r", mark.index, index))
         return Point(mark.line + breaks, index - last - 1, index)
 
     def locate_content(self, node: Scalar, start: Mark, end: Mark) -> None:
-        """Note where the content of a block scalar begins, and how far it is indented."""
+        """Record where the content of a block scalar begins, and how far it is indented."""
         header = _BREAK.search(self.content, start.index, end.index)
-        written = header and _FIRST_LINE.search(self.content, header.end(), end.index)
-        read = _FIRST_LINE.search(node.text)
-        if written and read and self.text.within is None:
+        source_line = header and _FIRST_LINE.search(self.content, header.end(), end.index)
+        parsed_line = _FIRST_LINE.search(node.text)
+        if source_line and parsed_line and self.text.within is None:
             node.content = Content(
                 self.text.line + start.line + 1,
-                self.text.indent + len(written[1]) - len(read[1]),
+                self.text.indent + len(source_line[1]) - len(parsed_line[1]),
                 self.text.places,
             )
 
-    def key(self, node: Node, event: Any, end: Mark) -> Scalar:
+    def complex_key(self, node: Node, first_event: Any) -> Scalar:
         """Convert an alias or collection that is used as a key to a scalar."""
-        path = self.text.path
-        if type(event) is AliasEvent:
-            text = node.text if isinstance(node, Scalar) else f"*{event.anchor}"
-            return Scalar(path, self.place(event).span or node.span, text, "?")
+        if type(first_event) is AliasEvent:
+            text = node.text if isinstance(node, Scalar) else f"*{first_event.anchor}"
+            return Scalar(self.path, _origin(self.text, first_event).span or node.span, text, "?")
+        if isinstance(node, Scalar):  # a placeholder
+            return node
         start = node._start
         index = 0 if isinstance(start, Span) else start.index
-        source = self.content[index : end.index]
-        return Scalar(path, start, source, "?", end, node.tag)
+        source = self.content[index : self.end.index]
+        return Scalar(self.path, start, source, "?", self.end, node.tag)
 
     def placeholder(self, node: Mapping) -> Node:
         """Convert `{{ name }}`, which parses as nested mappings, to a scalar."""
@@ -396,17 +399,26 @@ class _Builder:
             return node
         return Scalar(node.path, start, source, "", end)
 
-    def limit(self, what: str, event: Any) -> LimitExceeded:
-        """Build a LimitExceeded error at an event."""
-        line, column, _, _ = self.place(event).span or (0, 0, 0, 0)
-        return limit_error(self.text, what, line, column)
+
+def _limited_events(text: Text, next_event: Callable[[], Any]) -> Iterator[Any]:
+    """Return the events from `next_event`, which returns None after the last one."""
+
+    def reject_overflow() -> None:
+        if (event := next_event()) is not None:
+            raise _event_limit_error(text, f"more than {MAX_EVENTS:,} values", event)
+
+    return chain(islice(iter(next_event, None), MAX_EVENTS - 1), iter(reject_overflow, None))
 
 
-def _append(sequence: Sequence, node: Node, via: tuple[Origin, ...]) -> Sequence:
-    if via:
-        sequence.via[len(sequence.items)] = via[0]
-    sequence.items.append(node)
-    return sequence
+def _origin(text: Text, event: Any) -> Origin:
+    start = event.start_mark
+    end = event.end_mark
+    return text.origin(start.line + 1, start.column + 1, end.line + 1, end.column + 1)
+
+
+def _event_limit_error(text: Text, message: str, event: Any) -> LimitExceeded:
+    line, column, _, _ = _origin(text, event).span or (0, 0, 0, 0)
+    return limit_error(text, message, line, column)
 
 
 def _decoded(text: str) -> str:
@@ -434,7 +446,7 @@ class Merge(NamedTuple):
 
 
 class _Anchor(NamedTuple):
-    """`size` is in characters, all aliases inside written out; negative while it is open."""
+    """An anchored node. `size` is its expanded length in characters; negative while it is open."""
 
     node: Node
     size: int
@@ -473,29 +485,29 @@ class Anchors:
             size = index - anchor.start + self.expanded - anchor.expanded
             self.known[name] = _Anchor(node, size)
 
-    def use(self, name: str, place: Origin) -> Node:
+    def use(self, name: str, origin: Origin) -> Node:
         """Resolve an alias and count it against the expansion limits."""
         anchor = self.known.get(name)
         if anchor is None:
             raise self._alias_error(
-                place, f"*{name} refers to &{name}, which is not defined above it"
+                origin, f"*{name} refers to &{name}, which is not defined above it"
             )
         if anchor.size < 0:
-            raise self._alias_error(place, f"*{name} is inside &{name}: an endless loop")
+            raise self._alias_error(origin, f"*{name} is inside &{name}: an endless loop")
         self.expanded += anchor.size + 1
         self.aliases += 1
         if self.aliases > MAX_ALIASES:
-            raise self._limit_error(f"more than {MAX_ALIASES:,} aliases", place)
+            raise self._limit_error(f"more than {MAX_ALIASES:,} aliases", origin)
         if self.expanded > MAX_EXPANSION:
             raise self._limit_error(
-                f"aliases that expand to over {MAX_EXPANSION:,} characters", place
+                f"aliases that expand to over {MAX_EXPANSION:,} characters", origin
             )
         return anchor.node
 
     def merge(self, into: Mapping, merges: list[Merge]) -> None:
         """Apply `<<` merges; explicit keys win, then those of earlier mappings.
 
-        Of two `<<` in one mapping the later one wins, as with any key that is there twice.
+        Of two `<<` in one mapping the later one wins, as with any duplicate key.
         """
         positions = {name: index for index, name in enumerate(into.entries)}
         for merge in reversed(merges):
@@ -512,7 +524,7 @@ class Anchors:
                     path = (*merge.via, via) if via else merge.via
                     if isinstance(item, Mapping) and item.tag != "!reset":
                         self._merge(into, item, path, merge, positions)
-            else:  # nothing that can be merged: a key like any other
+            else:  # It cannot be merged, so `<<` is an ordinary key.
                 into.entries.setdefault("<<", Entry(merge.key, value, merge.via))
 
     def _merge(
@@ -527,9 +539,9 @@ class Anchors:
         self.merged += len(source.entries)
         for name, entry in source.entries.items():
             if name not in entries:
-                way = (*via, *entry.via)
-                self.merged += len(way)
-                entries[name] = Entry(entry.key, entry.value, way)
+                aliases = (*via, *entry.via)
+                self.merged += len(aliases)
+                entries[name] = Entry(entry.key, entry.value, aliases)
             elif positions.get(name, merge.before) < merge.before and _values_differ(
                 entries[name].value, entry.value
             ):
@@ -539,15 +551,17 @@ class Anchors:
                     f"merges that add over {MAX_MERGED:,} keys", merge.key.origin
                 )
 
-    def _limit_error(self, what: str, place: Origin) -> LimitExceeded:
-        return limit_error(self.text, what, place.line, place.span.column if place.span else 0)
+    def _limit_error(self, message: str, origin: Origin) -> LimitExceeded:
+        return limit_error(
+            self.text, message, origin.line, origin.span.column if origin.span else 0
+        )
 
-    def _alias_error(self, place: Origin, message: str) -> SyntaxProblem:
+    def _alias_error(self, origin: Origin, message: str) -> SyntaxProblem:
         return SyntaxProblem(
             message,
             path=self.text.path,
-            line=place.line,
-            column=place.span.column if place.span else 0,
+            line=origin.line,
+            column=origin.span.column if origin.span else 0,
             remedy="Define the anchor in the same document, above its first use.",
         )
 
@@ -558,46 +572,50 @@ def _values_differ(value: Node, other: Node) -> bool:
     return value is not other
 
 
+class _Diagnosis(NamedTuple):
+    """The position, description and fix of a syntax error."""
+
+    mark: Mark
+    message: str
+    remedy: str = ""
+
+
 def syntax_problem(text: Text, content: str, error: Exception) -> SyntaxProblem:
     """Convert a PyYAML error to a SyntaxProblem with a suggested fix."""
     mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
-    context_mark = getattr(error, "context_mark", None)
-    what = getattr(error, "problem", None) or ""
-    context = getattr(error, "context", None) or ""
     if mark is None:
         return _unprintable(text, content, error)
-    message = f"{what} {context}".strip()
-    remedy = ""
-    if context == _QUOTED and context_mark is not None and "unexpected" in what:
-        mark = context_mark
-        message = "missing closing quote"
-        remedy = "Add the closing quote."
-    elif content[mark.index : mark.index + 1] == "\t":
-        message = "this line is indented with a tab"
-        remedy = "Indent with spaces."
-    elif context_mark is not None and "while parsing a flow" in context and "or" in what:
-        message = f"unclosed bracket, or missing comma in line {mark.line + 1}"
-        mark = context_mark
-        remedy = "Close the bracket, or add the comma."
-    elif "expected node content" in what:
-        message = "missing value"
-        remedy = "Write the value, and close its brackets."
-    elif "mapping values are not allowed" in what:
-        message = "unexpected colon (a second ': ' in the line, or a key after plain text)"
-        remedy = "Quote the value, or fix the indentation."
-    elif "could not find expected ':'" in what:
-        mark = context_mark or mark
-        message = "expected 'key: value' here"
-        remedy = ""
-    elif "cannot start any token" in what:
-        character = content[mark.index : mark.index + 1]
-        message = f"a value cannot start with {character!r}"
-        remedy = "Quote the value."
+    mark, message, remedy = _diagnose(error, mark, content)
     tag = placeholder(_line(content, mark.index))
     if tag is not None and tag.startswith(_TAGS):
         message = quotable(f"a template: {tag}", "a template")
         remedy = "Render the template and check the output."
     return _at(text, mark.line + 1, mark.column + 1, f"not valid YAML: {message}", remedy)
+
+
+def _diagnose(error: Exception, mark: Mark, content: str) -> _Diagnosis:
+    """Describe the usual cause of a PyYAML error at `mark`."""
+    problem = getattr(error, "problem", None) or ""
+    context = getattr(error, "context", None) or ""
+    context_mark = getattr(error, "context_mark", None)
+    character = content[mark.index : mark.index + 1]
+    if context_mark is not None and context == _QUOTED and "unexpected" in problem:
+        return _Diagnosis(context_mark, "missing closing quote", "Add the closing quote.")
+    if character == "\t":
+        return _Diagnosis(mark, "this line is indented with a tab", "Indent with spaces.")
+    if context_mark is not None and "while parsing a flow" in context and "or" in problem:
+        message = f"unclosed bracket, or missing comma in line {mark.line + 1}"
+        return _Diagnosis(context_mark, message, "Close the bracket, or add the comma.")
+    if "expected node content" in problem:
+        return _Diagnosis(mark, "missing value", "Write the value, and close its brackets.")
+    if "mapping values are not allowed" in problem:
+        message = "unexpected colon (a second ': ' in the line, or a key after plain text)"
+        return _Diagnosis(mark, message, "Quote the value, or fix the indentation.")
+    if "could not find expected ':'" in problem:
+        return _Diagnosis(context_mark or mark, "expected 'key: value' here")
+    if "cannot start any token" in problem:
+        return _Diagnosis(mark, f"a value cannot start with {character!r}", "Quote the value.")
+    return _Diagnosis(mark, f"{problem} {context}".strip())
 
 
 def _line(content: str, index: int) -> str:
@@ -626,11 +644,9 @@ def _hidden_line(text: Text, content: str, index: int) -> LimitExceeded:
     line = content.count("\n", 0, index) + 1
     column = index - content.rfind("\n", 0, index)
     message = "an invisible line break, after which other tools read more than is seen"
-    place = text.span(line, column, line, column)
+    span = text.span(line, column, line, column)
     remedy = "Remove it, or write a real line break."
-    return LimitExceeded(
-        message, path=text.path, line=place.line, column=place.column, remedy=remedy
-    )
+    return LimitExceeded(message, path=text.path, line=span.line, column=span.column, remedy=remedy)
 
 
 def _at(text: Text, line: int, column: int, message: str, remedy: str) -> SyntaxProblem:
