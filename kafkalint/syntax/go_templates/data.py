@@ -84,7 +84,7 @@ class WrittenText(str):
 
 
 class WrittenNumber(float):
-    """A number of a file: Helm reads all of them as floating-point numbers."""
+    """A number from a file. Helm parses every number as a float."""
 
     marked: str
 
@@ -128,9 +128,9 @@ def _of_scalar(node: Scalar, marks: Marks) -> Any:
         whole = integer(node)
         amount = number(node) if whole is None else float(whole)
         if amount is not None:
-            written = WrittenNumber(amount)
-            written.marked = marks.mark("value", node.origin) + text_of(amount)
-            return written
+            marked_number = WrittenNumber(amount)
+            marked_number.marked = marks.mark("value", node.origin) + text_of(amount)
+            return marked_number
     return _text(node, marks)
 
 
@@ -139,11 +139,11 @@ def _text(node: Scalar, marks: Marks) -> WrittenText:
     if "\n" not in text:
         text.marked = marks.mark("value", node.origin) + text
         return text
-    inner = node.embedded_text()
+    embedded = node.embedded_text()
     lines = []
     for row, line in enumerate(text.split("\n"), 1):
         column = len(line) - len(line.lstrip()) + 1
-        mark = marks.mark("text", inner.origin(row, column, row, len(line) + 1))
+        mark = marks.mark("text", embedded.origin(row, column, row, len(line) + 1))
         lines.append(f"{line[: column - 1]}{mark}{line[column - 1 :]}" if line.strip() else line)
     text.marked = "\n".join(lines)
     return text
@@ -159,29 +159,33 @@ def text_of(data: Any) -> str:
     if isinstance(data, bool):
         return "true" if data else "false"
     if isinstance(data, float):
-        return _float(data)
+        return _float_text(data)
     if isinstance(data, dict):
-        entries = (f"{key}:{_inner(data[key])}" for key in sorted(data))
+        entries = (f"{key}:{_member_text(data[key])}" for key in sorted(data))
         return f"map[{' '.join(entries)}]"
     if isinstance(data, list):
-        return f"[{' '.join(_inner(item) for item in data)}]"
+        return f"[{' '.join(_member_text(item) for item in data)}]"
     return str(data)
 
 
-def _inner(data: Any) -> str:
+def _member_text(data: Any) -> str:
     return "<nil>" if data is None else without_marks(text_of(data))
 
 
-def _float(data: float) -> str:
+def _float_text(data: float) -> str:
     """Format a float as Go does, with an exponent from one million on."""
-    if not math.isfinite(data):
-        return "NaN" if math.isnan(data) else "+Inf" if data > 0 else "-Inf"
+    if math.isnan(data):
+        return "NaN"
+    if math.isinf(data):
+        return "+Inf" if data > 0 else "-Inf"
     shortest = repr(float(data)).removesuffix(".0")
     if abs(data) < 1e6:
         return shortest
     digits = shortest.partition("e")[0].replace(".", "").strip("-0")
     fraction = f".{digits[1:]}" if digits[1:] else ""
-    return f"{'-' if data < 0 else ''}{digits[0]}{fraction}e{int(math.log10(abs(data))):+03d}"
+    sign = "-" if data < 0 else ""
+    exponent = int(math.log10(abs(data)))
+    return f"{sign}{digits[0]}{fraction}e{exponent:+03d}"
 
 
 def unresolved(name: str) -> str:
@@ -210,42 +214,63 @@ def to_yaml(data: Any, indent: int = 0) -> str:
     pad = " " * indent
     if isinstance(data, dict) and data:
         return "\n".join(
-            f"{pad}{_scalar(key, indent)}:{_below(key, data[key], indent)}" for key in sorted(data)
+            f"{pad}{_yaml_scalar(key, indent)}:{_yaml_after_key(key, data[key], indent)}"
+            for key in sorted(data)
         )
     if isinstance(data, list) and data:
         return "\n".join(f"{pad}- {to_yaml(item, indent + 2).lstrip(' ')}" for item in data)
-    return pad + _scalar(data, indent)
+    return pad + _yaml_scalar(data, indent)
 
 
-def _below(key: str, data: Any, indent: int) -> str:
+def _yaml_after_key(key: str, data: Any, indent: int) -> str:
     if isinstance(data, dict) and data:
         return f"\n{to_yaml(data, indent + 2)}"
     if isinstance(data, list) and data:
         return f"\n{to_yaml(data, indent)}"
     mark = getattr(key, "flag_mark", "") if isinstance(data, bool) else ""
-    return f" {mark}{_scalar(data, indent)}"
+    return f" {mark}{_yaml_scalar(data, indent)}"
 
 
-def _scalar(data: Any, indent: int) -> str:
+def _yaml_scalar(data: object, indent: int) -> str:
+    """Serialise a scalar or an empty collection."""
     if data is None:
         return "null"
-    if isinstance(data, (dict, list)):
-        return "{}" if isinstance(data, dict) else "[]"
+    if isinstance(data, dict):
+        return "{}"
+    if isinstance(data, list):
+        return "[]"
     if isinstance(data, float) and data.is_integer():
         mark = getattr(data, "marked", "")[:1]
         return f"{mark}{int(data)}"
-    if not isinstance(data, str):
-        return text_of(data)
+    if isinstance(data, str):
+        return _yaml_string(data, indent)
+    return text_of(data)
+
+
+def _yaml_string(data: str, indent: int) -> str:
+    """Serialise a string as a literal block, a plain scalar or a quoted one."""
     text = without_marks(data)
     marked = text_of(data)
-    if "\n" in text.rstrip("\n") and text[0] not in " \n" and "\t" not in text and "\r" not in text:
-        chomp = "" if text.endswith("\n") else "-"
-        chomp = "+" if text.endswith("\n\n") else chomp
-        lines = marked.removesuffix("\n").split("\n")
-        return f"|{chomp}\n" + "\n".join(
-            f"{' ' * (indent + 2)}{line}" if line else "" for line in lines
-        )
+    is_multiline = "\n" in text.rstrip("\n")
+    if is_multiline and text[0] not in " \n" and "\t" not in text and "\r" not in text:
+        return f"|{_chomping_indicator(text)}\n{_block_lines(marked, indent + 2)}"
     mark = marked[: len(marked) - len(text)] if marked.endswith(text) else ""
     if _PLAIN.match(text) and is_text(Scalar("", Span(1, 1, 1, 1), text)):
         return mark + text
     return mark + json.dumps(text, ensure_ascii=False)
+
+
+def _chomping_indicator(text: str) -> str:
+    if text.endswith("\n\n"):
+        return "+"
+    if text.endswith("\n"):
+        return ""
+    return "-"
+
+
+def _block_lines(text: str, indent: int) -> str:
+    pad = " " * indent
+    lines = []
+    for line in text.removesuffix("\n").split("\n"):
+        lines.append(f"{pad}{line}" if line else "")
+    return "\n".join(lines)

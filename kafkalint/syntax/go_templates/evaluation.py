@@ -38,10 +38,10 @@ class _Undecided(syntax.TemplateError):
 
 
 class _Break(Exception):
-    """`break` and, where `goes_on`, `continue`."""
+    """A `break` or `continue` action."""
 
-    def __init__(self, goes_on: bool) -> None:
-        self.goes_on = goes_on
+    def __init__(self, is_continue: bool) -> None:
+        self.is_continue = is_continue
 
 
 class Evaluator:
@@ -157,7 +157,7 @@ class _Scope:
         self._is_manifest = is_manifest
         self._variables: list[tuple[str, Any]] = [("$", data)]
         self._dot = data
-        self._written: list[str] = []
+        self._output: list[str] = []
         self._flags: list[_Flag] = []  # the booleans that the current action has read
         self._loop_flags: dict[str, _Flag] = {}  # by the variable of a loop over a map
 
@@ -167,18 +167,18 @@ class _Scope:
             self._run(parts)
         except _Break:
             raise syntax.TemplateError("break and continue need a loop") from None
-        return "".join(self._written)
+        return "".join(self._output)
 
     def _run(self, parts: Iterable[Any]) -> None:
         """Run a block; the variables that it declares end with it."""
         self._evaluator.enter()
-        known = len(self._variables)
+        outer_variable_count = len(self._variables)
         for part in parts:
             if isinstance(part, syntax.Written):
-                self._written.append(self._evaluator.printed(part.text))
+                self._output.append(self._evaluator.printed(part.text))
             else:
                 self._act(part)
-        del self._variables[known:]
+        del self._variables[outer_variable_count:]
         self._evaluator.leave()
 
     def _act(self, action: syntax.Action) -> None:
@@ -196,13 +196,13 @@ class _Scope:
                 with suppress(_Undecided):  # More resources do not change the rendered ones.
                     self._undecided_block(action, value.placeholder)
         elif keyword in ("if", "with"):
-            known = len(self._variables)
+            outer_variable_count = len(self._variables)
             self._variables += zip(names, (value,), strict=False)
             if keyword == "with" and is_true(value):
                 self._with(value, action.body)
             else:
                 self._run(action.body if is_true(value) else action.otherwise)
-            del self._variables[known:]
+            del self._variables[outer_variable_count:]
         elif keyword == ":=":
             self._variables.append((names[0], value))
         elif keyword == "=":
@@ -211,7 +211,7 @@ class _Scope:
             evaluator = self._evaluator
             is_template = keyword == "template"
             shown = evaluator.defined(names[0], value) if is_template else value
-            self._written += action.mark, self._with_flag_mark(evaluator.printed(shown))
+            self._output += action.mark, self._with_flag_mark(evaluator.printed(shown))
 
     def _with_flag_mark(self, output: str) -> str:
         """Mark a printed boolean with the only one that the action has read."""
@@ -227,21 +227,21 @@ class _Scope:
         if not self._is_manifest:  # The whole result of a named template is unresolved.
             raise _Undecided(_ABSENT_DEPENDENCY, placeholder)
         dot = self._dot if action.keyword == "if" else placeholder
-        known = len(self._variables)
+        outer_variable_count = len(self._variables)
         self._variables += [(name, placeholder) for name in action.names]
         branches = [
             self._possible_output(action.body, dot, placeholder),
             self._possible_output(action.otherwise, self._dot, placeholder),
         ]
-        del self._variables[known:]
-        preceding = self._evaluator.printed("".join(self._written))
+        del self._variables[outer_variable_count:]
+        preceding = self._evaluator.printed("".join(self._output))
         line_start = without_marks(preceding.rpartition("\n")[2])
         text = undecided_blocks.stand_in(branches, line_start, placeholder)
         if text is None:
             raise _Undecided(_ABSENT_DEPENDENCY)
         if placeholder in text:
             self._evaluator.missing.append(_ABSENT_DEPENDENCY)
-        self._written.append(text.replace(placeholder, action.mark + placeholder))
+        self._output.append(text.replace(placeholder, action.mark + placeholder))
 
     def _possible_output(self, parts: Iterable[object], dot: object, placeholder: str) -> str:
         """Render a branch that may not run. The variables that it assigns become unresolved."""
@@ -288,19 +288,24 @@ class _Scope:
             pairs = list(enumerate(items))
         else:
             raise syntax.TemplateError("a loop needs a list")
-        state = len(self._variables), self._dot, self._evaluator.depth
-        for pair in pairs:
-            self._variables += zip(action.names, pair[2 - len(action.names) :], strict=False)
+        outer_variable_count = len(self._variables)
+        outer_dot = self._dot
+        outer_depth = self._evaluator.depth
+        for key, item in pairs:
+            # A single variable gets the item; two get the key and the item.
+            loop_values = (key, item)[2 - len(action.names) :]
+            self._variables += zip(action.names, loop_values, strict=False)
             if action.names and isinstance(items, dict):
-                self._loop_flags[action.names[-1]] = _Flag(items, pair[0])
+                self._loop_flags[action.names[-1]] = _Flag(items, key)
             try:
-                self._with(pair[1], action.body)
+                self._with(item, action.body)
             except _Break as stop:
-                self._dot, self._evaluator.depth = state[1:]
-                if not stop.goes_on:
+                self._dot = outer_dot
+                self._evaluator.depth = outer_depth
+                if not stop.is_continue:
                     break
             finally:
-                del self._variables[state[0] :]
+                del self._variables[outer_variable_count:]
                 for name in action.names:
                     self._loop_flags.pop(name, None)
 
@@ -322,18 +327,24 @@ class _Scope:
             raise syntax.TemplateError(f"{expression.name} is not set")
         self._evaluator.enter()
         if isinstance(expression, syntax.Chain):
-            value = self._value(expression.base)
-            for field in () if value is None else expression.fields:
-                parent = value
-                value = _field(parent, field)
-                if isinstance(value, bool):
-                    self._flags.append(_Flag(parent, field))
+            value = self._chain_value(expression)
         else:
-            value = self._called(expression)
+            value = self._call_result(expression)
         self._evaluator.leave()
         return value
 
-    def _called(self, call: syntax.Call) -> Any:
+    def _chain_value(self, chain: syntax.Chain) -> Any:
+        value = self._value(chain.base)
+        if value is None:
+            return None
+        for field in chain.fields:
+            parent = value
+            value = _field(parent, field)
+            if isinstance(value, bool):
+                self._flags.append(_Flag(parent, field))
+        return value
+
+    def _call_result(self, call: syntax.Call) -> Any:
         name = call.function
         if name in ("and", "or"):
             value = None
@@ -356,6 +367,5 @@ def _field(value: Any, name: str) -> Any:
         return value.get(name)
     if is_unresolved(value) or value == UNKNOWN:
         return value
-    raise syntax.TemplateError(
-        f".{name} is looked up in {'nothing' if value is None else 'a text'}"
-    )
+    description = "nothing" if value is None else "a text"
+    raise syntax.TemplateError(f".{name} is looked up in {description}")

@@ -67,24 +67,28 @@ def _apply(name: str, arguments: list[object], budget: Budget) -> object:
     function = _WITH_MARKS.get(name)
     if function is None:
         function = _FUNCTIONS[name]
-        arguments = [without_marks(arg) if isinstance(arg, str) else arg for arg in arguments]
-    plain = name.removeprefix("must")
-    plain = f"{plain[:1].lower()}{plain[1:]}"
-    if plain in _ASCII_ONLY:
+        arguments = [_unmarked_argument(argument) for argument in arguments]
+    base_name = name.removeprefix("must")
+    base_name = f"{base_name[:1].lower()}{base_name[1:]}"
+    if base_name in _ASCII_ONLY:
         strings = "".join(argument for argument in arguments if isinstance(argument, str))
         if UNKNOWN in strings or not strings.isascii():
-            return f"{UNRESOLVED}{plain}}}"
+            return f"{UNRESOLVED}{base_name}}}"
     try:
         if name not in _SHALLOW:
             measure(arguments, budget)
-        if plain in _GROWING:
-            budget.write(_GROWING[plain](*arguments))
+        if base_name in _GROWING:
+            budget.write(_GROWING[base_name](*arguments))
         result = function(*arguments)
         if isinstance(result, list):
             budget.spend(len(result))
         return result
     except (TypeError, ValueError, LookupError, AttributeError, ArithmeticError, StopIteration):
         raise TemplateError(f"{name} cannot take its values") from None
+
+
+def _unmarked_argument(argument: object) -> object:
+    return without_marks(argument) if isinstance(argument, str) else argument
 
 
 def measure(data: Any, budget: Budget) -> None:
@@ -99,7 +103,7 @@ def measure(data: Any, budget: Budget) -> None:
             pending.extend(part.values() if isinstance(part, dict) else part)
 
 
-_START = regex(r"(?<!\w)[a-z]")
+_FIRST_LETTER = regex(r"(?<!\w)[a-z]")
 _WORDS = regex(r"[A-Z]+(?![a-z])|[A-Z]?[a-z0-9]+|[0-9]+")
 
 
@@ -204,10 +208,12 @@ _FUNCTIONS: dict[str, Function] = {
     # text
     "printf": texts.printf,
     "println": lambda *values: " ".join(map(texts.plain, values)) + "\n",
-    "squote": lambda *values: " ".join(f"'{texts.plain(x)}'" for x in values if x is not None),
+    "squote": lambda *values: " ".join(
+        f"'{texts.plain(value)}'" for value in values if value is not None
+    ),
     "upper": lambda text: text.upper(),
     "lower": lambda text: text.lower(),
-    "title": lambda text: _START.sub(lambda letter: letter[0].upper(), text),
+    "title": lambda text: _FIRST_LETTER.sub(lambda letter: letter[0].upper(), text),
     "untitle": lambda text: text[:1].lower() + text[1:],
     "trimAll": lambda characters, text: text.strip(characters),
     "trimPrefix": lambda prefix, text: text.removeprefix(prefix),
@@ -225,7 +231,9 @@ _FUNCTIONS: dict[str, Function] = {
     "kebabcase": lambda text: "-".join(_WORDS.findall(text)).lower(),
     "snakecase": lambda text: "_".join(_WORDS.findall(text)).lower(),
     "join": texts.joined,
-    "split": lambda separator, text: {f"_{i}": x for i, x in enumerate(text.split(separator))},
+    "split": lambda separator, text: {
+        f"_{index}": part for index, part in enumerate(text.split(separator))
+    },
     "splitList": lambda separator, text: text.split(separator),
     "regexMatch": texts.has_match,
     "regexFind": texts.first_match,
@@ -297,8 +305,8 @@ _FUNCTIONS: dict[str, Function] = {
     "pick": lambda data, *keys: {key: data[key] for key in data if key in keys},
     "omit": lambda data, *keys: {key: data[key] for key in data if key not in keys},
     "unset": maps.unset_key,
-    "merge": maps.merging(wins=False),
-    "mergeOverwrite": maps.merging(wins=True),
+    "merge": maps.merging(overwrite=False),
+    "mergeOverwrite": maps.merging(overwrite=True),
     "deepCopy": maps.copied,
     # documents
     "fromYaml": lambda text: _from_yaml(text) or {},
@@ -309,7 +317,7 @@ _FUNCTIONS: dict[str, Function] = {
     "toRawJson": lambda data: json.dumps(
         _whole_numbers(data), sort_keys=True, separators=(",", ":"), ensure_ascii=False
     ),
-    # what differs with every run
+    # random values and times
     **dict.fromkeys(
         ("randAlphaNum", "randAlpha", "randNumeric", "randAscii", "uuidv4", "now", "date"), _random
     ),

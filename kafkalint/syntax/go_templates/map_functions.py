@@ -1,4 +1,4 @@
-"""Functions of templates for lists and maps."""
+"""Template functions for lists and maps."""
 
 from __future__ import annotations
 
@@ -51,31 +51,31 @@ def unset_key(data: dict[str, Any], key: str) -> dict[str, Any]:
 
 def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
     """Return a deep merge of two maps, in which `over` wins and null deletes a key."""
-    both = {**under}
+    result = {**under}
     for key, value in over.items():
         if isinstance(value, dict):
-            below = both.get(key)
-            value = merged(below if isinstance(below, dict) else {}, value)
-        set_key(both, key, value)
-    return {key: value for key, value in both.items() if value is not None}
+            existing = result.get(key)
+            value = merged(existing if isinstance(existing, dict) else {}, value)
+        set_key(result, key, value)
+    return {key: value for key, value in result.items() if value is not None}
 
 
 def overlaid(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
     """Return a deep merge of two maps, in which `over` wins and nulls are kept."""
-    both = {**under}
+    result = {**under}
     for key, value in over.items():
         if isinstance(value, dict) and isinstance(under.get(key), dict):
             value = overlaid(under[key], value)
-        set_key(both, key, value)
-    return both
+        set_key(result, key, value)
+    return result
 
 
-def merging(wins: bool) -> Function:
-    """Return Sprig's `mergeOverwrite` function if `wins` is set, or else `merge`."""
+def merging(overwrite: bool) -> Function:
+    """Return Sprig's `mergeOverwrite` function if `overwrite` is set, or else `merge`."""
 
     def merge(target: dict[str, Any], *others: dict[str, Any]) -> dict[str, Any]:
         for other in others:
-            result = merged(target, other or {}) if wins else _filled(target, other or {})
+            result = merged(target, other or {}) if overwrite else _filled(target, other or {})
             for key, value in result.items():
                 set_key(target, key, value)
         return target
@@ -117,13 +117,21 @@ def unique(items: list[Any]) -> list[Any]:
     return result
 
 
-def kind_of(data: Any) -> str:
+def kind_of(data: object) -> str:
     """Return the name of a value's Go kind, like `kindOf`."""
-    if isinstance(data, (str, dict, list)):
-        return "string" if isinstance(data, str) else "map" if isinstance(data, dict) else "slice"
+    if isinstance(data, str):
+        return "string"
+    if isinstance(data, dict):
+        return "map"
+    if isinstance(data, list):
+        return "slice"
     if data is None:
         return "invalid"
-    return "bool" if isinstance(data, bool) else "int" if isinstance(data, int) else "float64"
+    if isinstance(data, bool):
+        return "bool"
+    if isinstance(data, int):
+        return "int"
+    return "float64"
 
 
 def type_name(data: Any) -> str:

@@ -1,4 +1,4 @@
-"""Functions of templates that calculate, compare and order versions."""
+"""Template functions for arithmetic, comparisons and semantic versions."""
 
 from __future__ import annotations
 
@@ -15,24 +15,26 @@ from kafkalint.syntax.go_templates.syntax import TemplateError
 _CONDITION = regex(
     r"(=|!=|>=?|<=?|=>|=<|~>?|\^|)\s{0,9}v?(\d+|[xX*])(?:\.(\d+|[xX*]))?(?:\.(\d+|[xX*]))?\S*"
 )
-_ODD = regex(r"\s|[-+]?0\d")
+_LEADING_SPACE_OR_ZERO = regex(r"\s|[-+]?0\d")
 _DIGITS = regex(r"\d{1,9}")
 
 
 def whole(data: Any) -> int:
     """Convert a value to an integer like Sprig's `int`; invalid text gives 0."""
     if isinstance(data, str):
-        if _ODD.match(data):
+        if _LEADING_SPACE_OR_ZERO.match(data):
             raise TemplateError("reads a number that Go may read otherwise")
         try:
             return int(data.strip(), 0) if data.strip("+-0") else 0
         except ValueError:
             return 0
-    whole = int(data or 0)
-    if mark := getattr(data, "marked", "")[:1]:
-        whole = WholeNumber(whole)
-        whole.marked = f"{mark}{int(whole)}"
-    return whole
+    number = int(data or 0)
+    mark = getattr(data, "marked", "")[:1]
+    if not mark:
+        return number
+    marked_number = WholeNumber(number)
+    marked_number.marked = f"{mark}{number}"
+    return marked_number
 
 
 def to_float(data: Any) -> float:
@@ -45,9 +47,16 @@ def to_float(data: Any) -> float:
 
 def sequence(*limits: Any) -> str:
     """Return an inclusive range as space-separated integers, like `seq`."""
-    first, last = (limits[0], limits[-1]) if len(limits) > 1 else (1, limits[0])
-    step = int(limits[1]) if len(limits) > 2 else 1 if first <= last else -1
-    return " ".join(map(str, range(int(first), int(last) + (1 if step > 0 else -1), step)))
+    first = limits[0] if len(limits) > 1 else 1
+    last = limits[-1]
+    if len(limits) > 2:
+        step = int(limits[1])
+    elif first <= last:
+        step = 1
+    else:
+        step = -1
+    stop = int(last) + 1 if step > 0 else int(last) - 1
+    return " ".join(map(str, range(int(first), stop, step)))
 
 
 def rounded(data: Any, digits: int) -> float:
@@ -88,11 +97,12 @@ def meets(constraint: str, version: str) -> bool:
     """
     if "-" in version.partition("+")[0] or " - " in constraint:
         raise TemplateError("compares a version that is no release")
-    wanted = numbers_of(version)
-    return any(
-        all(_is_in(match, wanted) for match in _CONDITION.finditer(part))
-        for part in constraint.split("||")
-    )
+    numbers = numbers_of(version)
+    for alternative in constraint.split("||"):
+        conditions = _CONDITION.finditer(alternative)
+        if all(_meets_condition(condition, numbers) for condition in conditions):
+            return True
+    return False
 
 
 def numbers_of(version: str) -> list[int]:
@@ -100,19 +110,23 @@ def numbers_of(version: str) -> list[int]:
     return [int(part) for part in _DIGITS.findall(version)[:3]]
 
 
-def _is_in(condition: re.Match[str], version: list[int]) -> bool:
-    sign, *parts = condition.groups()
-    numbers = [int(part) for part in parts if part is not None and part.isdigit()]
-    known = version[: len(numbers)]
-    if sign in (">", "<"):
-        return known > numbers if sign == ">" else known < numbers
-    if sign in (">=", "=>"):
-        return known >= numbers
-    if sign in ("<=", "=<"):
-        return known <= numbers
-    if sign in ("~", "~>"):
-        return known[:2] == numbers[:2] and known >= numbers
-    if sign == "^":
-        fixed = 2 if numbers[:1] == [0] else 1  # Before 1.0, a minor release is a breaking one.
-        return known[:fixed] == numbers[:fixed] and known >= numbers
-    return (known == numbers) is (sign != "!=")
+def _meets_condition(condition: re.Match[str], version: list[int]) -> bool:
+    operator, *parts = condition.groups()
+    bound = [int(part) for part in parts if part is not None and part.isdigit()]
+    actual = version[: len(bound)]
+    if operator == ">":
+        return actual > bound
+    if operator == "<":
+        return actual < bound
+    if operator in (">=", "=>"):
+        return actual >= bound
+    if operator in ("<=", "=<"):
+        return actual <= bound
+    if operator in ("~", "~>"):
+        return actual[:2] == bound[:2] and actual >= bound
+    if operator == "^":
+        fixed = 2 if bound[:1] == [0] else 1  # Before 1.0, a minor release is a breaking one.
+        return actual[:fixed] == bound[:fixed] and actual >= bound
+    if operator == "!=":
+        return actual != bound
+    return actual == bound

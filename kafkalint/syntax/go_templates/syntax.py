@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
+import typing
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from kafkalint.core.regex import regex
 from kafkalint.syntax.source_map import Kind, rstrip_marked, without_marks
@@ -112,16 +113,19 @@ def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
     """Split a template into text and tags, applying whitespace trimming."""
     pieces: list[Written | _Tag] = []
     position = 0
-    trims = False
+    trims_start = False
 
-    def write(end: int, trims_behind: bool) -> None:
+    def write(end: int, trims_end: bool) -> None:
         text = content[position:end]
         if "{{" in text:
             raise TemplateError("an action is not closed")
-        leading = _LEADING.match(text) if trims else None
-        start = position + (leading.end() if leading else 0)
-        text = (leading[1] or "" if leading else "") + content[start:end]
-        text = rstrip_marked(text) if trims_behind else text
+        start = position
+        if trims_start and (leading := _LEADING.match(text)):
+            start += leading.end()
+            last_trimmed_mark = leading[1] or ""
+            text = last_trimmed_mark + content[start:end]
+        if trims_end:
+            text = rstrip_marked(text)
         if text:
             marked = with_marks(text, start, end, mark)
             pieces.append(Written(marked))
@@ -132,7 +136,7 @@ def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
             source = without_marks(match[2]).strip()
             pieces.append(_Tag(source, mark("action", *match.span())))
         position = match.end()
-        trims = bool(match[3])
+        trims_start = bool(match[3])
     write(len(content), False)
     return pieces
 
@@ -143,12 +147,12 @@ def with_marks(text: str, start: int, end: int, mark: Mark) -> str:
     `start` and `end` are the character offsets of `text` in its source.
     """
     return _FIRST_CHARACTER.sub(
-        lambda ink: f"{ink[1]}{mark('text', start + ink.end(1), end)}{ink[2]}", text
+        lambda match: f"{match[1]}{mark('text', start + match.end(1), end)}{match[2]}", text
     )
 
 
 class _Parser:
-    """Reads the pieces of a template from first to last."""
+    """A recursive descent parser for the blocks of a template."""
 
     def __init__(self, pieces: list[Written | _Tag]) -> None:
         self.pieces = pieces[::-1]
@@ -223,8 +227,12 @@ def _first_word(source: str) -> str:
     return word[0] if (word := _TOKEN.match(source)) else ""
 
 
+_TokenKind = typing.Literal["text", "character", "number", "field", "variable", "word", "sign"]
+"""The names of the groups of `_TOKEN`."""
+
+
 class _Token(NamedTuple):
-    kind: str
+    kind: _TokenKind
     text: str
     is_attached: bool
 
@@ -245,7 +253,8 @@ class _Expression:
             if match is None:
                 raise TemplateError(f"{source[start : start + 10]!r} is not part of the language")
             attached = start == position and bool(self.tokens)
-            self.tokens.append(_Token(match.lastgroup or "", match[0], attached))
+            kind = cast(_TokenKind, match.lastgroup)
+            self.tokens.append(_Token(kind, match[0], attached))
             position = match.end()
         self.tokens.reverse()
 
@@ -323,24 +332,27 @@ class _Expression:
         return Chain(value, tuple(fields))
 
 
-def _constant(kind: str, text: str) -> Any:
+def _constant(kind: _TokenKind, text: str) -> str | int | float:
     if kind == "number":
-        try:
-            return int(text.replace("_", ""), 0) if text.strip("+-0") else 0
-        except ValueError:
-            pass
-        try:
-            return (
-                int(text, 8)
-                if text.lstrip("+-").startswith("0") and "." not in text
-                else float(text)
-            )
-        except ValueError:
-            raise TemplateError(f"{text} is not a number") from None
+        return _number(text)
     if text[0] == "`":
         return text[1:-1]
     plain = _ESCAPE.sub(_unescaped, text[1:-1])
     return ord(plain[0]) if kind == "character" else plain
+
+
+def _number(text: str) -> int | float:
+    if not text.strip("+-0"):
+        return 0
+    try:
+        return int(text.replace("_", ""), 0)
+    except ValueError:
+        pass
+    is_octal = text.lstrip("+-").startswith("0") and "." not in text
+    try:
+        return int(text, 8) if is_octal else float(text)
+    except ValueError:
+        raise TemplateError(f"{text} is not a number") from None
 
 
 def _unescaped(match: re.Match[str]) -> str:

@@ -15,10 +15,11 @@ from kafkalint.syntax.go_templates.syntax import TemplateError
 from kafkalint.syntax.source_map import without_marks
 
 _VERB = regex(r"%([-+ #0]*)(\d*)(?:\.(\d+))?([a-zA-Z%])")
-_WIDEST = 1000  # characters of a number
-_EDGE = regex(r"\s*((?:[\U000f0000-\U0010ffff]\s*)*)")
+_MAX_WIDTH = 1000  # characters of a number
+_LEADING_SPACE_AND_MARKS = regex(r"\s*((?:[\U000f0000-\U0010ffff]\s*)*)")
 _LEADING_MARKS = regex(r"[\U000f0000-\U0010ffff]*")
 _GROUP = regex(r"\$\{?(\w+)\}?")
+_WHITESPACE = regex(r"\s+")
 _NOTHING = regex(r"(?!)")
 
 
@@ -47,19 +48,16 @@ def _quoted(text: str) -> str:
 def trimmed(text: Any) -> str:
     """Strip surrounding whitespace, keeping source marks."""
     marked = text_of(text).rstrip()
-    edge = _EDGE.match(marked)
-    return _WHITE.sub("", edge[1]) + marked[edge.end() :] if edge else marked
-
-
-_WHITE = regex(r"\s+")
+    leading = _LEADING_SPACE_AND_MARKS.match(marked)
+    return _WHITESPACE.sub("", leading[1]) + marked[leading.end() :] if leading else marked
 
 
 def printed(*values: Any) -> str:
     """Concatenate values like Go's `print`, with a space between two non-strings."""
     parts: list[str] = []
-    for before, value in zip((None, *values), values, strict=False):
-        is_apart = parts and not isinstance(before, str) and not isinstance(value, str)
-        parts += [" "] if is_apart else []
+    for previous, value in zip((None, *values), values, strict=False):
+        if parts and not isinstance(previous, str) and not isinstance(value, str):
+            parts.append(" ")
         parts.append("<nil>" if value is None else text_of(value))
     return "".join(parts)
 
@@ -71,38 +69,40 @@ def split(pattern: str, text: str, count: int) -> list[str]:
     return pattern_of(pattern, text).split(text, max(count - 1, 0))
 
 
-def printf(pattern: str, *values: Any) -> str:
+def printf(pattern: str, *values: object) -> str:
     """Format values like Go's `printf`. Raises TemplateError for unsupported formats."""
     remaining = iter(values)
 
-    def verb(match: re.Match[str]) -> str:
-        flags, width, precision, kind = match.groups()
-        if kind == "%":
+    def substitute(match: re.Match[str]) -> str:
+        flags, width, precision, verb = match.groups()
+        if verb == "%":
             return "%"
         value = next(remaining)
-        is_number = isinstance(value, (int, float))
-        if set(flags) - {"-"} or kind in "xXoT":
+        if set(flags) - {"-"} or verb in "xXoT":
             raise TemplateError(f"prints a value by {match[0]}")
-        if kind == "v" or (kind == "s" and not is_number):
-            text = "%!s(<nil>)" if value is None and kind == "s" else _printed(value)
-        elif kind == "q":
-            text = json.dumps(plain(value), ensure_ascii=False)
-        elif kind == "t" or is_unresolved(value):
-            text = plain(value)
-        elif kind == "d" and isinstance(value, int):
-            text = str(int(value))
-        elif kind in "fFgGe" and isinstance(value, float):
-            text = format(value, f".{min(int(precision or 6), _WIDEST)}{kind}")
-        else:
-            text = f"%!{kind}({type_name(value)}={plain(value)})"
-        size = min(int(width or 0), _WIDEST)
+        text = _formatted(value, verb, precision)
+        size = min(int(width or 0), _MAX_WIDTH)
         return text.ljust(size) if "-" in flags else text.rjust(size)
 
-    return _VERB.sub(verb, pattern)
+    return _VERB.sub(substitute, pattern)
 
 
-def _printed(value: Any) -> str:
-    return "<nil>" if value is None else plain(value)
+def _formatted(value: object, verb: str, precision: str | None) -> str:
+    """Format a value for one verb, or return Go's error text if the verb does not fit its type."""
+    if verb == "v":
+        return "<nil>" if value is None else plain(value)
+    if verb == "s" and not isinstance(value, (int, float)):
+        return "%!s(<nil>)" if value is None else plain(value)
+    if verb == "q":
+        return json.dumps(plain(value), ensure_ascii=False)
+    if verb == "t" or is_unresolved(value):
+        return plain(value)
+    if verb == "d" and isinstance(value, int):
+        return str(int(value))
+    if verb in "fFgGe" and isinstance(value, float):
+        digits = min(int(precision or 6), _MAX_WIDTH)
+        return format(value, f".{digits}{verb}")
+    return f"%!{verb}({type_name(value)}={plain(value)})"
 
 
 def pattern_of(pattern: str, text: str) -> re.Pattern[str]:
@@ -110,19 +110,23 @@ def pattern_of(pattern: str, text: str) -> re.Pattern[str]:
     if matches(pattern, text) is False:
         return _NOTHING
     try:
-        admitted = compile_bounded(pattern)
+        bounded = compile_bounded(pattern)
     except PatternError as error:
         raise TemplateError(str(error)) from None
-    if len(text) > admitted.longest:
+    if len(text) > bounded.longest:
         raise TemplateError("searches a text that is too long")
-    return admitted.regex
+    return bounded.regex
 
 
 def has_match(pattern: str, text: str) -> bool:
     """Return whether a regular expression matches anywhere in the text."""
-    text = f"{text[:-1]}\0" if text.endswith("\n") else text  # for Python, `$` is before it, too
+    if text.endswith("\n"):
+        # Unlike in Go, `$` would also match before a final line break.
+        text = f"{text[:-1]}\0"
     is_match = matches(pattern, text)
-    return pattern_of(pattern, text).search(text) is not None if is_match is None else is_match
+    if is_match is not None:
+        return is_match
+    return pattern_of(pattern, text).search(text) is not None
 
 
 def replaced(pattern: str, text: str, new: str) -> str:
