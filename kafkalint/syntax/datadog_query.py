@@ -53,13 +53,17 @@ def read(text: str) -> tuple[Term, ...]:
             unmask(metric),
             tuple(_labels(tags)),
             functions=(function,),
-            by=tuple(unmask(label.strip()) for label in by.split(",") if label.strip()),
+            by=_group_names(groups),
             comparison=COMPARISONS[sign],
             threshold=threshold,
             is_combined=is_combined,
         )
-        for function, metric, tags, by in _METRIC.findall(expression)
+        for function, metric, tags, groups in _METRIC.findall(expression)
     )
+
+
+def _group_names(groups: str) -> tuple[str, ...]:
+    return tuple(unmask(name.strip()) for name in groups.split(",") if name.strip())
 
 
 def _labels(tags: str) -> list[Label]:

@@ -84,57 +84,70 @@ def seconds(text: str) -> float:
         raise SyntaxProblem(str(problem)) from None
 
 
-def _terms(node: Any, around: Term) -> Iterator[Term]:
-    """Yield the terms below `node`; `around` holds the enclosing operations."""
+def _terms(node: Any, outer: Term) -> Iterator[Term]:
+    """Yield the terms below `node`; `outer` holds the enclosing operations."""
     if isinstance(node, promql.VectorSelector):
-        matchers = node.matchers
-        labels = [_label(matcher) for matcher in matchers.matchers]
-        name = next((label.value for label in labels if label.name == "__name__"), "")
-        yield around._replace(metric=node.name or name, labels=tuple(labels))
+        yield _selector_term(node, outer)
     elif isinstance(node, promql.MatrixSelector):
-        yield from _terms(node.vector_selector, around)
+        yield from _terms(node.vector_selector, outer)
     elif isinstance(node, promql.BinaryExpr):
-        yield from _binary(node, around)
+        yield from _binary_terms(node, outer)
     elif isinstance(node, promql.Call):
-        around = around._replace(functions=(*around.functions, node.func.name))
+        in_call = outer._replace(functions=(*outer.functions, node.func.name))
         for argument in node.args:
-            yield from _terms(argument, around)
+            yield from _terms(argument, in_call)
     elif isinstance(node, promql.AggregateExpr):
-        around = around._replace(functions=(*around.functions, str(node.op)))
-        if around.by is None and around.without is None:
-            names = tuple(node.modifier.labels) if node.modifier else ()
-            is_without = node.modifier and node.modifier.type == promql.AggModifierType.Without
-            around = around._replace(without=names) if is_without else around._replace(by=names)
-        yield from _terms(node.expr, around)
+        yield from _terms(node.expr, _with_aggregation(outer, node))
     elif isinstance(node, promql.UnaryExpr):
-        yield from _terms(node.expr, around._replace(is_combined=True))
+        yield from _terms(node.expr, outer._replace(is_combined=True))
     elif isinstance(node, promql.ParenExpr | promql.SubqueryExpr):
-        yield from _terms(node.expr, around)
+        yield from _terms(node.expr, outer)
 
 
-def _binary(node: Any, around: Term) -> Iterator[Term]:
+def _selector_term(selector: promql.VectorSelector, outer: Term) -> Term:
+    labels = tuple(_label(matcher) for matcher in selector.matchers.matchers)
+    name_label = next((label.value for label in labels if label.name == "__name__"), "")
+    return outer._replace(metric=selector.name or name_label, labels=labels)
+
+
+def _with_aggregation(term: Term, aggregation: promql.AggregateExpr) -> Term:
+    """Add an aggregation to a term, and its labels if it is the outermost one."""
+    term = term._replace(functions=(*term.functions, str(aggregation.op)))
+    if term.by is not None or term.without is not None:
+        return term
+    modifier = aggregation.modifier
+    if not modifier:
+        return term._replace(by=())
+    if modifier.type == promql.AggModifierType.Without:
+        return term._replace(without=tuple(modifier.labels))
+    return term._replace(by=tuple(modifier.labels))
+
+
+def _binary_terms(node: promql.BinaryExpr, outer: Term) -> Iterator[Term]:
     operator = str(node.op)
     left = node.lhs
     right = node.rhs
     if operator == "or":
-        yield from _terms(left, around)
-        yield from _terms(right, around)
+        yield from _terms(left, outer)
+        yield from _terms(right, outer)
         return
     if operator == "unless":
-        yield from _terms(left, around._replace(is_combined=True))
+        yield from _terms(left, outer._replace(is_combined=True))
         yield from _terms(right, Term("", (), ("absent",), is_combined=True))
         return
     comparison = COMPARISONS.get(operator, "")
-    numbers = [_number(left), _number(right)]
-    if not comparison or around.comparison or around.functions or numbers == [None, None]:
-        around = around._replace(is_combined=True)
-    elif numbers[0] is not None:
+    left_number = _number(left)
+    right_number = _number(right)
+    has_threshold = left_number is not None or right_number is not None
+    if not comparison or outer.comparison or outer.functions or not has_threshold:
+        outer = outer._replace(is_combined=True)
+    elif left_number is not None:
         mirrored = _MIRRORED.get(comparison, comparison)
-        around = around._replace(comparison=mirrored, threshold=numbers[0])
+        outer = outer._replace(comparison=mirrored, threshold=left_number)
     else:
-        around = around._replace(comparison=comparison, threshold=numbers[1])
-    yield from _terms(left, around)
-    yield from _terms(right, around)
+        outer = outer._replace(comparison=comparison, threshold=right_number)
+    yield from _terms(left, outer)
+    yield from _terms(right, outer)
 
 
 def _number(node: Any) -> float | None:
@@ -143,6 +156,6 @@ def _number(node: Any) -> float | None:
     return node.val if isinstance(node, promql.NumberLiteral) else None
 
 
-def _label(matcher: Any) -> Label:
+def _label(matcher: promql.Matcher) -> Label:
     value = "" if _TAG in matcher.value else matcher.value
     return Label(matcher.name, _MATCHERS[str(matcher.op).rpartition(".")[2]], value)

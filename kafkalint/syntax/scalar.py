@@ -18,7 +18,7 @@ _BOOLEANS = {
 _INTEGER = regex(r"([-+]?)(?:0x([0-9a-f]{1,16})|0o?([0-7]{1,22})|(\d{1,30}))", re.I)
 _NUMBER = regex(r"[-+]?(?:\d{1,30}(?:\.\d{0,30})?|\.\d{1,30})(?:e[-+]?\d{1,2})?", re.I)
 _LARGE = regex(r"\d(?:\.\d{1,15})?e\+?\d\d", re.I)
-_MOST_EXACT = 2**53  # above this, not every whole number is a float
+_MAX_EXACT_INTEGER = 2**53  # above this, not every whole number is a float
 
 _WHOLE = regex(r"[+-]?[0-9]{1,30}")
 
@@ -30,9 +30,11 @@ def boolean(scalar: Scalar) -> bool | None:
 
 def text(scalar: Scalar) -> str:
     """Return the trimmed text, expanding Helm's exponent notation (8.64e+07) to an integer."""
-    written = scalar.text.strip()
-    is_large = not scalar.style and _LARGE.fullmatch(written) and float(written) < _MOST_EXACT
-    return str(int(float(written))) if is_large else written
+    trimmed = scalar.text.strip()
+    is_large = (
+        not scalar.style and _LARGE.fullmatch(trimmed) and float(trimmed) < _MAX_EXACT_INTEGER
+    )
+    return str(int(float(trimmed))) if is_large else trimmed
 
 
 def integer(scalar: Scalar) -> int | None:
@@ -41,23 +43,29 @@ def integer(scalar: Scalar) -> int | None:
     if match is None:
         return None
     sign, hexadecimal, octal, decimal = match.groups()
-    digits, base = (hexadecimal, 16) if hexadecimal else (octal, 8) if octal else (decimal, 10)
-    value = int(digits, base)
+    if hexadecimal:
+        value = int(hexadecimal, 16)
+    elif octal:
+        value = int(octal, 8)
+    else:
+        value = int(decimal)
     return -value if sign == "-" else value
 
 
 def number(scalar: Scalar) -> float | None:
     """Parse a finite number."""
-    written = _without_separators(scalar)
-    return float(written) if _NUMBER.fullmatch(written) else None
+    digits = _without_separators(scalar)
+    return float(digits) if _NUMBER.fullmatch(digits) else None
 
 
 def data(scalar: Scalar) -> str | int | float | bool | None:
     """Convert a scalar to the string, number, boolean or None that it represents."""
-    if scalar.style or scalar.is_null:
-        return scalar.text if scalar.style else None
-    for read in (boolean, integer, number):
-        typed = read(scalar)
+    if scalar.style:
+        return scalar.text
+    if scalar.is_null:
+        return None
+    for parse in (boolean, integer, number):
+        typed = parse(scalar)
         if typed is not None:
             return int(typed) if isinstance(typed, float) and typed.is_integer() else typed
     return scalar.text
@@ -67,13 +75,13 @@ def is_text(scalar: Scalar) -> bool:
     """Return whether YAML resolves the scalar to a string."""
     if scalar.style or scalar.tag == "!!str":
         return True
-    return not scalar.is_null and all(read(scalar) is None for read in (boolean, integer, number))
+    return not scalar.is_null and all(parse(scalar) is None for parse in (boolean, integer, number))
 
 
 def _without_separators(scalar: Scalar) -> str:
     """Remove digit separators, unless a leading underscore makes the scalar a string."""
-    written = text(scalar)
-    return written if written.startswith("_") else written.replace("_", "")
+    trimmed = text(scalar)
+    return trimmed if trimmed.startswith("_") else trimmed.replace("_", "")
 
 
 def whole_number(text: str) -> int | None:

@@ -12,8 +12,10 @@ from kafkalint.core.regex import regex
 if TYPE_CHECKING:
     from tree_sitter import Node, Parser
 
-MAX_CHARACTERS, MAX_OPERATORS, MAX_HEREDOCS = 100_000, 2_000, 50
-"""Limits for parsing: the grammar needs quadratic time for long runs of operators."""
+# Limits for parsing: the grammar needs quadratic time for long runs of operators.
+MAX_CHARACTERS = 100_000
+MAX_OPERATORS = 2_000
+MAX_HEREDOCS = 50
 _MAX_NESTED_SHELLS = 4
 
 _SHELL = r"(?<![\w./-])(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh"
@@ -23,6 +25,7 @@ _TEMPLATE_TAG = regex(r"\{\{[^{}\n]*\}\}")
 _CONTINUATION = regex(r"\\[ \t\r]*\n|\r")
 _ASSIGNMENTS = ("variable_assignment", "variable_assignments")
 _COMMANDS = ("command", "declaration_command", "unset_command", "test_command", *_ASSIGNMENTS)
+_COMMAND_SEQUENCES = ("list", "pipeline", "program")
 _BLOCKS = ("if_statement", "case_statement", "while_statement", "do_group", "ERROR")
 _SUBSTITUTIONS = ("command_substitution", "process_substitution")
 _STRAY_WORDS = ("word", "command_name", "concatenation", "string_content")
@@ -140,9 +143,7 @@ class _Script:
             # Operands are visited from left to right, so a test in this list precedes `node`.
             if parent.type == "list" and last_test >= parent.start_byte:
                 context = replace(context, is_guarded=True)
-            if node.type in _TESTS or (
-                node.type == "command_name" and self._text(node) in _TEST_PROGRAMS
-            ):
+            if self._is_test(node):
                 last_test = node.start_byte
             if self._depth < _MAX_NESTED_SHELLS and (span := self._nested_script(node)):
                 nested = _Script(self._source[span], self._depth + 1)
@@ -150,27 +151,29 @@ class _Script:
                 continue
             if node.type == "redirected_statement":
                 self._record_redirects(node)
-            elif (
-                node.type not in ("list", "pipeline", "program") and node.end_byte in self._outputs
-            ):
+            elif node.type not in _COMMAND_SEQUENCES and node.end_byte in self._outputs:
                 context = replace(context, outputs=self._outputs[node.end_byte])
             if parts := _command_parts(node, parent.type):
                 yield self._command(parts, context)
-            if node.type in _BLOCKS:
-                context = replace(context, in_block=True)
-            elif node.type in _SUBSTITUTIONS:
-                context = replace(context, is_substituted=True)
+            context = _context_inside(node, context)
             pending += [(child, node, context) for child in reversed(node.children)]
 
     def _text(self, node: Node) -> str:
         return self._source[node.start_byte : node.end_byte]
+
+    def _is_test(self, node: Node) -> bool:
+        if node.type == "command_name":
+            return self._text(node) in _TEST_PROGRAMS
+        return node.type in _TESTS
 
     def _nested_script(self, node: Node) -> slice | None:
         """Return the span of a quoted script or a here-document that is passed to a shell."""
         if node.type == "heredoc_body" and node.parent:
             is_script = _SHELL_READS_INPUT.search(self._source[: node.parent.start_byte])
             return slice(node.start_byte, node.end_byte) if is_script else None
-        for child in node.children if node.type == "command" else ():
+        if node.type != "command":
+            return None
+        for child in node.children:
             quote = self._text(child)[:1]
             if child.start_byte in self._script_starts and quote in ("'", '"'):
                 return slice(child.start_byte + 1, self._source.rfind(quote, 0, node.end_byte))
@@ -204,6 +207,15 @@ class _Script:
             self._outputs[statement.children[0].end_byte] = outputs
 
 
+def _context_inside(node: Node, context: Command) -> Command:
+    """Return the flags that the commands inside `node` inherit."""
+    if node.type in _BLOCKS:
+        return replace(context, in_block=True)
+    if node.type in _SUBSTITUTIONS:
+        return replace(context, is_substituted=True)
+    return context
+
+
 def _output_files(statement: Node) -> Iterator[Node]:
     for child in statement.children:
         if child.type == "heredoc_redirect":
@@ -214,11 +226,11 @@ def _output_files(statement: Node) -> Iterator[Node]:
                 yield destination
 
 
-def _command_parts(node: Node, parent: str) -> list[Node]:
+def _command_parts(node: Node, parent_type: str) -> list[Node]:
     if node.type == "for_statement":
         return [child for child in node.children if child.type not in (";", "do_group", "comment")]
     if node.type in _ASSIGNMENTS:
-        return [] if parent in _COMMANDS else [node]
+        return [] if parent_type in _COMMANDS else [node]
     if node.type in _COMMANDS:
         return node.children
-    return [node] if parent == "ERROR" and node.type in _STRAY_WORDS else []
+    return [node] if parent_type == "ERROR" and node.type in _STRAY_WORDS else []

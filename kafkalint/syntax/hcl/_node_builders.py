@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.regex import regex
@@ -19,6 +19,7 @@ _AFTER_DOT = regex(r"^\.(?:\s|#[^\n]*\n|//[^\n]*\n|/\*.*?\*/)*", re.DOTALL)
 _OPERATORS = frozenset("== != < <= > >= + - * / % && ||".split())
 
 Suffix = Callable[[tree.Expression, int], tree.Expression]
+TokenKind = Literal["value", "if", "else", "endif", "for", "endfor"]
 
 LEAVES = frozenset(
     """
@@ -96,11 +97,16 @@ class _FullSplat(list[GrammarNode]):
 def term(parts: Sequence[GrammarNode]) -> Any:
     """Combine sibling nodes such as `a`, `.b` and `[0]` into one expression."""
     first = parts[0]
-    value, rest = (parts[1].value, parts[3:]) if first.kind == "(" else (first.value, parts[1:])
+    if first.kind == "(":
+        value = parts[1].value
+        rest = parts[3:]
+    else:
+        value = first.value
+        rest = parts[1:]
     suffixes = [part for part in rest if part.is_suffix]
     if len(suffixes) > MAX_SUFFIXES:
-        place = first.lines.span(first.start, first.start)
-        raise limit_error(first.lines.text, "nested too deeply", place.line, place.column)
+        span = first.lines.span(first.start, first.start)
+        raise limit_error(first.lines.text, "nested too deeply", span.line, span.column)
     return _with_suffixes(value, first.start, suffixes)
 
 
@@ -193,8 +199,13 @@ def _for(node: GrammarNode) -> Any:
 
 def _binary(node: GrammarNode) -> Any:
     parts = node.parts
-    at = next(i for i, part in enumerate(parts) if i and part.kind in _OPERATORS)
-    return node.make(tree.Binary, parts[at].kind, term(parts[:at]), term(parts[at + 1 :]))
+    operator_index = next(i for i, part in enumerate(parts) if i and part.kind in _OPERATORS)
+    return node.make(
+        tree.Binary,
+        parts[operator_index].kind,
+        term(parts[:operator_index]),
+        term(parts[operator_index + 1 :]),
+    )
 
 
 def _conditional(node: GrammarNode) -> Any:
@@ -206,7 +217,7 @@ def _conditional(node: GrammarNode) -> Any:
     no = term(node.parts[colon + 1 :])
     if not isinstance(condition, tree.Conditional) or condition.start > node.start:
         return node.make(tree.Conditional, condition, yes, no)
-    # `a ? b : c ? d : e`: the grammar takes all before the second mark for its condition
+    # `a ? b : c ? d : e`: the grammar takes everything before the second `?` as the condition.
     last = condition
     end = node.end
     while isinstance(last.no, tree.Conditional) and last.no.end == last.end:
@@ -218,7 +229,7 @@ def _conditional(node: GrammarNode) -> Any:
 
 
 def _tokens(node: GrammarNode) -> list[Token]:
-    """Return the tokens of a directive with all that is inside it, in order."""
+    """Return the tokens of a directive and of its nested directives, in order."""
     tokens: list[Token] = []
     for part in node.parts:
         if isinstance(part.value, Token):
@@ -228,7 +239,7 @@ def _tokens(node: GrammarNode) -> list[Token]:
     return tokens
 
 
-def _token(kind: str) -> Callable[[GrammarNode], Token]:
+def _token(kind: TokenKind) -> Callable[[GrammarNode], Token]:
     def make(node: GrammarNode) -> Token:
         kinds = [part.kind for part in node.parts]
         value = next(iter(node.all("expression")), None)
@@ -305,12 +316,12 @@ BUILDERS: dict[str, Callable[[GrammarNode], Any]] = {
 class Token(NamedTuple):
     """An interpolation or directive in a template."""
 
-    kind: str  # "value", "if", "else", "endif", "for", "endfor"
+    kind: TokenKind
     start: int
     end: int
     trims_left: bool
     trims_right: bool
-    value: Any  # an expression, of `for` a tree.Loop
+    value: Any  # an expression, or a tree.Loop for `for`
 
 
 Piece = tree.Chunk | Token
@@ -344,14 +355,14 @@ def _heredoc_template(
 
 
 def _pieces(
-    lines: Lines, at: int, last: int, tokens: list[Token], lines_of: Splitter
+    lines: Lines, position: int, last: int, tokens: list[Token], lines_of: Splitter
 ) -> list[Piece]:
     """Return the tokens, and the text between them."""
     pieces: list[Piece] = []
     for token in tokens:
-        pieces += [*lines_of(lines, at, token.start), token]
-        at = token.end
-    return [*pieces, *lines_of(lines, at, last)]
+        pieces += [*lines_of(lines, position, token.start), token]
+        position = token.end
+    return [*pieces, *lines_of(lines, position, last)]
 
 
 def _heredoc_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
@@ -365,32 +376,34 @@ def _quoted_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
     """Yield unescaped chunks of quoted text, split at escaped line breaks."""
     source = lines.text.content[start:end]
     begin = 0
-    at = 0
-    kept: list[str] = []
+    position = 0
+    unescaped: list[str] = []
     for escape in _ESCAPE.finditer(source):
-        kept.append(source[at : escape.start()])
-        at = escape.end()
+        unescaped.append(source[position : escape.start()])
+        position = escape.end()
         letter, short, long, doubled = escape.groups()
         if letter:
-            kept.append(_LETTERS[letter])
+            unescaped.append(_LETTERS[letter])
         elif doubled:
-            kept.append(doubled + "{")
+            unescaped.append(doubled + "{")
         else:
             code = int(short or long, 16)
-            kept.append(chr(code) if code < 0x110000 and not 0xD800 <= code < 0xE000 else "\ufffd")
+            unescaped.append(
+                chr(code) if code < 0x110000 and not 0xD800 <= code < 0xE000 else "\ufffd"
+            )
         if letter == "n":
-            yield tree.Chunk(lines, start + begin, start + at, "".join(kept))
-            kept = []
-            begin = at
-    kept.append(source[at:])
-    if text := "".join(kept):
+            yield tree.Chunk(lines, start + begin, start + position, "".join(unescaped))
+            unescaped = []
+            begin = position
+    unescaped.append(source[position:])
+    if text := "".join(unescaped):
         yield tree.Chunk(lines, start + begin, end, text)
 
 
 def _arranged(lines: Lines, pieces: list[Piece], is_indented: bool = False) -> list[tree.Part]:
     """Apply `~` trimming and `<<-` unindenting, then nest the directives."""
     for index, piece in enumerate(pieces):
-        if isinstance(piece, Token):  # `~` takes the blanks off the text next to it
+        if isinstance(piece, Token):  # `~` strips the whitespace of the adjacent text.
             before = pieces[index - 1] if index and piece.trims_left else None
             behind = pieces[index + 1] if piece.trims_right and index + 1 < len(pieces) else None
             if isinstance(before, tree.Chunk):
@@ -453,13 +466,13 @@ def _nested(lines: Lines, pieces: Iterator[Piece]) -> tuple[list[tree.Part], Any
     return parts, None
 
 
-def syntax_problem(text: Text, index: int, what: str) -> SyntaxProblem:
+def syntax_problem(text: Text, index: int, message: str) -> SyntaxProblem:
     """Build a syntax error at an offset, without quoting source that may be secret."""
     span = Lines(text).span(index, index)
-    if not what:
-        what = "not valid HCL syntax" if text.content[index:].strip() else "unexpected end"
+    if not message:
+        message = "not valid HCL syntax" if text.content[index:].strip() else "unexpected end"
     return SyntaxProblem(
-        what,
+        message,
         path=text.path,
         line=span.line,
         column=span.column,
