@@ -68,9 +68,11 @@ class TfvarsLayout:
     def below(self, directory: str, depth: int = _MAX_DEPTH) -> Iterator[str]:
         """Yield the variable files in and below a directory, except those of other modules."""
         yield from (path for path in self.files(directory) if path.endswith(TFVARS_ENDINGS))
-        for inner in self._visible(directory) if depth else ():
-            if not self._is_module(inner):
-                yield from self.below(inner, depth - 1)
+        if not depth:
+            return
+        for subdirectory in self._visible_subdirectories(directory):
+            if not self._is_module(subdirectory):
+                yield from self.below(subdirectory, depth - 1)
 
     def beside(self, module: str) -> Iterator[str]:
         """Yield the variable files that a module may share with its neighbors."""
@@ -78,9 +80,9 @@ class TfvarsLayout:
             if self._is_module(parent):
                 return
             for directory in self.directories(parent):
-                is_around = f"{module}/".startswith(f"{directory}/")
-                is_usual = posixpath.basename(directory) in TFVARS_DIRECTORIES
-                if is_usual and not is_around and not self._is_module(directory):
+                contains_module = f"{module}/".startswith(f"{directory}/")
+                is_conventional = posixpath.basename(directory) in TFVARS_DIRECTORIES
+                if is_conventional and not contains_module and not self._is_module(directory):
                     yield from self.below(directory, _MAX_DEPTH - 1)
 
     def modules(self, path: str) -> Iterator[str]:
@@ -91,10 +93,12 @@ class TfvarsLayout:
             return
         for parent in parents:
             if posixpath.basename(parent) in TFVARS_DIRECTORIES:
-                for directory in self._visible(posixpath.dirname(parent)):
-                    yield from filter(self._is_module, (directory, *self._visible(directory)))
+                for directory in self._visible_subdirectories(posixpath.dirname(parent)):
+                    yield from filter(
+                        self._is_module, (directory, *self._visible_subdirectories(directory))
+                    )
 
-    def _visible(self, directory: str) -> list[str]:
+    def _visible_subdirectories(self, directory: str) -> list[str]:
         return [path for path in self.directories(directory) if posixpath.basename(path)[0] != "."]
 
     def _is_module(self, directory: str) -> bool:

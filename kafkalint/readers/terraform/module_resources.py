@@ -60,8 +60,8 @@ def build_stack(root: RootModule) -> Stack:
         if not top.published
     )
     files = tuple(sorted({*root.files, *root.read}))
-    named = {posixpath.basename(path): path for path in reversed(configuration.files)}
-    main = named.get("main.tf") or next(iter(configuration.files), "")
+    paths_by_name = {posixpath.basename(path): path for path in reversed(configuration.files)}
+    main = paths_by_name.get("main.tf") or next(iter(configuration.files), "")
     name = (root.unit.directory if root.unit else root.directory) or "."
     anchor = Origin(main, Span(1, 1, 1, 1))
     var_file = root.supplied.files[-1] if root.supplied.files else ""
@@ -79,7 +79,8 @@ def _state(path: str, var_file: str, modules: Iterable[Module]) -> StackState:
     imported = []
     for module in modules:
         for block in module.configuration.refactorings:
-            source, target = (module.prefix + _source(block, key) for key in ("from", "to"))
+            source = module.prefix + _source(block, "from")
+            target = module.prefix + _source(block, "to")
             if block.type == "moved":
                 moves.append((source, target))
             elif block.type == "import":
@@ -101,10 +102,11 @@ def _resources(modules: list[Module]) -> Iterator[Resource]:
     for module in modules:
         if environment := module.environment():
             module.root.environments[module.prefix] = environment
-        policies = [b for (type_, _), b in module.configuration.data.items() if type_ == _POLICY]
+        data_sources = module.configuration.data.items()
+        policies = [block for (type_, _), block in data_sources if type_ == _POLICY]
         for block in _in_order([*module.configuration.resources.values(), *policies]):
-            for address, held in module.declared(block).items():
-                yield _resource(module, block, address, held.scope)
+            for address, instance in module.declared(block).items():
+                yield _resource(module, block, address, instance.scope)
             if block.labels[0] in CLUSTERS:
                 _report_disabled_cluster(module, block)
         yield from _providers(module)
@@ -119,28 +121,28 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
     expansion = module.expansion(block)
     if module.published or expansion is None or expansion.instances:
         return
-    kind = expansion.kind
+    meta_argument = expansion.kind
     directory = module.root.directory
-    place = block.origin
-    decided = {*evaluate_or_unknown(block.body.attributes[kind].value, module.scope).origins}
-    switches = (origin for origin in module.root.switches if origin in decided)
+    location = block.origin
+    deciding_origins = {
+        *evaluate_or_unknown(block.body.attributes[meta_argument].value, module.scope).origins
+    }
+    switches = (origin for origin in module.root.switches if origin in deciding_origins)
     module.root.deciding_switches.update(dict.fromkeys(switches))
-    causes = " and ".join(
+    variables = " and ".join(
         f"var.{name}"
         for name in module.configuration.variables
-        if not decided.isdisjoint(module.variable(name).origins)
+        if not deciding_origins.isdisjoint(module.variable(name).origins)
     )
     name = module.address(block).removeprefix(module.prefix)
-    where = f" for {directory}" if posixpath.dirname(place.path) != directory else ""
+    deployment = f" for {directory}" if posixpath.dirname(location.path) != directory else ""
     if module.root.supplied.files:
-        where = f" for {module.root.supplied.files[-1]}"
-    cause = (
-        f"its {kind} evaluates to none"
-        f"{' with the value of ' if causes else ''}{causes}; pass other values with --var-file"
-    )
-    outcome = joined("", (f"{name} ", NO_CLUSTER, where))
+        deployment = f" for {module.root.supplied.files[-1]}"
+    condition = f" with the value of {variables}" if variables else ""
+    cause = f"its {meta_argument} evaluates to none{condition}; pass other values with --var-file"
+    outcome = joined("", (f"{name} ", NO_CLUSTER, deployment))
     message = because(outcome, cause)
-    module.root.left_out[Notice("skipped", place.path, place.line, message)] = None
+    module.root.left_out[Notice("skipped", location.path, location.line, message)] = None
 
 
 def _providers(module: Module) -> Iterator[Resource]:
@@ -170,7 +172,9 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
         }
         anchor = module.shown_at[0]
         related = tuple(
-            o for o in module.related if remote_modules.is_user_source(o) and o != anchor
+            call
+            for call in module.related
+            if remote_modules.is_user_source(call) and call != anchor
         )
     if calls := tuple(filter(remote_modules.is_user_source, module.related)):
         anchor = anchor._replace(calls=calls)
@@ -194,10 +198,14 @@ def _with_calls(value: Value[object], calls: tuple[Origin, ...]) -> Value[object
 
 
 def _ignored_changes(block: Block) -> str:
-    bodies = [inner.body for inner in block.body.of_type("lifecycle")]
-    ignored = [body.expression("ignore_changes") for body in bodies]
-    lists = (entry.items if isinstance(entry, List) else [entry] for entry in ignored if entry)
-    return " ".join(path.source for paths in lists for path in paths)
+    paths: list[str] = []
+    for lifecycle in block.body.of_type("lifecycle"):
+        ignored = lifecycle.body.expression("ignore_changes")
+        if isinstance(ignored, List):
+            paths += [path.source for path in ignored.items]
+        elif ignored:
+            paths.append(ignored.source)
+    return " ".join(paths)
 
 
 def _guards(module: Module, block: Block, scope: Scope) -> dict[Guard, Value[bool]]:
@@ -220,15 +228,17 @@ def resolve_optional(deployments: Sequence[Deployment]) -> Iterator[Deployment]:
     enabled = {item.anchor[:2] for _, item in created}
     decided = {(root.directory, item.anchor[:2]) for root, item in created if not item.uncertain}
     for root, stack in deployments:
-        own = _clusters(stack)
-        if stack and (variant := _switched_on(root, {item.address for item in own}, enabled)):
+        clusters = _clusters(stack)
+        if stack and (variant := _switched_on(root, {item.address for item in clusters}, enabled)):
             yield variant
         elif (
-            own
+            clusters
             and root.supplied.files
-            and all(item.uncertain and (root.directory, item.anchor[:2]) in decided for item in own)
+            and all(
+                item.uncertain and (root.directory, item.anchor[:2]) in decided for item in clusters
+            )
         ):
-            message = f"may create a cluster, but {own[0].uncertain}; set it in this file"
+            message = f"may create a cluster, but {clusters[0].uncertain}; set it in this file"
             root.notices[Notice("unreadable", root.supplied.files[-1], 0, message)] = None
             yield root, None
         else:
@@ -244,10 +254,11 @@ def _switched_on(root: RootModule, existing: set[str], enabled: Set[Hashable]) -
     attempts: list[set[Origin]] = [{switch} for switch in root.deciding_switches]
     for inverted in islice(attempts, _MAX_ATTEMPTS):  # grows while it runs
         variant = RootModule(root.directory, root.loader, root.supplied, root.in_units, root.unit)
-        variant.inverted, variant.always_on = inverted, existing
+        variant.inverted = inverted
+        variant.always_on = existing
         with suppress(BudgetExceeded):
             stack = build_stack(variant)
-            created = {x.address: x.anchor[:2] for x in _clusters(stack)}
+            created = {cluster.address: cluster.anchor[:2] for cluster in _clusters(stack)}
             if existing < created.keys():
                 is_unused = enabled.isdisjoint(created[key] for key in created.keys() - existing)
                 return (variant, stack) if is_unused else None

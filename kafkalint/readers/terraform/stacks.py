@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import posixpath
 import sys
-from collections.abc import Collection, Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from contextlib import contextmanager
-from functools import partial, reduce
+from functools import reduce
+from typing import NamedTuple
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
@@ -17,6 +18,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
+from kafkalint.core.values import Value
 from kafkalint.knowledge.platforms import all_platforms, keywords
 from kafkalint.model import Alert, Cluster, Unit
 from kafkalint.readers.assembly.owners import with_part
@@ -38,12 +40,13 @@ from kafkalint.readers.terraform import (
 )
 from kafkalint.readers.terraform.module import RootModule
 from kafkalint.readers.terraform.module_files import ModuleLoader, configuration_files
-from kafkalint.readers.terraform.supplied_variables import variable_sets
+from kafkalint.readers.terraform.module_resources import Deployment
+from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, variable_sets
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, environment_word
 
-_RECURSION = 20_000
+_RECURSION_LIMIT = 20_000
 """The Python recursion limit needed for the deepest allowed expression."""
 
 _CONFLUENT_ID = "lkc-"
@@ -67,11 +70,12 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 continue
             described = platforms.clusters(stack)
             installed = _installed_charts(stack, reading.notices)
-            for cluster in installed:  # Their values files are no clusters of their own.
+            for cluster in installed:  # Their values files are not separate clusters.
                 reading.consumed.update(root.read.keys() & cluster.files)
             clusters = [*described.clusters, *installed]
             clusters += remote_modules.clusters(stack.name, root.remote_calls)
-            units += [dependencies.UnitStack(root.unit, stack)] if root.unit else []
+            if root.unit:
+                units.append(dependencies.UnitStack(root.unit, stack))
             deployed += [(_in_unit(cluster, root), stack) for cluster in clusters]
             reading.alerts.extend(_deployed_alerts(described, root))
             reading.collectors.extend(alerts.collectors(stack))
@@ -80,7 +84,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             if not any(resource.type in module_resources.CLUSTERS for resource in stack.resources):
                 reading.notices.extend(root.left_out)
             reading.consumed.update(
-                _included_properties_files(root, stack), _states(root, workspace)
+                _included_properties_files(root, stack), _state_files(root, workspace)
             )
     deployed = dependencies.with_owners(deployed, units)
     reading.clusters.extend(_join_shared(deployed))
@@ -108,29 +112,56 @@ def _deployed_alerts(described: Reading, root: RootModule) -> list[Alert]:
 
 
 def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
+    """Assign a cluster to its Terragrunt unit, its variable files or its root module."""
     address = cluster.id.partition("#")[2]
-    directory = root.directory or "."
-    declared = [word for prefix, word in root.environments.items() if address.startswith(prefix)]
-    environment = declared[-1] if declared else ""
-    switches = tuple(name for origin, name in root.switches.items() if origin in root.inverted)
-    new_unit = partial(Unit, enabled_by=() if address in root.always_on else switches)
+    environment = _declared_environment(root, address)
+    enabled_by = _enabling_switches(root, address)
     if root.unit:
         directory = root.unit.directory or "."
-        entry = root.unit.files[0]
-        unit = new_unit(directory, directory, (entry,), root.unit.environment or environment)
-        return replace(cluster, files=(entry, *cluster.files)).in_unit(unit)
-    if files := root.supplied.files:
-        name = local_paths.relative(files[-1], directory)
-        name = f"{directory} + {name}" if root.directory else name
-        return cluster.in_unit(
-            new_unit(name, files[-1], files, environment, entry=directory, var_files=files)
+        unit_file = root.unit.files[0]
+        environment = root.unit.environment or environment
+        unit = Unit(directory, directory, (unit_file,), environment, enabled_by=enabled_by)
+        return replace(cluster, files=(unit_file, *cluster.files)).in_unit(unit)
+
+    directory = root.directory or "."
+    if var_files := root.supplied.files:
+        name = local_paths.relative(var_files[-1], directory)
+        if root.directory:
+            name = f"{directory} + {name}"
+        unit = Unit(
+            name,
+            var_files[-1],
+            var_files,
+            environment,
+            entry=directory,
+            var_files=var_files,
+            enabled_by=enabled_by,
         )
+        return cluster.in_unit(unit)
+
+    name = root.directory or cluster.path
+    unit = Unit(name, directory, (), environment, _uses_only_defaults(root), enabled_by=enabled_by)
+    return replace(cluster, unit=unit)
+
+
+def _declared_environment(root: RootModule, address: str) -> str:
+    """Return the environment of the innermost module around a resource that declares one."""
+    for prefix, environment in reversed(root.environments.items()):
+        if address.startswith(prefix):
+            return environment
+    return ""
+
+
+def _enabling_switches(root: RootModule, address: str) -> tuple[str, ...]:
+    """Return the variables whose defaults were inverted to create a cluster."""
+    if address in root.always_on:
+        return ()
+    return tuple(name for origin, name in root.switches.items() if origin in root.inverted)
+
+
+def _uses_only_defaults(root: RootModule) -> bool:
     is_unused = root.configuration.is_reusable and root.takes_defaults
-    uses_defaults = is_unused and not (root.supplied.overriding or root.supplied.fallback)
-    return replace(
-        cluster,
-        unit=new_unit(root.directory or cluster.path, directory, (), environment, uses_defaults),
-    )
+    return is_unused and not (root.supplied.overriding or root.supplied.fallback)
 
 
 def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
@@ -140,77 +171,129 @@ def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
     return {origin.path for origin in lines} & root.read.keys()
 
 
-def _states(root: RootModule, workspace: Workspace) -> set[str]:
+def _state_files(root: RootModule, workspace: Workspace) -> set[str]:
     """Return the root module's state files, which its current configuration supersedes."""
     return {path for path in workspace.list(root.directory) if path.endswith(".tfstate")}
 
 
-def read_stacks(
-    files: Sequence[SourceFile], workspace: Workspace
-) -> Iterator[tuple[RootModule, Stack | None]]:
+def read_stacks(files: Sequence[SourceFile], workspace: Workspace) -> Iterator[Deployment]:
     """Yield each deployment of a root module with its stack, or with None if it exceeds the budget.
 
     A module that is called only from an unreadable file is evaluated as a root.
     """
-    loader = ModuleLoader(workspace)
-    chosen = supplied_variables.variables(workspace)
-    directories = ModuleGraph(workspace)
+    graph = ModuleGraph(workspace)
+    deployer = _Deployer(ModuleLoader(workspace), graph, supplied_variables.variables(workspace))
     unit_files = [file for file in files if is_unit(file.path)]
-    units = [
-        unit
-        for unit in terragrunt.units(unit_files, workspace)
-        if unit.deploys_remote_kafka
-        or any(map(directories.leads_to_kafka, (unit.module, unit.directory)))
-    ]
+    units = [unit for unit in terragrunt.units(unit_files, workspace) if _is_kafka(unit, graph)]
     for unit in units:
-        declared = supplied_variables.with_declared(workspace, chosen)
+        yield deployer.deploy_unit(unit)
+
+    usage = _terragrunt_usage(units, unit_files)
+    yield from deployer.deploy_roots([file for file in files if not is_unit(file.path)], usage)
+
+
+def _is_kafka(unit: terragrunt.Unit, graph: ModuleGraph) -> bool:
+    if unit.deploys_remote_kafka:
+        return True
+    return graph.leads_to_kafka(unit.module) or graph.leads_to_kafka(unit.directory)
+
+
+class _TerragruntUsage(NamedTuple):
+    """The modules that Terragrunt deploys.
+
+    Attributes:
+        units: The evaluated units.
+        modules: The directories of their modules.
+        possible_modules: The directory names of the modules that the other Terragrunt files,
+            which are unevaluated or have a remote source, may deploy.
+    """
+
+    units: Sequence[terragrunt.Unit]
+    modules: set[str]
+    possible_modules: set[str]
+
+    def may_supply_inputs(self, directory: str) -> bool:
+        """Return whether Terragrunt may set the variables of a module that is also a root."""
+        is_used = directory in self.modules or self._is_possible_module(directory)
+        return is_used and not _is_production(directory)
+
+    def non_root_directories(self) -> set[str]:
+        """Return the unit and module directories that must not be evaluated as root modules.
+
+        The source of a unit remains a root if an unevaluated unit may also deploy it, or if it is
+        a production directory that only other environments use.
+        """
+        directories = {unit.directory for unit in self.units}
+        for unit in self.units:
+            has_environment = bool(environment_word(unit.directory))
+            is_non_production = has_environment and not _is_production(unit.directory)
+            borrows_production = is_non_production and _is_production(unit.module)
+            if not borrows_production and not self._is_possible_module(unit.module):
+                directories.add(unit.module)
+        return directories
+
+    def _is_possible_module(self, directory: str) -> bool:
+        return posixpath.basename(directory) in self.possible_modules
+
+
+def _terragrunt_usage(
+    units: Sequence[terragrunt.Unit], unit_files: Sequence[SourceFile]
+) -> _TerragruntUsage:
+    resolved_paths = {path for unit in units if not unit.remote for path in unit.files}
+    possible_modules: set[str] = set()
+    for file in unit_files:
+        if file.path not in resolved_paths:
+            possible_modules |= terragrunt.modules(file)
+    return _TerragruntUsage(units, {unit.module for unit in units}, possible_modules)
+
+
+class _Deployer(NamedTuple):
+    """An evaluator of units and root modules with the variables that the user supplies."""
+
+    loader: ModuleLoader
+    graph: ModuleGraph
+    variables: SuppliedVariables
+
+    def deploy_unit(self, unit: terragrunt.Unit) -> Deployment:
+        """Evaluate the module of a Terragrunt unit with its inputs."""
+        workspace = self.loader.workspace
+        declared = supplied_variables.with_declared(workspace, self.variables)
         supplied = supplied_variables.with_unit(unit, workspace, declared)
-        root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
+        root = RootModule(unit.module, self.loader, supplied, in_units=True, unit=unit)
         if unit.deploys_remote_kafka and not unit.published:
             inputs = supplied.fallback | supplied.overriding
             root.remote_calls.append(Resource("module", "module", unit.anchor, inputs))
-        yield root, _build_stack(root)
-    read = {path for unit in units if not unit.remote for path in unit.files}
-    named = {n for file in unit_files if file.path not in read for n in terragrunt.modules(file)}
-    called = {unit.module for unit in units}
-    parts = _non_root_directories(units, named)
-    files = [file for file in files if not is_unit(file.path)]
-    waiting = [
-        directory for directory in _root_directories(files, directories) if directory not in parts
-    ]
-    entered: set[str] = set()
-    while waiting:
-        lost: set[str] = set()
-        for directory in waiting:
-            is_called = directory in called or posixpath.basename(directory) in named
-            for supplied in variable_sets(loader.load(directory), workspace, chosen):
-                root = RootModule(
-                    directory, loader, supplied, is_called and not _is_production(directory)
-                )
-                stack = _build_stack(root)
-                yield root, stack
-                entered |= root.directories
-                if root.is_broken and stack is not None:
-                    lost |= directories.reached_from(directory)
-                if stack is None or not directories.may_declare_kafka(directory):
-                    break
-        left = [file for file in files if posixpath.dirname(file.path) in lost - entered]
-        waiting = _root_directories(left, directories)
+        return root, _build_stack(root)
 
+    def deploy_roots(
+        self, files: Sequence[SourceFile], usage: _TerragruntUsage
+    ) -> Iterator[Deployment]:
+        """Evaluate the root modules, then the modules that only unreadable files call."""
+        non_roots = usage.non_root_directories()
+        pending = [path for path in _root_directories(files, self.graph) if path not in non_roots]
+        evaluated: set[str] = set()
+        while pending:
+            below_broken_roots: set[str] = set()
+            for directory in pending:
+                for root, stack in self._deploy_root(directory, usage):
+                    yield root, stack
+                    evaluated |= root.directories
+                    if root.is_broken and stack is not None:
+                        below_broken_roots |= self.graph.reached_from(directory)
+            missed = below_broken_roots - evaluated
+            missed_files = [file for file in files if posixpath.dirname(file.path) in missed]
+            pending = _root_directories(missed_files, self.graph)
 
-def _non_root_directories(units: Sequence[terragrunt.Unit], named: Collection[str]) -> set[str]:
-    """Return the unit and module directories that must not be evaluated as root modules.
-
-    The source of a unit remains a root if it is in `named`, the modules of units that could not
-    be evaluated, or if it is a production directory that only other environments use.
-    """
-    directories = {unit.directory for unit in units}
-    for unit in units:
-        word = environment_word(unit.directory)
-        is_borrowed = word and not _is_production(unit.directory) and _is_production(unit.module)
-        if not is_borrowed and posixpath.basename(unit.module) not in named:
-            directories.add(unit.module)
-    return directories
+    def _deploy_root(self, directory: str, usage: _TerragruntUsage) -> Iterator[Deployment]:
+        """Evaluate a root module with each set of its variable files."""
+        in_units = usage.may_supply_inputs(directory)
+        configuration = self.loader.load(directory)
+        for supplied in variable_sets(configuration, self.loader.workspace, self.variables):
+            root = RootModule(directory, self.loader, supplied, in_units)
+            stack = _build_stack(root)
+            yield root, stack
+            if stack is None or not self.graph.may_declare_kafka(directory):
+                return
 
 
 def _is_production(directory: str) -> bool:
@@ -227,25 +310,30 @@ def _build_stack(root: RootModule) -> Stack | None:
         return None
 
 
-def _root_directories(files: Sequence[SourceFile], directories: ModuleGraph) -> list[str]:
+def _root_directories(files: Sequence[SourceFile], graph: ModuleGraph) -> list[str]:
     """Return the Kafka-related module directories that no other module calls.
 
     A production directory remains a root if only examples or tests call it.
     """
-    named = sorted({posixpath.dirname(file.path) for file in files})
-    reached = {directory: directories.reached_from(directory) for directory in named}
+    candidates = sorted({posixpath.dirname(file.path) for file in files})
+    reached = {directory: graph.reached_from(directory) for directory in candidates}
     called: set[str] = set()
-    for directory in named:  # In a call cycle, the first directory is the root.
+    for directory in candidates:  # In a call cycle, the first directory is the root.
         if directory not in called:
             is_trial = environment_word(directory).lower() in DEVELOPMENT
-            others = reached[directory] - {directory}
-            called |= {callee for callee in others if not (is_trial and _is_production(callee))}
-    called -= {"" if path == "." else path for path in directories.workspace.declared.paths}
+            callees = reached[directory] - {directory}
+            called |= {callee for callee in callees if not (is_trial and _is_production(callee))}
+    called -= {"" if path == "." else path for path in graph.workspace.declared.paths}
     return [
         directory
-        for directory in named
-        if directory not in called and directories.leads_to_kafka(directory)
+        for directory in candidates
+        if directory not in called and graph.leads_to_kafka(directory)
     ]
+
+
+class _ModuleScan(NamedTuple):
+    mentions_kafka: bool
+    called_directories: tuple[str, ...]
 
 
 class ModuleGraph:
@@ -253,11 +341,11 @@ class ModuleGraph:
 
     def __init__(self, workspace: Workspace) -> None:
         self.workspace = workspace
-        self.seen: dict[str, tuple[bool, tuple[str, ...]]] = {}
+        self._scans: dict[str, _ModuleScan] = {}
 
     def leads_to_kafka(self, directory: str) -> bool:
         """Return whether the module or any module that it calls mentions Kafka."""
-        return any(self._scan(module)[0] for module in self.reached_from(directory))
+        return any(self._scan(module).mentions_kafka for module in self.reached_from(directory))
 
     def may_declare_kafka(self, directory: str) -> bool:
         """Return whether other variables could give it a cluster; Event Hubs is never audited."""
@@ -267,22 +355,22 @@ class ModuleGraph:
     def reached_from(self, directory: str) -> set[str]:
         """Return the directory and those of all modules that it calls transitively."""
         reached: set[str] = set()
-        waiting = [directory]
-        while waiting:
-            here = waiting.pop()
-            if here not in reached:
-                reached.add(here)
-                waiting += self._scan(here)[1]
+        pending = [directory]
+        while pending:
+            module = pending.pop()
+            if module not in reached:
+                reached.add(module)
+                pending += self._scan(module).called_directories
         return reached
 
-    def _scan(self, directory: str) -> tuple[bool, tuple[str, ...]]:
-        if directory not in self.seen:
+    def _scan(self, directory: str) -> _ModuleScan:
+        if directory not in self._scans:
             texts = list(self._texts(directory))
             content = b"\n".join(text.plain.encode("utf-8", "replace") for text in texts)
-            named = local_calls(content)
-            called = tuple(module_files.resolve_directory(directory, source) for source in named)
-            self.seen[directory] = (mentions_kafka(content), called)
-        return self.seen[directory]
+            sources = local_calls(content)
+            called = tuple(module_files.resolve_directory(directory, source) for source in sources)
+            self._scans[directory] = _ModuleScan(mentions_kafka(content), called)
+        return self._scans[directory]
 
     def _texts(self, directory: str) -> Iterator[Text]:
         paths = configuration_files(self.workspace.list(directory or "."))
@@ -292,32 +380,40 @@ class ModuleGraph:
 @contextmanager
 def _raised_recursion_limit() -> Iterator[None]:
     """Temporarily raise the recursion limit for deeply nested expressions."""
-    before = sys.getrecursionlimit()
-    sys.setrecursionlimit(max(before, _RECURSION))
+    previous_limit = sys.getrecursionlimit()
+    sys.setrecursionlimit(max(previous_limit, _RECURSION_LIMIT))
     try:
         yield
     finally:
-        sys.setrecursionlimit(before)
+        sys.setrecursionlimit(previous_limit)
 
 
 # Stacks that manage topics and ACLs of the same cluster.
 
 
-def _join_shared(described: Sequence[tuple[Cluster, Stack]]) -> Iterator[Cluster]:
+def _join_shared(deployed: Sequence[tuple[Cluster, Stack]]) -> Iterator[Cluster]:
     """Yield the clusters, joining those without nodes that have the same address or ID.
 
     A private host name can resolve differently in each environment. It joins only stacks of one
     environment that declare different topics.
     """
-    for group in connected_components(described, lambda pair: list(_links(*pair))):
+    for group in connected_components(deployed, lambda pair: list(_links(*pair))):
         parts = [_with_target_id(cluster, stack) for cluster, stack in group]
-        names = [
-            name
-            for part in parts
-            for name in {topic.name for topic in part.declared_topics if not topic.unnamed}
-        ]
-        is_one = len(names) == len(set(names)) or any(map(_is_unique, _addresses(*group[0])))
-        yield from [_merge_shared(parts)] if len(parts) > 1 and is_one else parts
+        is_one_cluster = _have_disjoint_topics(parts) or any(map(_is_unique, _addresses(*group[0])))
+        if len(parts) > 1 and is_one_cluster:
+            yield _merge_shared(parts)
+        else:
+            yield from parts
+
+
+def _have_disjoint_topics(parts: Sequence[Cluster]) -> bool:
+    seen: set[str] = set()
+    for part in parts:
+        names = {topic.name for topic in part.declared_topics if not topic.unnamed}
+        if not seen.isdisjoint(names):
+            return False
+        seen |= names
+    return True
 
 
 def _with_target_id(cluster: Cluster, stack: Stack) -> Cluster:
@@ -337,13 +433,15 @@ def _links(cluster: Cluster, stack: Stack) -> Iterator[Hashable]:
 def _addresses(cluster: Cluster, stack: Stack) -> list[str]:
     """Return the addresses of an external cluster, unless the stack refers to several clusters."""
     types, path = _REFERENCES.get(cluster.id.rpartition("#")[2], ((), ()))
-    values = (resource.value(*path) for resource in stack.of_type(*types))
-    targets = {
-        frozenset(text(item).or_else("") for item in items(value) or (value,)) for value in values
-    }
+    targets = {_address_set(resource.value(*path)) for resource in stack.of_type(*types)}
     if cluster.nodes or len(targets) != 1:
         return []
     return [name for name in targets.pop() if name and not is_loopback(name.rsplit(":", 1)[0])]
+
+
+def _address_set(value: Value[object]) -> frozenset[str]:
+    """Return the addresses in a list or a single string, with "" for unknown ones."""
+    return frozenset(text(item).or_else("") for item in items(value) or (value,))
 
 
 def _is_unique(address: str) -> bool:

@@ -67,39 +67,41 @@ class SuppliedVariables(NamedTuple):
 
 def variables(workspace: Workspace) -> SuppliedVariables:
     """Load --var-file values; .tfvars overrides NAME=value, which overrides TF_VAR_NAME."""
-    first: Values = {}
-    last: Values = {}
+    overriding: Values = {}
+    fallback: Values = {}
     for name, text in workspace.variables().items():
         value = _without_secrets(
-            name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False
+            name, Value(_parse_variable(text), (), Provenance.SUPPLIED), is_withheld=False
         )
         if text == placeholder_for(name) and not is_sensitive(name):
             value = tf.unknown_from(phrase("terraform.maybe-secret", name=name))
         if name.startswith(_PREFIX):
-            last[name.removeprefix(_PREFIX)] = value
+            fallback[name.removeprefix(_PREFIX)] = value
         else:
-            first[name] = value
+            overriding[name] = value
     for path in workspace.var_files():
         for name, value in _load_file(path, workspace, is_named=True).items():
-            first[name] = _without_secrets(name, value, workspace.is_withheld(path))
-    return SuppliedVariables(first, last)
+            overriding[name] = _without_secrets(name, value, workspace.is_withheld(path))
+    return SuppliedVariables(overriding, fallback)
 
 
-def with_declared(workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
+def with_declared(workspace: Workspace, user_variables: SuppliedVariables) -> SuppliedVariables:
     """Add the variable files of a declared cluster, whatever their names, and its variables."""
-    values = {**chosen.overriding}
+    values = {**user_variables.overriding}
     declared = workspace.declared
     for path in declared.var_files:
         values |= _load_file(path, workspace)
     for name, data in declared.variables.items():
         typed = Value(data, (), Provenance.SUPPLIED) if isinstance(data, int) else None
-        value = chosen.overriding.get(name) if typed is None else typed
+        value = user_variables.overriding.get(name) if typed is None else typed
         if value is not None:
             values[name] = _without_secrets(name, value, is_withheld=False)
-    return SuppliedVariables(values, chosen.fallback, declared.var_files)
+    return SuppliedVariables(values, user_variables.fallback, declared.var_files)
 
 
-def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
+def with_unit(
+    unit: Unit, workspace: Workspace, user_variables: SuppliedVariables
+) -> SuppliedVariables:
     """Add the inputs and variable files of a Terragrunt unit.
 
     Inputs have the lowest precedence: Terragrunt passes them as TF_VAR_NAME unless that is set.
@@ -113,13 +115,13 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
     nearby = environment_files.candidate_files(
         unit.directory, workspace.list, workspace.directories
     )
-    offered = [
+    production_values = [
         _load_file(path, workspace)
         for path in environment_files.for_production(nearby, unit.directory)
         if path.endswith(TFVARS_ENDINGS) and not is_variables(path) and not workspace.var_files()
     ]
-    inputs = supplied_values.merge_alternative_files([unit.inputs, *offered])
-    return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
+    inputs = supplied_values.merge_alternative_files([unit.inputs, *production_values])
+    return SuppliedVariables(values | user_variables.overriding, inputs | user_variables.fallback)
 
 
 def _load_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
@@ -159,11 +161,9 @@ def _without_secrets(name: str, value: Value[Any], is_withheld: bool, key: str =
         )
     if not isinstance(data, str):
         is_number = type(data) in (int, float)
-        return (
-            value.with_known_part(placeholder_for(name))
-            if is_number and is_sensitive(key or name)
-            else value
-        )
+        if is_number and is_sensitive(key or name):
+            return value.with_known_part(placeholder_for(name))
+        return value
     if placeholder_for(name) == without_secret(name, data) or (key and is_secret(key, data)):
         return value.with_known_part(placeholder_for(name))
     if is_withheld and not describes_deployment(data):
@@ -178,7 +178,7 @@ def as_uncommitted(value: Value[Any]) -> Value[Any]:
     return Value(value.data, value.origins, Provenance.SUPPLIED, NO_REASON, value.sensitive)
 
 
-def _data(text: str) -> Any:
+def _parse_variable(text: str) -> Any:
     """Parse a list or map as `-var` does; return other text unchanged."""
     if text.lstrip()[:1] not in ("[", "{"):
         return text
@@ -190,14 +190,14 @@ def _data(text: str) -> Any:
 
 
 def variable_sets(
-    module: Configuration, workspace: Workspace, chosen: SuppliedVariables
+    module: Configuration, workspace: Workspace, user_variables: SuppliedVariables
 ) -> Iterator[SuppliedVariables]:
     """Yield the variables of each deployment of a root module; --var-file selects only one.
 
     If no file is named for production and the module needs none, production may use its defaults.
     """
     if workspace.declared.var_files or (module.directory or ".") in workspace.declared.paths:
-        yield with_declared(workspace, chosen)
+        yield with_declared(workspace, user_variables)
         return
     files = {} if workspace.var_files() else dict(_candidates(module, workspace))
     for path in list(files)[_MAX_FILES:]:
@@ -208,39 +208,43 @@ def variable_sets(
         for name, block in module.variables.items()
     )
     if not files or not (needs_files or for_production(files, module.directory)):
-        yield chosen
+        yield user_variables
     for paths in _combinations(files, module.directory):
         values = {name: value for path in paths for name, value in files[path].items()}
-        yield SuppliedVariables(values | chosen.overriding, chosen.fallback, paths)
+        yield SuppliedVariables(values | user_variables.overriding, user_variables.fallback, paths)
 
 
 def _candidates(module: Configuration, workspace: Workspace) -> Iterator[tuple[str, Values]]:
+    """Yield the path and values of each variable file that may be passed to a module."""
     directory = module.directory
     declared = module.variables.keys()
     if not declared:
         return
     layout = TfvarsLayout(workspace.list, workspace.directories)
-    own = list(layout.below(directory))
-    is_alone = own or "modules" in directory.split("/") or environment_word(directory)
-    for path in own if is_alone else _shared_files(directory, layout):
-        is_loaded = is_variables(path) and posixpath.dirname(path) == directory
-        if is_loaded or _words(posixpath.basename(path)) & _NOT_APPLIED:
+    files_below = list(layout.below(directory))
+    is_shared = not (
+        files_below or "modules" in directory.split("/") or environment_word(directory)
+    )
+    paths = _shared_files(directory, layout) if is_shared else files_below
+    for path in paths:
+        is_auto_loaded = is_variables(path) and posixpath.dirname(path) == directory
+        if is_auto_loaded or _words(posixpath.basename(path)) & _NOT_APPLIED:
             continue
         values = _load_file(path, workspace)
-        used = len(values.keys() & declared)
-        if used and (is_alone or 2 * used > min(len(values), len(declared))):
+        matching = len(values.keys() & declared)
+        mostly_matches = 2 * matching > min(len(values), len(declared))
+        if matching and (mostly_matches or not is_shared):
             yield path, values
 
 
 def _shared_files(directory: str, layout: TfvarsLayout) -> Iterator[str]:
     """Yield the variable files beside a module, except those named after a neighboring module."""
     parent, name = posixpath.split(directory)
-    neighbors = {*map(posixpath.basename, layout.directories(parent))} - {
-        name,
-        *TFVARS_DIRECTORIES,
-    }
+    siblings = {posixpath.basename(path) for path in layout.directories(parent)}
+    neighbors = siblings - {name} - TFVARS_DIRECTORIES
     for path in layout.beside(directory):
-        if neighbors.isdisjoint(local_paths.relative(path, directory).replace(".", "/").split("/")):
+        path_parts = local_paths.relative(path, directory).replace(".", "/").split("/")
+        if neighbors.isdisjoint(path_parts):
             yield path
 
 
@@ -255,17 +259,17 @@ def _combinations(files: Mapping[str, Values], directory: str) -> list[tuple[str
     combinations: dict[frozenset[str], tuple[str, ...]] = {}
     for path in files:
         others = [other for other in shared if scopes[other] <= scopes[path]]
-        others += _parts(files, posixpath.dirname(path), directory)
+        others += _complementary_files(files, posixpath.dirname(path), directory)
         paths = (*dict.fromkeys(other for other in others if other != path), path)
         combinations.setdefault(frozenset(paths), paths)
-    return [
-        paths
-        for members, paths in combinations.items()
-        if not any(members < larger for larger in combinations)
-    ]
+    maximal = []
+    for members, paths in combinations.items():
+        if not any(members < larger for larger in combinations):
+            maximal.append(paths)
+    return maximal
 
 
-def _parts(files: Mapping[str, Values], directory: str, module: str) -> list[str]:
+def _complementary_files(files: Mapping[str, Values], directory: str, module: str) -> list[str]:
     """Return the files in one environment's directory if they all set different variables."""
     if directory == module or posixpath.basename(directory) in TFVARS_DIRECTORIES:
         return []
