@@ -23,9 +23,11 @@ def claims(path: str, content: bytes) -> bool:
 
 def is_template(root: Node | None) -> bool:
     """Return whether a document declares AWS, SAM or custom CloudFormation resources."""
+    resources = root.mapping("Resources") if root else None
+    if resources is None:
+        return False
     return any(
-        entry.key.text.startswith("Fn::") or "::" in entry.value.word("Type")
-        for entry in (root.mapping("Resources") if root else None) or ()
+        entry.key.text.startswith("Fn::") or "::" in entry.value.word("Type") for entry in resources
     )
 
 

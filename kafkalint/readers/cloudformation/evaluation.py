@@ -10,7 +10,7 @@ import base64
 import json
 import posixpath
 import re
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from copy import copy
 from functools import reduce
 from typing import Any, NamedTuple
@@ -43,6 +43,7 @@ _MAX_STEPS = 200_000
 _NESTED = {"AWS::CloudFormation::Stack": "TemplateURL", "AWS::Serverless::Application": "Location"}
 
 _MAX_DEPTH = 80
+_MAX_CONDITION_DEPTH = 60
 _SHORT_FORMS = {"!Ref": "Ref", "!Condition": "Condition"}
 _PSEUDO = {
     "AWS::AccountId": phrase("stack.account"),
@@ -91,22 +92,24 @@ class StackContext:
         self.notices = notices
         self.stacks: dict[str, StackContext | None] = {}
         self.resources: set[str] = set()
-        self._known: dict[tuple[str, str], Value[Any]] = {}
+        self._values: dict[tuple[str, str], Value[Any]] = {}
 
     def once(self, section: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
         """Evaluate and cache a condition or parameter; a circular one is unknown."""
         key = (section, name)
-        if key not in self._known:
-            self._known[key] = unknown(f"{name} depends on itself", self.template.anchor)
-            self._known[key] = work()
-        return self._known[key]
+        if key not in self._values:
+            self._values[key] = unknown(f"{name} depends on itself", self.template.anchor)
+            self._values[key] = work()
+        return self._values[key]
 
     def parameter(self, name: str) -> Value[Any]:
         """Return the value of a declared parameter."""
         template = self.template
         return self.once("Parameters", name, lambda: template.parameter(name, self.supplied(name)))
 
-    def tell(self, message: Reason | str, origin: Origin, kind: NoticeKind = "unresolved") -> None:
+    def report(
+        self, message: Reason | str, origin: Origin, kind: NoticeKind = "unresolved"
+    ) -> None:
         """Add a notice unless it is a duplicate; use "unreadable" for an invalid template."""
         if all((message, origin.path) != (notice.text, notice.path) for notice in self.notices):
             self.notices.append(Notice(kind, origin.path, origin.line, message))
@@ -115,24 +118,24 @@ class StackContext:
         """Yield the name, entry, type and body of each resource that no condition disables."""
         for entry in self.template.sections["Resources"]:
             if entry.key.text.startswith("Fn::ForEach::"):
-                self.tell(
+                self.report(
                     "resources of Fn::ForEach are not checked: check the output of "
                     "`aws cloudformation get-template --template-stage Processed`",
                     entry.origin,
                 )
             elif isinstance(entry.value, Mapping):
-                wanted = entry.value.word("Condition")
-                if not wanted or condition(wanted, self).data is not False:
+                condition_name = entry.value.word("Condition")
+                if not condition_name or not condition(condition_name, self).is_false:
                     yield entry.key.text, entry, entry.value.word("Type"), entry.value
 
 
 class StackLoader:
-    """A caching template loader; `inner` collects the paths of nested templates."""
+    """A caching template loader; `nested_paths` collects the paths of nested templates."""
 
     def __init__(self, workspace: Workspace, notices: list[Notice]) -> None:
         self.workspace = workspace
         self.notices = notices
-        self.inner: set[str] = set()
+        self.nested_paths: set[str] = set()
         self.templates: dict[str, Template | None] = {}
 
     def template(self, path: str) -> Template | None:
@@ -155,20 +158,24 @@ class StackLoader:
         for scope in opened:  # grows while it runs
             resources = [*scope.declared()]
             scope.resources.update(name for name, *_ in resources)
-            for name, _, kind, body in resources:
-                if kind in _NESTED:
-                    path = _nested_template_path(scope, body, _NESTED[kind])
-                    within = self.template(path) if path and len(opened) < _MAX_STACKS else None
-                    scope.stacks[name] = None
-                    if within is not None:
-                        self.inner.add(path)
-                        supplied = _nested_parameters(scope, body)
-                        prefix = f"{scope.prefix}{name}."
-                        inner = StackContext(
-                            within, prefix, supplied, budget, self.notices, concealed
-                        )
-                        scope.stacks[name] = inner
-                        opened.append(inner)
+            for name, _, resource_type, body in resources:
+                if resource_type not in _NESTED:
+                    continue
+                scope.stacks[name] = None
+                path = _nested_template_path(scope, body, _NESTED[resource_type])
+                if not path or len(opened) >= _MAX_STACKS:
+                    continue
+                nested_template = self.template(path)
+                if nested_template is None:
+                    continue
+                self.nested_paths.add(path)
+                supplied = _nested_parameters(scope, body)
+                prefix = f"{scope.prefix}{name}."
+                nested = StackContext(
+                    nested_template, prefix, supplied, budget, self.notices, concealed
+                )
+                scope.stacks[name] = nested
+                opened.append(nested)
         return opened
 
 
@@ -176,7 +183,6 @@ def _nested_parameters(scope: StackContext, body: Mapping) -> Callable[[str], Va
     """Return a function that lazily evaluates the parameters passed to a nested stack."""
 
     def parameter(name: str) -> Value[Any] | None:
-
         entry = body.entry("Properties", "Parameters", name)
         if entry is None:
             return None
@@ -187,12 +193,12 @@ def _nested_parameters(scope: StackContext, body: Mapping) -> Callable[[str], Va
 
 def _nested_template_path(scope: StackContext, body: Mapping, key: str) -> str:
     """Return the local path of a nested template, preferring CDK asset metadata, or ""."""
-    where = body.scalar("Properties", key)
-    written = where.text if where and not where.tag else ""
-    named = body.word("Metadata", "aws:asset:path") or written
-    if not named or "://" in named:
+    url = body.scalar("Properties", key)
+    literal_url = url.text if url and not url.tag else ""
+    path = body.word("Metadata", "aws:asset:path") or literal_url
+    if not path or "://" in path:
         return ""
-    return posixpath.normpath(posixpath.join(posixpath.dirname(scope.template.path), named))
+    return posixpath.normpath(posixpath.join(posixpath.dirname(scope.template.path), path))
 
 
 # Values and references.
@@ -231,108 +237,144 @@ def _call_of(node: Node) -> tuple[str, Node] | None:
     return None
 
 
-def evaluate(node: Node, scope: StackContext, place: Location) -> Value[Any]:
+def evaluate(node: Node, scope: StackContext, location: Location) -> Value[Any]:
     """Evaluate a template node to nested Values."""
     scope.budget.spend()
-    if place.depth > _MAX_DEPTH:
-        return unknown(f"nested more than {_MAX_DEPTH} levels deep", *place.origins)
+    if location.depth > _MAX_DEPTH:
+        return unknown(f"nested more than {_MAX_DEPTH} levels deep", *location.origins)
     call = _call_of(node)
     if call is not None:
-        return _call_intrinsic(*call, scope, place.inner(node, *place.origins))
-    origins = place.origins or (Origin(node.path, node.span, place.logical),)
+        return _call_intrinsic(*call, scope, location.inner(node, *location.origins))
+    if not location.origins:
+        origin = Origin(node.path, node.span, location.logical)
+        location = Location((origin,), location.logical, location.depth)
     if isinstance(node, Scalar):
-        text = scalar_text(node)
-        if "{{resolve:" in text:
-            reason = phrase("stack.dynamic-reference")
-            return unknown(reason, *origins)
-        return Value(None if node.is_null else located_text(node, text, place.logical), origins)
+        return _evaluate_scalar(node, location)
     if isinstance(node, Sequence):
-        items = []
-        for index, item in enumerate(node.items):
-            at = Location((), f"{place.logical}[{index}]", place.depth + 1)
-            value = evaluate(item, scope, at)
-            via = node.via.get(index)
-            items.append(value.at((*value.origins, via)) if via else value)
-        return Value(tuple(item for item in items if item.known_part is not _NO_VALUE), origins)
+        return _evaluate_list(node, scope, location)
+    assert isinstance(node, Mapping)
+    return _evaluate_object(node, scope, location)
+
+
+def _evaluate_scalar(node: Scalar, location: Location) -> Value[Any]:
+    if node.is_null:
+        return Value(None, location.origins)
+    text = scalar_text(node)
+    if "{{resolve:" in text:
+        return unknown(phrase("stack.dynamic-reference"), *location.origins)
+    return Value(located_text(node, text, location.logical), location.origins)
+
+
+def _evaluate_list(node: Sequence, scope: StackContext, location: Location) -> Value[Any]:
+    items = []
+    for index, item in enumerate(node.items):
+        item_location = Location((), f"{location.logical}[{index}]", location.depth + 1)
+        value = evaluate(item, scope, item_location)
+        if alias := node.via.get(index):
+            value = value.at((*value.origins, alias))
+        if value.known_part is not _NO_VALUE:
+            items.append(value)
+    return Value(tuple(items), location.origins)
+
+
+def _evaluate_object(node: Mapping, scope: StackContext, location: Location) -> Value[Any]:
     members: dict[str, Value[Any]] = {}
-    for entry in node if isinstance(node, Mapping) else ():
+    for entry in node:
         name = entry.key.text
         if name.startswith(("Fn::Transform", "Fn::ForEach::")):
-            return unknown(phrase("stack.extended", name=name), *origins)
-        logical = f"{place.logical}.{name}"
-        at = Location(
-            (entry.origin._replace(logical=logical), *entry.via), logical, place.depth + 1
-        )
-        members[name] = evaluate(entry.value, scope, at)
-    return Value({k: v for k, v in members.items() if v.known_part is not _NO_VALUE}, origins)
+            return unknown(phrase("stack.extended", name=name), *location.origins)
+        logical = f"{location.logical}.{name}"
+        origins = (entry.origin._replace(logical=logical), *entry.via)
+        value = evaluate(entry.value, scope, Location(origins, logical, location.depth + 1))
+        if value.known_part is not _NO_VALUE:
+            members[name] = value
+    return Value(members, location.origins)
 
 
-def _resolve_name(name: str, scope: StackContext, place: Location) -> Value[Any]:
+def _evaluate_operand(node: Node, scope: StackContext, call: Location) -> Value[Any]:
+    """Evaluate an argument of a function at its own position rather than at that of the call."""
+    return evaluate(node, scope, Location((), call.logical, call.depth))
+
+
+def _resolve_name(name: str, scope: StackContext, location: Location) -> Value[Any]:
     """Resolve the target of `Ref` or `Fn::GetAtt`, such as "Cluster.Arn".
 
     An undefined name is unknown and adds a notice.
     """
     resource, _, attribute = name.partition(".")
     if name == "AWS::NoValue":
-        return Value(_NO_VALUE, place.origins)
+        return Value(_NO_VALUE, location.origins)
     if name in _PSEUDO:
-        return unknown(_PSEUDO[name], *place.origins)
+        return unknown(_PSEUDO[name], *location.origins)
     if scope.template.entry("Parameters", name) is not None:
         return scope.parameter(name)
     if attribute.startswith("Outputs.") and resource in scope.stacks:
-        return _output(scope.stacks[resource], attribute.removeprefix("Outputs."), place)
+        return _output(scope.stacks[resource], attribute.removeprefix("Outputs."), location)
     if resource in scope.resources:
         path = ".".join(map(snake, attribute.split("."))) or "id"
-        return Value(Reference(f"{scope.prefix}{resource}", path), place.origins)
+        return Value(Reference(f"{scope.prefix}{resource}", path), location.origins)
     if scope.template.entry("Resources", resource) is not None:
-        return unknown(phrase("stack.not-created", name=resource), *place.origins)
+        return unknown(phrase("stack.not-created", name=resource), *location.origins)
     if scope.template.macros:
         return unknown(
             phrase("stack.macro-creates", macro=scope.template.macros[0], name=resource),
-            *place.origins,
+            *location.origins,
         )
-    scope.tell(phrase("input.undefined-name", name=resource), place.origins[0], "unreadable")
-    return unknown(phrase("stack.resource-missing", name=resource), *place.origins)
+    scope.report(phrase("input.undefined-name", name=resource), location.origins[0], "unreadable")
+    return unknown(phrase("stack.resource-missing", name=resource), *location.origins)
 
 
-def _output(inner: StackContext | None, name: str, place: Location) -> Value[Any]:
+def _output(nested: StackContext | None, name: str, location: Location) -> Value[Any]:
     """Evaluate an output of a nested stack."""
-    if inner is None:
-        return unknown(phrase("stack.nested-missing"), *place.origins)
-    entry = inner.template.entry("Outputs", name)
+    if nested is None:
+        return unknown(phrase("stack.nested-missing"), *location.origins)
+    entry = nested.template.entry("Outputs", name)
     value = entry.value.get("Value") if entry else None
     if entry is None or value is None:
-        return unknown(f"the nested stack has no output {name}", *place.origins)
+        return unknown(f"the nested stack has no output {name}", *location.origins)
     logical = f"Outputs.{name}"
-    at = Location((entry.origin._replace(logical=logical),), logical, place.depth + 1)
-    return supplied_to(evaluate(value, inner, at), *place.origins)
+    output_location = Location(
+        (entry.origin._replace(logical=logical),), logical, location.depth + 1
+    )
+    return supplied_to(evaluate(value, nested, output_location), *location.origins)
 
 
-def _call_intrinsic(name: str, argument: Node, scope: StackContext, place: Location) -> Value[Any]:
+def _call_intrinsic(
+    name: str, argument: Node, scope: StackContext, location: Location
+) -> Value[Any]:
     """Evaluate an intrinsic function; the result is unknown if it needs a deployment."""
     if name in _NODE_FUNCTIONS:
-        return _NODE_FUNCTIONS[name](argument, scope, place)
+        return _NODE_FUNCTIONS[name](argument, scope, location)
     if name not in _VALUE_FUNCTIONS:
         reason = _DEPLOY_TIME_REASONS.get(name, "not a supported function")
-        return unknown(joined(" ", (name, reason)), *place.origins)
-    count, function = _VALUE_FUNCTIONS[name]
-    values = [evaluate(argument, scope, Location((), place.logical, place.depth))]
-    if count > 1:
-        values = [*values[0].known_part] if isinstance(values[0].known_part, tuple) else []
-    if len(values) != count:
-        return unknown(f"{name} needs {count} arguments", *place.origins)
-    texts = [operand.known_part for operand in values if isinstance(operand.known_part, str)]
-    if name in _DEFEATS_REDACTION and any(
-        secret in text for secret in scope.concealed for text in texts
-    ):
-        return unknown(f"{name} makes pieces of what is concealed", *place.origins)
-    value = function(*values)
+        return unknown(joined(" ", (name, reason)), *location.origins)
+
+    arity, function = _VALUE_FUNCTIONS[name]
+    operands = _operands(_evaluate_operand(argument, scope, location), arity)
+    if len(operands) != arity:
+        return unknown(f"{name} needs {arity} arguments", *location.origins)
+    if name in _DEFEATS_REDACTION and _contain_secret(operands, scope.concealed):
+        return unknown(f"{name} makes pieces of what is concealed", *location.origins)
+    value = function(*operands)
     if value is None:
-        cause = next((operand.reason for operand in values if operand.reason), NO_REASON)
-        return unknown(cause or f"{name} has invalid arguments", *place.origins)
+        cause = next((operand.reason for operand in operands if operand.reason), NO_REASON)
+        return unknown(cause or f"{name} has invalid arguments", *location.origins)
     if name == "Fn::Join":  # No operand is the whole value.
-        return used_at(value, *place.origins)
-    return supplied_to(value, *place.origins)
+        return used_at(value, *location.origins)
+    return supplied_to(value, *location.origins)
+
+
+def _operands(argument: Value[Any], arity: int) -> tuple[Value[Any], ...]:
+    """Return the operands of a function, which are in a list if it takes several."""
+    if arity == 1:
+        return (argument,)
+    items = argument.known_part
+    return items if isinstance(items, tuple) else ()
+
+
+def _contain_secret(values: Iterable[Value[Any]], secrets: Collection[str]) -> bool:
+    texts = [value.known_part for value in values if isinstance(value.known_part, str)]
+    return any(secret in text for secret in secrets for text in texts)
 
 
 # Functions with evaluated arguments. They return None for unknown or invalid ones.
@@ -343,163 +385,183 @@ def _join(delimiter: Value[Any], items: Value[Any]) -> Value[Any] | None:
         return None
     parts: list[tuple[Value[Any], str]] = []
     for item in items.known_part:
-        parts += [(Value(delimiter.known_part), "")] if parts else []
-        shown = item.known_part if isinstance(item.known_part, (str, Reference)) else "?"
-        parts.append((item, f"${{{shown}}}" if isinstance(shown, Reference) else shown))
+        if parts:
+            parts.append((Value(delimiter.known_part), ""))
+        parts.append((item, _placeholder(item)))
     return concatenate(parts, (), Origin(""))
+
+
+def _placeholder(value: Value[Any]) -> str:
+    """Return the text that stands for a value in a joined string if it is not known."""
+    data = value.known_part
+    if isinstance(data, Reference):
+        return f"${{{data}}}"
+    return data if isinstance(data, str) else "?"
 
 
 def _split(delimiter: Value[Any], text: Value[Any]) -> Value[Any] | None:
     if isinstance(text.known_part, Reference):
         return unknown(phrase("stack.after-creation", name=text.known_part.address), *text.origins)
-    if not text.is_known or not isinstance(text.data, str) or not delimiter.data:
+    if not text.is_known or not isinstance(text.data, str) or not delimiter.known_part:
         return None
-    items = text.data.split(str(delimiter.data))
+    items = text.data.split(str(delimiter.known_part))
     return Value(tuple(Value(item, text.origins) for item in items), text.origins)
 
 
 def _select(index: Value[Any], items: Value[Any]) -> Value[Any] | None:
-    number = whole_number(index.data) if isinstance(index.data, str) and index.is_known else None
-    if number is None or number < 0:
+    digits = index.or_else(None)
+    number = whole_number(digits) if isinstance(digits, str) else None
+    if number is None or number < 0 or not items.is_known:
         return None
-    if isinstance(
-        items.known_part, Reference
-    ):  # the zones of a region: their names are unknown here
-        return Value(Reference(items.known_part.address, f"{items.known_part.attribute}[{number}]"))
-    if not items.is_known or not isinstance(items.data, tuple):
+    data = items.data
+    if isinstance(data, Reference):  # The zones of a region, whose names are unknown.
+        return Value(Reference(data.address, f"{data.attribute}[{number}]"))
+    if not isinstance(data, tuple):
         return None
-    if number >= len(items.data):
+    if number >= len(data):
         return unknown(f"the list has no item {number}")
-    item: Value[Any] = items.data[number]
+    item: Value[Any] = data[number]
     return item
 
 
 def _zones(region: Value[Any]) -> Value[Any]:
-    name = region.known_part if isinstance(region.known_part, str) and region.is_known else ""
+    name = region.data if region.is_known and isinstance(region.data, str) else ""
     return Value(Reference(f"data.aws_availability_zones.{name or 'AWS::Region'}", "names"))
 
 
 def _base64(text: Value[Any]) -> Value[Any] | None:
     if not isinstance(text.known_part, str):
         return None
-    return text.with_known_part(
-        Encoded(base64.b64encode(text.known_part.encode()).decode(), value=text)
-    )
+    encoded = base64.b64encode(text.known_part.encode()).decode()
+    return text.with_known_part(Encoded(encoded, value=text))
 
 
-def _json(held: Value[Any]) -> Value[Any] | None:
+def _json(value: Value[Any]) -> Value[Any] | None:
     try:
-        return held.with_known_part(json.dumps(plain(held), separators=(",", ":")))
+        return value.with_known_part(json.dumps(plain(value), separators=(",", ":")))
     except ValueError as error:
         return unknown(str(error) or phrase("stack.part-after-deployment"))
 
 
 def _length(items: Value[Any]) -> Value[Any] | None:
-    return (
-        items.with_known_part(str(len(items.known_part)))
-        if isinstance(items.known_part, tuple)
-        else None
-    )
+    if not isinstance(items.known_part, tuple):
+        return None
+    return items.with_known_part(str(len(items.known_part)))
 
 
 # Functions with unevaluated arguments.
 
 
-def _ref(node: Node, scope: StackContext, place: Location) -> Value[Any]:
+def _ref(node: Node, scope: StackContext, location: Location) -> Value[Any]:
     if not isinstance(node, Scalar):
-        return unknown("Ref has no name", *place.origins)
-    value = supplied_to(_resolve_name(node.text, scope, place), *place.origins)
-    is_open = value.is_unknown and value.known_part is None
-    return value.with_known_part(f"${{{node.text}}}") if is_open else value
+        return unknown("Ref has no name", *location.origins)
+    value = supplied_to(_resolve_name(node.text, scope, location), *location.origins)
+    needs_placeholder = value.is_unknown and value.known_part is None
+    return value.with_known_part(f"${{{node.text}}}") if needs_placeholder else value
 
 
-def _get_att(node: Node, scope: StackContext, place: Location) -> Value[Any]:
+def _get_att(node: Node, scope: StackContext, location: Location) -> Value[Any]:
     parts = node.items if isinstance(node, Sequence) else [node]
-    names = [evaluate(part, scope, place) for part in parts]
+    names = [evaluate(part, scope, location) for part in parts]
     if not all(isinstance(name.known_part, str) for name in names):
-        return unknown("the arguments of Fn::GetAtt are unknown", *place.origins)
-    return _resolve_name(".".join(str(name.known_part) for name in names), scope, place)
+        return unknown("the arguments of Fn::GetAtt are unknown", *location.origins)
+    return _resolve_name(".".join(str(name.known_part) for name in names), scope, location)
 
 
-def _sub(node: Node, scope: StackContext, place: Location) -> Value[Any]:
+def _sub(node: Node, scope: StackContext, location: Location) -> Value[Any]:
     """Evaluate `Fn::Sub`; its variable map takes precedence over names in the template."""
     text = node
-    variables = {}
+    variables: Any = {}
     if isinstance(node, Sequence) and node.items:
         text = node.items[0]
         if len(node.items) > 1 and isinstance(node.items[1], Mapping):
-            variables = evaluate(
-                node.items[1], scope, Location((), place.logical, place.depth)
-            ).data
+            variables = _evaluate_operand(node.items[1], scope, location).known_part
     if not isinstance(text, Scalar):
-        return unknown("Fn::Sub needs a string", *place.origins)
-    inner = Location(place.origins[:1], place.logical, place.depth)
+        return unknown("Fn::Sub needs a string", *location.origins)
+    text_location = Location(location.origins[:1], location.logical, location.depth)
 
-    def value(match: re.Match[str], _: Origin) -> Value[Any] | str:
+    def substitute(match: re.Match[str], _: Origin) -> Value[Any] | str:
         name = match[2].strip()
         if match[1]:  # ${!Literal}
             return f"${{{name}}}"
-        return variables[name] if name in variables else _resolve_name(name, scope, inner)
+        return variables[name] if name in variables else _resolve_name(name, scope, text_location)
 
-    parts = [
-        part
-        for part in interpolate(text, place.logical, _VARIABLE, value)
-        if part[0].known_part != ""
-    ]
-    if len(parts) == 2 and parts[0][1] == "${AWS::Region}" and parts[0][0].is_unknown:
-        letter = parts[1][0].known_part  # it identifies a zone, whatever the region will be
-        if isinstance(letter, str) and _LETTER.fullmatch(letter):
-            zones = "data.aws_availability_zones.AWS::Region"
-            return Value(Reference(zones, f"names[{letter}]"), place.origins)
-    return concatenate(parts, place.origins, place.origins[0])
+    all_parts = interpolate(text, location.logical, _VARIABLE, substitute)
+    parts = [(value, placeholder) for value, placeholder in all_parts if value.known_part != ""]
+    if letter := _zone_letter(parts):
+        zones = "data.aws_availability_zones.AWS::Region"
+        return Value(Reference(zones, f"names[{letter}]"), location.origins)
+    return concatenate(parts, location.origins, location.origins[0])
 
 
-def _find_in_map(node: Node, scope: StackContext, place: Location) -> Value[Any]:
+def _zone_letter(parts: list[tuple[Value[Any], str]]) -> str:
+    """Return the letter of `${AWS::Region}a`, which identifies a zone in any region, or ""."""
+    if len(parts) != 2:
+        return ""
+    (region, placeholder), (suffix, _) = parts
+    if placeholder != "${AWS::Region}" or not region.is_unknown:
+        return ""
+    letter = suffix.known_part
+    return letter if isinstance(letter, str) and _LETTER.fullmatch(letter) else ""
+
+
+def _find_in_map(node: Node, scope: StackContext, location: Location) -> Value[Any]:
+    """Evaluate `Fn::FindInMap`; for an unknown key, keep the parts equal in all candidates."""
     items = node.items if isinstance(node, Sequence) else []
-    keys = [evaluate(item, scope, Location((), place.logical, place.depth)) for item in items]
-    if len(keys) < 3:
-        return unknown("Fn::FindInMap needs a mapping and two keys", *place.origins)
-    undecided = next((key for key in keys[:3] if not key.is_known), None)
-    name = str(keys[0].known_part)
-    entry = scope.template.entry("Mappings", name) if keys[0].is_known else None
-    level: list[Node] = [entry.value] if entry is not None else []
-    for key in keys[1:3]:
-        level = [
-            item.value
-            for inner in level
-            if isinstance(inner, Mapping)
-            for item in inner
-            if not key.is_known or item.key.text == key.data
-        ]
-    candidates = [evaluate(result, scope, Location((), f"Mappings.{name}")) for result in level]
-    if undecided is None and not candidates:
-        if len(keys) > 3 and isinstance(keys[3].data, dict) and "DefaultValue" in keys[3].data:
-            return used_at(keys[3].data["DefaultValue"], *place.origins)
-        shown = ".".join(str(key.known_part) for key in keys[:3])
-        message = f"Fn::FindInMap finds no {shown} in the template"
-        scope.tell(message, place.origins[0], "unreadable")
-        return unknown("the mapping has no such key", *place.origins)
-    why = undecided or unknown(phrase("stack.mapping-key"))
-    value = (
-        reduce(lambda one, other: merge_alternatives(one, other, why), candidates)
-        if candidates
-        else why
-    )
-    return supplied_to(value.with_data(None) if value is why else value, *place.origins)
+    operands = [_evaluate_operand(item, scope, location) for item in items]
+    if len(operands) < 3:
+        return unknown("Fn::FindInMap needs a mapping and two keys", *location.origins)
+    map_name, *keys = operands[:3]
+    unknown_key = next((key for key in (map_name, *keys) if not key.is_known), None)
+    candidates = _mapped_values(map_name, keys, scope)
+    if candidates:
+        cause = unknown_key or unknown(phrase("stack.mapping-key"))
+        value = reduce(lambda one, other: merge_alternatives(one, other, cause), candidates)
+        return supplied_to(value, *location.origins)
+    if unknown_key is not None:
+        return supplied_to(unknown_key.with_known_part(None), *location.origins)
+
+    options = operands[3].known_part if len(operands) > 3 else None
+    if isinstance(options, dict) and "DefaultValue" in options:
+        return used_at(options["DefaultValue"], *location.origins)
+    path = ".".join(str(key.data) for key in (map_name, *keys))
+    message = f"Fn::FindInMap finds no {path} in the template"
+    scope.report(message, location.origins[0], "unreadable")
+    return unknown("the mapping has no such key", *location.origins)
 
 
-def _if(node: Node, scope: StackContext, place: Location) -> Value[Any]:
+def _mapped_values(
+    map_name: Value[Any], keys: Iterable[Value[Any]], scope: StackContext
+) -> list[Value[Any]]:
+    """Evaluate the values that a mapping has at `keys`. An unknown key matches every entry."""
+    if not map_name.is_known:
+        return []
+    name = str(map_name.data)
+    mapping = scope.template.entry("Mappings", name)
+    if mapping is None:
+        return []
+    nodes = [mapping.value]
+    for key in keys:
+        entries = [entry for node in nodes if isinstance(node, Mapping) for entry in node]
+        nodes = [entry.value for entry in entries if not key.is_known or entry.key.text == key.data]
+    return [evaluate(node, scope, Location((), f"Mappings.{name}")) for node in nodes]
+
+
+def _if(node: Node, scope: StackContext, location: Location) -> Value[Any]:
     """Evaluate `Fn::If`; for an unknown condition, keep the parts equal in both branches."""
     if not isinstance(node, Sequence) or len(node.items) != 3:
-        return unknown("Fn::If needs a condition and two values", *place.origins)
-    name, first, second = node.items
-    decided = condition(name.text if isinstance(name, Scalar) else "", scope)
-    if decided.is_known:
-        value = evaluate(first if decided.data else second, scope, place)
-        return value.at((*value.origins, *decided.origins))
-    reason = phrase("stack.condition", name=name.text if isinstance(name, Scalar) else "")
-    why = unknown(because(reason, decided.reason), *place.origins)
-    return merge_alternatives(evaluate(first, scope, place), evaluate(second, scope, place), why)
+        return unknown("Fn::If needs a condition and two values", *location.origins)
+    name_node, if_true, if_false = node.items
+    name = name_node.text if isinstance(name_node, Scalar) else ""
+    holds = condition(name, scope)
+    if holds.is_known:
+        value = evaluate(if_true if holds.data else if_false, scope, location)
+        return value.at((*value.origins, *holds.origins))
+    reason = phrase("stack.condition", name=name)
+    cause = unknown(because(reason, holds.reason), *location.origins)
+    return merge_alternatives(
+        evaluate(if_true, scope, location), evaluate(if_false, scope, location), cause
+    )
 
 
 # Conditions: true, false or unknown.
@@ -511,36 +573,44 @@ def condition(name: str, scope: StackContext) -> Value[bool]:
     if entry is None:
         return unknown(f"the template has no condition {name}", scope.template.anchor)
     logical = f"Conditions.{name}"
-    place = Location((entry.origin._replace(logical=logical),), logical)
-    return scope.once("Conditions", name, lambda: _evaluate_condition(entry.value, scope, place))
+    location = Location((entry.origin._replace(logical=logical),), logical)
+    return scope.once("Conditions", name, lambda: _evaluate_condition(entry.value, scope, location))
 
 
-def _evaluate_condition(node: Node, scope: StackContext, place: Location) -> Value[bool]:
+def _evaluate_condition(node: Node, scope: StackContext, location: Location) -> Value[bool]:
     scope.budget.spend()
-    if isinstance(node, Mapping) and isinstance(inner := node.get("Condition"), Scalar):
-        return condition(inner.text, scope)
+    if reference := node.scalar("Condition"):
+        return condition(reference.text, scope)
     name, argument = _call_of(node) or ("", node)
     if name == "Condition" and isinstance(argument, Scalar):
         return condition(argument.text, scope)
-    items = argument.items if isinstance(argument, Sequence) and place.depth < 60 else []
-    if name in ("Fn::Not", "Fn::And", "Fn::Or") and items:
-        parts = [
-            _evaluate_condition(item, scope, place.inner(item, *place.origins)) for item in items
-        ]
-        if name == "Fn::Not":
-            return negate(parts[0])
-        return all_of(parts) if name == "Fn::And" else any_of(parts)
-    if name != "Fn::Equals" or len(items) != 2:
-        return unknown(f"{name or 'it'} is an unsupported condition", *place.origins)
-    one, other = (evaluate(item, scope, Location((), "", place.depth)) for item in items)
-    for value in (one, other):
+    if isinstance(argument, Sequence) and location.depth < _MAX_CONDITION_DEPTH:
+        if name in ("Fn::Not", "Fn::And", "Fn::Or") and argument.items:
+            return _logical(name, argument.items, scope, location)
+        if name == "Fn::Equals" and len(argument.items) == 2:
+            return _equals(argument.items, scope, location)
+    return unknown(f"{name or 'it'} is an unsupported condition", *location.origins)
+
+
+def _logical(name: str, items: list[Node], scope: StackContext, location: Location) -> Value[bool]:
+    operands = [
+        _evaluate_condition(item, scope, location.inner(item, *location.origins)) for item in items
+    ]
+    if name == "Fn::Not":
+        return negate(operands[0])
+    return all_of(operands) if name == "Fn::And" else any_of(operands)
+
+
+def _equals(items: list[Node], scope: StackContext, location: Location) -> Value[bool]:
+    left, right = (evaluate(item, scope, Location((), "", location.depth)) for item in items)
+    for value in (left, right):
         if not value.is_known:
-            return unknown(value.reason, *place.origins, *value.origins)
+            return unknown(value.reason, *location.origins, *value.origins)
     try:
-        is_same = plain(one) == plain(other)
+        is_equal = plain(left) == plain(right)
     except ValueError:
-        return unknown(phrase("stack.after-deployment"), *place.origins)
-    return Value(is_same, (*place.origins, *one.origins, *other.origins))
+        return unknown(phrase("stack.after-deployment"), *location.origins)
+    return Value(is_equal, (*location.origins, *left.origins, *right.origins))
 
 
 _NODE_FUNCTIONS: dict[str, Callable[[Node, StackContext, Location], Value[Any]]] = {

@@ -9,7 +9,7 @@ from typing import Any
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
-from kafkalint.core.phrases import NO_REASON, joined, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.model.cluster import StackState
@@ -36,7 +36,7 @@ _MAX_SWITCHES = 4
 
 _GUARDS: dict[str, Guard] = {"DeletionPolicy": "retain", "UpdateReplacePolicy": "retain_replaced"}
 _CLUSTER_TYPES = ("AWS::MSK::Cluster", "AWS::MSK::ServerlessCluster")
-_PLAIN = ("configs", "properties_file_content")
+_PROPERTIES_ARGUMENTS = ("configs", "properties_file_content")
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
@@ -57,46 +57,46 @@ def read_stacks(
     files: Sequence[SourceFile], workspace: Workspace
 ) -> Iterable[tuple[Stack | None, list[Notice]]]:
     """Yield each root stack with its notices, then None with those of unreadable files."""
-    opener = StackLoader(workspace, [])
-    broken = []
+    loader = StackLoader(workspace, [])
+    unreadable = []
     for file in files:
         try:
-            opener.templates[file.path] = read(file.text)
+            loader.templates[file.path] = read(file.text)
         except InputError as problem:
-            opener.templates[file.path] = None
-            broken.append(Notice("unreadable", file.path, problem.line, problem.text))
+            loader.templates[file.path] = None
+            unreadable.append(Notice("unreadable", file.path, problem.line, problem.text))
     parameters = {
         name: Value(text, (Origin("--var-file", None, name),), Provenance.SUPPLIED)
         for name, text in workspace.variables().items()
     }
     opened = []
-    for path, template in list(opener.templates.items()):
+    for path, template in list(loader.templates.items()):
         if template is None:
             continue
-        opener.notices = []
+        loader.notices = []
         try:
-            beside = parameter_values(posixpath.dirname(path), workspace)
-            stack, absent = _deploy(template, {**beside, **parameters}, opener)
-            opened.append((path, stack, [*opener.notices, *absent]))
+            nearby_values = parameter_values(posixpath.dirname(path), workspace)
+            stack, disabled_notices = _deploy(template, {**nearby_values, **parameters}, loader)
+            opened.append((path, stack, [*loader.notices, *disabled_notices]))
         except InputError as problem:
-            broken.append(Notice("unreadable", path, problem.line, problem.text))
+            unreadable.append(Notice("unreadable", path, problem.line, problem.text))
         except BudgetExceeded as problem:
-            broken.append(Notice("unreadable", path, 0, str(problem)))
+            unreadable.append(Notice("unreadable", path, 0, str(problem)))
     for path, stack, notices in opened:
-        if path not in opener.inner:
+        if path not in loader.nested_paths:
             yield stack, _merge_undefined(notices)
-    yield None, broken
+    yield None, unreadable
 
 
-def _deploy(template: Template, values: Values, opener: StackLoader) -> tuple[Stack, list[Notice]]:
+def _deploy(template: Template, values: Values, loader: StackLoader) -> tuple[Stack, list[Notice]]:
     """Return the stack, with its cluster enabled if only a default disables it, or else notices."""
-    scopes = opener.open(template, values)
+    scopes = loader.open(template, values)
     stack = _build_stack(scopes)
     disabled = {} if any(stack.of_type(*_CLUSTERS)) else dict(_disabled_clusters(scopes))
     switches = {name for names in disabled.values() for name in names} - values.keys()
     for name in sorted(switches & template.sections["Parameters"].entries.keys())[:_MAX_SWITCHES]:
-        if (other := opposite(scopes[0].parameter(name).data)) is not None:
-            variant = _build_stack(opener.open(template, {**values, name: Value(other)}))
+        if (other := opposite(scopes[0].parameter(name).known_part)) is not None:
+            variant = _build_stack(loader.open(template, {**values, name: Value(other)}))
             if any(variant.of_type(*_CLUSTERS)):
                 return replace(variant, enabled_by=(name,)), []
     return stack, [*disabled]
@@ -128,25 +128,32 @@ def _merge_undefined(notices: list[Notice]) -> list[Notice]:
 def _build_stack(scopes: list[StackContext]) -> Stack:
     """Build one stack from the resources of a template and its nested stacks."""
     template = scopes[0].template
-    missing = [f"{s.prefix}{name}" for s in scopes for name, inner in s.stacks.items() if not inner]
-    macros = [name for scope in scopes for name in scope.template.macros]
-    custom = [name for name in macros if not name.startswith("AWS::Serverless")]  # of SAM
-    partial = phrase("stack.adds-resources", name=custom[0]) if custom else NO_REASON
-    if missing:
-        partial = phrase("stack.named-nested-missing", name=missing[0])
     name = posixpath.basename(template.path)
     return Stack(
         name=name.split(".")[0] or name,
         anchor=template.anchor,
         resources=tuple(resource for scope in scopes for resource in _resources(scope)),
         files=tuple(dict.fromkeys(scope.template.path for scope in scopes)),
-        partial=partial,
+        partial=_incompleteness(scopes),
         state=StackState("cloudformation", template.path),
         defaults=frozenset(origin for scope in scopes for origin in scope.template.defaults()),
         environment=declared_environment(
             template.sections["Parameters"].entries, scopes[0].parameter
         ),
     )
+
+
+def _incompleteness(scopes: list[StackContext]) -> Reason:
+    """Return why the stack may have more resources: a missing template, or a non-SAM macro."""
+    for scope in scopes:
+        for name, nested in scope.stacks.items():
+            if nested is None:
+                return phrase("stack.named-nested-missing", name=f"{scope.prefix}{name}")
+    for scope in scopes:
+        for macro in scope.template.macros:
+            if not macro.startswith("AWS::Serverless"):
+                return phrase("stack.adds-resources", name=macro)
+    return NO_REASON
 
 
 def _alarm_loops(scope: StackContext) -> Iterator[Resource]:
@@ -162,39 +169,44 @@ def _alarm_loops(scope: StackContext) -> Iterator[Resource]:
 
 def _resources(scope: StackContext) -> Iterator[Resource]:
     yield from _alarm_loops(scope)
-    changing = [x for x in scope.template.macros if not x.startswith(("AWS::", "Fn::"))]
-    for name, entry, kind, body in scope.declared():
-        type_ = aws_shapes.terraform_type(kind)
-        if not type_:
+    custom_macros = [
+        macro for macro in scope.template.macros if not macro.startswith(("AWS::", "Fn::"))
+    ]
+    for name, entry, cloudformation_type, body in scope.declared():
+        terraform_type = aws_shapes.terraform_type(cloudformation_type)
+        if not terraform_type:
             continue
         address = f"{scope.prefix}{name}"
         anchor = Origin(entry.key.path, entry.key.span, f"Resources.{address}")
-        held = _evaluate_attribute(scope, body, "Properties", anchor)
-        if changing:
-            held = unknown(phrase("stack.macro-changes", macro=changing[0]), anchor)
+        properties = _evaluate_attribute(scope, body, "Properties", anchor)
+        if custom_macros:
+            properties = unknown(phrase("stack.macro-changes", macro=custom_macros[0]), anchor)
         arguments = {
-            key: _decoded(key, value) for key, value in aws_shapes.arguments(kind, held).items()
+            key: _decoded(key, value)
+            for key, value in aws_shapes.arguments(cloudformation_type, properties).items()
         }
-        wanted = body.word("Condition")
-        decided = condition(wanted, scope) if wanted else known(True)
-        guards: dict[Guard, Value[bool]] = {
-            guard: _evaluate_attribute(scope, body, key, anchor).map(
-                lambda data: str(data).startswith("Retain")
-            )
-            for key, guard in _GUARDS.items()
-            if key in body
-        }
+        condition_name = body.word("Condition")
+        is_created = condition(condition_name, scope) if condition_name else known(True)
         yield Resource(
-            type=type_,
+            type=terraform_type,
             address=address,
             anchor=anchor,
             arguments=arguments,
-            partial=held.reason if held.is_unknown else NO_REASON,
-            related=decided.origins,
+            partial=properties.reason if properties.is_unknown else NO_REASON,
+            related=is_created.origins,
             identities=identities(arguments),
-            guards=guards,
-            uncertain=decided.reason if decided.is_unknown else NO_REASON,
+            guards=dict(_guards(scope, body, anchor)),
+            uncertain=is_created.reason if is_created.is_unknown else NO_REASON,
         )
+
+
+def _guards(
+    scope: StackContext, body: Mapping, anchor: Origin
+) -> Iterator[tuple[Guard, Value[bool]]]:
+    for attribute, guard in _GUARDS.items():
+        if attribute in body:
+            policy = _evaluate_attribute(scope, body, attribute, anchor)
+            yield guard, policy.map(lambda data: str(data).startswith("Retain"))
 
 
 def _evaluate_attribute(
@@ -204,14 +216,14 @@ def _evaluate_attribute(
     entry = body.entries.get(name)
     if entry is None:
         return Value({}, (anchor,))
-    at = entry.origin._replace(logical=f"{anchor.logical}.{name}")
-    return evaluate(entry.value, scope, Location((at,), at.logical))
+    origin = entry.origin._replace(logical=f"{anchor.logical}.{name}")
+    return evaluate(entry.value, scope, Location((origin,), origin.logical))
 
 
 def _decoded(name: str, value: Value[Any]) -> Value[Any]:
     """Undo `Fn::Base64` on properties text, which CloudFormation accepts in both forms."""
-    if name in _PLAIN and isinstance(value.data, Encoded):
-        return value.data.value.at(value.origins)
+    if name in _PROPERTIES_ARGUMENTS and isinstance(value.known_part, Encoded):
+        return value.known_part.value.at(value.origins)
     return value
 
 
@@ -219,16 +231,18 @@ def _disabled_clusters(scopes: Iterable[StackContext]) -> Iterator[tuple[Notice,
     """Yield a notice for each cluster that a false condition disables, with its parameters."""
     for scope in scopes:
         for entry in scope.template.sections["Resources"]:
-            wanted = entry.value.word("Condition")
-            if entry.value.word("Type") not in _CLUSTER_TYPES or not wanted:
+            condition_name = entry.value.word("Condition")
+            if entry.value.word("Type") not in _CLUSTER_TYPES or not condition_name:
                 continue
-            value = condition(wanted, scope)
-            if value.data is not False:
+            value = condition(condition_name, scope)
+            if not value.is_false:
                 continue
             names = dict.fromkeys(origin.logical.partition(".") for origin in value.origins)
             parameters = [name for section, _, name in names if section == "Parameters"]
             because = f" with the value of {' and '.join(parameters)}" if parameters else ""
             outcome = joined(" ", (entry.key.text, NO_CLUSTER))
-            cause = f"condition {wanted} is false{because}; pass other values with --var-file"
+            cause = (
+                f"condition {condition_name} is false{because}; pass other values with --var-file"
+            )
             message = joined(": ", (outcome, cause))
             yield Notice("skipped", entry.key.path, entry.key.span.line, message), parameters

@@ -20,6 +20,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.readers.cloud import supplied_values
+from kafkalint.readers.cloud.json_documents import get_path
 from kafkalint.readers.cloud.supplied_values import Values, reconcile_with_default
 from kafkalint.readers.cloudformation import is_json, is_template
 from kafkalint.readers.interface import Workspace
@@ -32,8 +33,9 @@ _EXTENSIONS = "AWS::LanguageExtensions"
 _SECTIONS = ("Parameters", "Mappings", "Conditions", "Resources", "Outputs")
 
 _SAM = "samconfig"
-_SETS = regex(r"Parameter|template-file-path|\[\s*\"\w+=")
-_KEY = regex(r"parameter_overrides\s*=")
+_SAM_DEFAULT_ENVIRONMENT = "default"
+_SETS_PARAMETERS = regex(r"Parameter|template-file-path|\[\s*\"\w+=")
+_OVERRIDES_KEY = regex(r"parameter_overrides\s*=")
 _PAIR = regex(
     r"(?<!\w)(?:ParameterKey=)?(\w+)(?:,ParameterValue)?=(?:\\?[\"']([^\"'\\]*)\\?[\"']|([^\s\"',]+))"
 )
@@ -59,9 +61,7 @@ class Template:
 
         Transforms can add parameters and resources; SAM, for example, adds roles.
         """
-        named = self.root.get("Transform")
-        listed = named.items if isinstance(named, Sequence) else [named] if named else []
-        names = [item.text if isinstance(item, Scalar) else "Fn::Transform" for item in listed]
+        names = [_transform_name(item) for item in _as_items(self.root.get("Transform"))]
         if "Fn::Transform" in self.sections["Resources"] or "Fn::Transform" in self.root:
             names.append("Fn::Transform")
         return tuple(name for name in names if name != _EXTENSIONS)
@@ -83,7 +83,7 @@ class Template:
         body = entry.value
         if not isinstance(body, Mapping):
             return unknown(phrase("stack.parameter-undeclared", name=name), declared)
-        kind = body.word("Type")
+        parameter_type = body.word("Type")
         if body.word("NoEcho").lower() == "true":
             return unknown(phrase("stack.parameter-secret", name=name), declared)
         default = body.entries.get("Default")
@@ -97,11 +97,23 @@ class Template:
         if value is None:
             reason = lacking(phrase("stack.parameter-unset", name=name), InputKind.PARAMETER, name)
             return unknown(reason, declared)
-        if kind.startswith("AWS::SSM::Parameter::Value"):
+        if parameter_type.startswith("AWS::SSM::Parameter::Value"):
             return unknown(phrase("stack.parameter-store", name=name), declared)
-        if (kind.startswith("List<") or kind == "CommaDelimitedList") and value.is_known:
+        if (
+            parameter_type.startswith("List<") or parameter_type == "CommaDelimitedList"
+        ) and value.is_known:
             return _split_list(value)
         return value
+
+
+def _as_items(node: Node | None) -> list[Node]:
+    if isinstance(node, Sequence):
+        return node.items
+    return [] if node is None else [node]
+
+
+def _transform_name(transform: Node) -> str:
+    return transform.text if isinstance(transform, Scalar) else "Fn::Transform"
 
 
 def read(text: Text) -> Template | None:
@@ -163,7 +175,7 @@ def parameter_values(directory: str, workspace: Workspace) -> Values:
                 return {}
             if posixpath.basename(path).startswith(_SAM):
                 return _sam_parameters(text)
-            return {path: dict(_parameters(text))} if _SETS.search(text.plain) else {}
+            return {path: dict(_parameters(text))} if _SETS_PARAMETERS.search(text.plain) else {}
         except InputError as problem:
             workspace.leave_out(path, problem)
             return {}
@@ -181,17 +193,23 @@ def _parameters(text: Text) -> Iterator[tuple[str, Value[str]]]:
         for entry in root:
             if isinstance(entry.value, Scalar):
                 yield entry.key.text, Value(scalar_text(entry.value), (entry.origin,))
-    for item in root if isinstance(root, Sequence) else ():
+    elif isinstance(root, Sequence):
+        yield from _listed_parameters(root)
+
+
+def _listed_parameters(items: Sequence) -> Iterator[tuple[str, Value[str]]]:
+    """Yield parameters in the forms `name=value` and `{ParameterKey: …, ParameterValue: …}`."""
+    for item in items:
         if isinstance(item, Scalar):
             name, equals, value = item.text.partition("=")
             if equals:
                 yield name, Value(value, (item.origin,))
         elif isinstance(item, Mapping):
             key = item.scalar("ParameterKey")
-            written = item.scalar("ParameterValue")
-            if key is not None and written is not None:
-                origin = written.origin._replace(logical=f"Parameters.{key.text}")
-                yield key.text, Value(scalar_text(written), (origin,))
+            value_node = item.scalar("ParameterValue")
+            if key is not None and value_node is not None:
+                origin = value_node.origin._replace(logical=f"Parameters.{key.text}")
+                yield key.text, Value(scalar_text(value_node), (origin,))
 
 
 def _sam_parameters(text: Text) -> dict[str, Values]:
@@ -200,24 +218,30 @@ def _sam_parameters(text: Text) -> dict[str, Values]:
     Raises InputError.
     """
     lines = Lines(text)
-    files = dict[str, Values]()
-    places = defaultdict[tuple[str, str], list[re.Match[str]]](list)
-    for match in _PAIR.finditer(_KEY.sub(lambda key: " " * len(key[0]), text.content)):
-        places[_pair(match)].append(match)
+    spans = _pair_spans(text.content)
     environments = dict(_overrides(text))
-    is_named = for_production(environments, "")
-    for name, overrides in environments.items():
-        purpose = (
-            PRODUCTION_NAMES[0] if name == "default" and not is_named else name
-        )  # SAM's default
-        start = text.content.find(name)
+    has_production = bool(for_production(environments, ""))
+    files: dict[str, Values] = {}
+    for environment, overrides in environments.items():
+        purpose = environment
+        if environment == _SAM_DEFAULT_ENVIRONMENT and not has_production:
+            purpose = PRODUCTION_NAMES[0]
+        section_start = text.content.find(environment)
         values = files.setdefault(f"{text.path}/{purpose}", {})
-        for pair in map(_pair, _PAIR.finditer(overrides)):
-            place = next(
-                (result.span() for result in places[pair] if result.start() > start), (0, 1)
-            )
-            values[pair[0]] = Value(pair[1], (lines.origin(*place),))
+        for name, value in map(_pair, _PAIR.finditer(overrides)):
+            in_section = (span for span in spans[name, value] if span[0] > section_start)
+            start, end = next(in_section, (0, 1))
+            values[name] = Value(value, (lines.origin(start, end),))
     return files
+
+
+def _pair_spans(content: str) -> defaultdict[tuple[str, str], list[tuple[int, int]]]:
+    """Return the offsets of every `name=value` in a SAM configuration, by name and value."""
+    without_keys = _OVERRIDES_KEY.sub(lambda key: " " * len(key[0]), content)
+    spans = defaultdict(list)
+    for match in _PAIR.finditer(without_keys):
+        spans[_pair(match)].append(match.span())
+    return spans
 
 
 def _pair(match: re.Match[str]) -> tuple[str, str]:
@@ -228,17 +252,16 @@ def _overrides(text: Text) -> Iterator[tuple[str, str]]:
     """Yield each SAM environment with its `deploy` overrides, or else its global ones."""
     for name, commands in _configuration(text).items():
         for command in ("deploy", "global"):
-            held = commands
-            for key in (command, "parameters", "parameter_overrides"):
-                held = held.get(key) if isinstance(held, dict) else None
-            if held is not None:
-                yield name, " ".join(_assignments(held))
+            overrides = get_path(commands, command, "parameters", "parameter_overrides")
+            if overrides is not None:
+                yield name, " ".join(_assignments(overrides))
                 break
 
 
-def _assignments(held: Any) -> Iterator[str]:
+def _assignments(overrides: object) -> Iterator[str]:
     """Yield `name=value` text for overrides given as a string, a map or a list of those."""
-    for override in held if isinstance(held, list) else [held]:
+    items = overrides if isinstance(overrides, list) else [overrides]
+    for override in items:
         if isinstance(override, dict):
             yield from (f'{name}="{value}"' for name, value in override.items())
         else:
