@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core.values import Value, absent
 from kafkalint.readers.cloud.resource import supplied_to, used_at
@@ -20,6 +20,10 @@ META = frozenset(
 )
 """Meta-arguments, which Terraform itself handles."""
 
+ExpansionKind = Literal["", "count", "for_each"]
+"""The meta-argument that repeats a block; "" for a single instance."""
+
+_REPEATING: tuple[ExpansionKind, ...] = ("count", "for_each")
 _MAX_INSTANCES = 1_000
 
 
@@ -48,9 +52,10 @@ def argument(name: str, body: Body, scope: Scope) -> Value[Any]:
     undecided: list[Value[Any]] = []
     for block in declared:
         try:
-            blocks += (
-                _expand_dynamic(block, scope) if block.type != name else [_block(block, scope)]
-            )
+            if block.type == name:
+                blocks.append(_block(block, scope))
+            else:
+                blocks += _expand_dynamic(block, scope)
         except tf.NotKnown as stopped:
             undecided.append(used_at(stopped.value, block.origin))
         except tf.EvaluationError as failure:
@@ -65,9 +70,11 @@ def _spliced(expression: tree.Expression, value: Value[Any]) -> Value[Any]:
     if not isinstance(expression, tree.List) or not isinstance(value.known_part, tuple):
         return value
     items: list[Value[Any]] = []
-    for item, held in zip(expression.items, value.known_part, strict=True):
-        is_list = isinstance(held.known_part, tuple) and isinstance(item, tree.Template)
-        items += held.known_part if is_list else [held]
+    for item_expression, item in zip(expression.items, value.known_part, strict=True):
+        if isinstance(item.known_part, tuple) and isinstance(item_expression, tree.Template):
+            items += item.known_part
+        else:
+            items.append(item)
     return value.with_data(tuple(items))
 
 
@@ -86,14 +93,16 @@ def _expand_dynamic(block: Block, scope: Scope) -> Iterator[Value[Any]]:
         raise tf.EvaluationError("a dynamic block without for_each or content")
     collection = evaluate_or_unknown(for_each, scope)
     tf.require_known(collection)
+    if collection.data is None:
+        return
     iterator = block.body.expression("iterator")
     name = iterator.name if isinstance(iterator, tree.Name) else block.labels[0]
     head = tree.Loop(block.lines, block.start, block.end, "*key", "*item", for_each)
-    for inner in loop(head, collection, scope) if collection.data is not None else ():
-        key = inner.names["*key"]
-        item = inner.names["*item"]
-        here = scope.with_(**{name: tf.known_from({"key": key, "value": item})})
-        yield supplied_to(_block(contents[0], here).at(item.origins), block.origin)
+    for iteration in loop(head, collection, scope):
+        key = iteration.names["*key"]
+        item = iteration.names["*item"]
+        content_scope = scope.with_(**{name: tf.known_from({"key": key, "value": item})})
+        yield supplied_to(_block(contents[0], content_scope).at(item.origins), block.origin)
 
 
 class Instance(NamedTuple):
@@ -110,14 +119,14 @@ class Expansion(NamedTuple):
     If they are unknown, `uncertain` holds the reason and one instance represents them all.
     """
 
-    kind: str  # "", "count", "for_each"
+    kind: ExpansionKind
     instances: tuple[Instance, ...]
     uncertain: Value[Any] | None = None
 
 
 def expand(body: Body, scope: Scope) -> Expansion:
     """Return the instances of a block with this body. Raises BudgetExceeded."""
-    kind = next((name for name in ("count", "for_each") if name in body.attributes), "")
+    kind: ExpansionKind = next((name for name in _REPEATING if name in body.attributes), "")
     if not kind:
         return Expansion("", (Instance("", None, {}),))
     attribute = body.attributes[kind]
@@ -127,13 +136,14 @@ def expand(body: Body, scope: Scope) -> Expansion:
         instances = _counted(value) if kind == "count" else _keyed(value)
         return Expansion(kind, instances)
     except tf.NotKnown as stopped:
-        why = stopped.value
+        cause = stopped.value
     except tf.EvaluationError as failure:
-        why = tf.unknown_from(str(failure), value)
-    names = {"index": why} if kind == "count" else {"key": why, "value": why}
-    root = "count" if kind == "count" else "each"
-    any_of_them = Instance(tf.ANY_INSTANCE, None, {root: tf.known_from(names)})
-    return Expansion(kind, (any_of_them,), why)
+        cause = tf.unknown_from(str(failure), value)
+    if kind == "count":
+        names = {"count": tf.known_from({"index": cause})}
+    else:
+        names = {"each": tf.known_from({"key": cause, "value": cause})}
+    return Expansion(kind, (Instance(tf.ANY_INSTANCE, None, names),), cause)
 
 
 def _counted(value: Value[Any]) -> tuple[Instance, ...]:
@@ -148,7 +158,7 @@ def _counted(value: Value[Any]) -> tuple[Instance, ...]:
 def _keyed(value: Value[Any]) -> tuple[Instance, ...]:
     data = value.data
     if isinstance(data, dict):
-        pairs = [(tf.known_from(key, held), held) for key, held in sorted(data.items())]
+        pairs = [(tf.known_from(key, member), member) for key, member in sorted(data.items())]
     elif isinstance(data, tf.Set) or data == ():
         tf.require_known(*data)
         pairs = [(item.map(tf.to_text), item) for item in data]
@@ -156,8 +166,10 @@ def _keyed(value: Value[Any]) -> tuple[Instance, ...]:
         raise tf.EvaluationError("for_each is not a map or set")
     _limit(len(pairs))
     return tuple(
-        Instance(f'["{key.data}"]', key.data, {"each": tf.known_from({"key": key, "value": held})})
-        for key, held in pairs
+        Instance(
+            f'["{key.data}"]', key.data, {"each": tf.known_from({"key": key, "value": member})}
+        )
+        for key, member in pairs
     )
 
 

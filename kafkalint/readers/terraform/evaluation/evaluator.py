@@ -29,6 +29,7 @@ from kafkalint.readers.terraform.evaluation import functions
 from kafkalint.readers.terraform.evaluation import values as tf
 from kafkalint.readers.terraform.evaluation.functions import (
     LIBRARY,
+    Function,
     TextPart,
     read_file,
     text_part,
@@ -41,6 +42,7 @@ from kafkalint.readers.terraform.evaluation.values import (
     STRING,
     Field,
     Type,
+    TypeKind,
 )
 from kafkalint.syntax import hcl
 from kafkalint.syntax.hcl import tree
@@ -63,7 +65,7 @@ _COMPOSERS = frozenset({"format", "jsonencode", "replace", "templatefile", "yaml
 """Functions whose arguments each supply only a part of the result."""
 _COMPARISONS = frozenset({"==", "!=", "<", "<=", ">", ">="})
 _SIMPLE_TYPES = {"string": STRING, "number": NUMBER, "bool": BOOL}
-_COLLECTION_KINDS = frozenset({"list", "set", "map"})
+_COLLECTION_KINDS: dict[str, TypeKind] = {"list": "list", "set": "set", "map": "map"}
 
 
 def evaluate(expression: tree.Expression, scope: Scope) -> Value[Any]:
@@ -111,7 +113,7 @@ def as_argument(value: Value[Any], attribute: tree.Attribute) -> Value[Any]:
 
 
 def _composes(expression: tree.Expression) -> bool:
-    """Return whether an expression makes a value of its own rather than passing one on.
+    """Return whether an expression builds a new value rather than passing one on.
 
     `"PLAINTEXT://${var.host}"` and `var.tier == "gold"` are not changed through their variables.
     """
@@ -168,9 +170,9 @@ def _get_attribute(expression: tree.GetAttribute, scope: Scope) -> Value[Any]:
 
 
 def _member(value: Value[Any], name: str, scope: Scope) -> Value[Any]:
-    data = value.data
     if value.is_unknown:
         return value
+    data = value.known_part
     if isinstance(data, Reference):
         if not data.attribute:
             return scope.world.attribute(data, name)
@@ -184,27 +186,17 @@ def _member(value: Value[Any], name: str, scope: Scope) -> Value[Any]:
 
 
 def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
-    value = evaluate(expression.of, scope)
+    collection = evaluate(expression.of, scope)
     key = evaluate(expression.key, scope)
-    data = value.data
-    if value.is_unknown:
-        return value
+    if collection.is_unknown:
+        return collection
+    data = collection.known_part
     if isinstance(data, Reference):
-        if tf.is_any_instance(data):
-            return value
-        if isinstance(key.data, str) and key.is_known and not data.attribute:
-            return scope.world.attribute(data, key.data)
-        if isinstance(key.data, int) and key.is_known and tf.are_zones(data):
-            return tf.zone(value, key.data)
-        return tf.unknown_from(tf.deferred_reason(data), value)
-    undecided = tf.find_unknown(key)
-    if undecided is not None:  # it does not matter which item where all are the same
-        items: list[Value[Any]] = [*(data.values() if isinstance(data, dict) else tf.to_list(data))]
-        if items and all(tf.equal(items[0], other) for other in items):
-            return items[0]
-        return tf.unknown_from(undecided.reason, undecided)
+        return _index_reference(collection, key, scope)
+    if (unknown_key := tf.find_unknown(key)) is not None:
+        return _any_item(data, unknown_key)
     if not isinstance(data, tuple):
-        return _member(value, tf.to_text(key.data), scope)
+        return _member(collection, tf.to_text(key.data), scope)
     number = tf.to_integer(key.data)
     if isinstance(data, tf.Set) or not 0 <= number < len(data):
         raise tf.EvaluationError(f"a list has no item {number}")
@@ -212,17 +204,46 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
     return item
 
 
+def _index_reference(value: Value[Reference], key: Value[Any], scope: Scope) -> Value[Any]:
+    """Index a resource, a module or a list of availability zones."""
+    reference = value.data
+    if tf.is_any_instance(reference):
+        return value
+    index = key.or_else(None)
+    if isinstance(index, str) and not reference.attribute:
+        return scope.world.attribute(reference, index)
+    if isinstance(index, int) and tf.are_zones(reference):
+        return tf.zone(value, index)
+    return tf.unknown_from(tf.deferred_reason(reference), value)
+
+
+def _any_item(collection: object, unknown_key: Value[Any]) -> Value[Any]:
+    """Return the item at an unknown key, which is known only if all items are equal."""
+    items = tuple(collection.values()) if isinstance(collection, dict) else tf.to_list(collection)
+    if items and all(tf.equal(items[0], other) for other in items):
+        return items[0]
+    return tf.unknown_from(unknown_key.reason, unknown_key)
+
+
 def _splat(expression: tree.Splat, scope: Scope) -> Value[Any]:
-    of = evaluate(expression.of, scope)
-    if of.is_unknown:
-        return of
-    if isinstance(of.data, Reference) and tf.is_any_instance(of.data):
-        return tf.unknown_from(phrase("terraform.instances", name=str(of.data)), of)
-    items = of.data if isinstance(of.data, tuple) else (of,) if of.data is not None else ()
+    source = evaluate(expression.of, scope)
+    if source.is_unknown:
+        return source
+    if isinstance(source.data, Reference) and tf.is_any_instance(source.data):
+        return tf.unknown_from(phrase("terraform.instances", name=str(source.data)), source)
+    items = _splat_items(source)
     scope.world.budget.spend(len(items))
     return tf.known_from(
-        tuple(evaluate(expression.each, scope.with_(**{"*": item})) for item in items), of
+        tuple(evaluate(expression.each, scope.with_(**{"*": item})) for item in items), source
     )
+
+
+def _splat_items(value: Value[Any]) -> tuple[Value[Any], ...]:
+    """Return the items of a list, none for null, and any other value as the only item."""
+    data = value.known_part
+    if isinstance(data, tuple):
+        return data
+    return () if data is None else (value,)
 
 
 # Lists and objects.
@@ -391,8 +412,8 @@ def _template_parts(parts: list[tree.Part], scope: Scope) -> Iterator[TextPart]:
         elif isinstance(piece, tree.IfDirective):
             yield from _template_parts(piece.yes if tf.to_bool(value.data) else piece.no, scope)
         else:
-            for inner in loop(piece.loop, value, scope):
-                yield from _template_parts(piece.parts, inner)
+            for iteration in loop(piece.loop, value, scope):
+                yield from _template_parts(piece.parts, iteration)
 
 
 # Function calls.
@@ -403,80 +424,103 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
     name = expression.name.removeprefix("core::")
     if name in ("try", "can"):
         return _attempt(expression, scope, only_test=name == "can")
-    arguments = [evaluate(argument, scope) for argument in expression.arguments]
-    if expression.expands:
-        last = arguments.pop()
-        tf.require_known(last)
-        arguments += tf.to_list(last.data)
+    arguments = _arguments(expression, scope)
     budget = scope.world.budget
     budget.spend(1 + sum(budget.weigh(argument) for argument in arguments) // 4)
     if name not in FUNCTIONS:
         custom = scope.world.function(name, arguments)
         return custom or tf.unknown_from(phrase("terraform.function", name=name), *arguments)
+
+    value = _result(name, arguments, scope)
+    if name in _DEFEATS_REDACTION and _alters_secret(arguments, value, scope):
+        return tf.unknown_from(phrase("terraform.secret"), *arguments)
+    if name == "base64encode" and _alters_secret(arguments, value, scope):
+        scope.world.conceal(value)
+    budget.spend(budget.weigh(value) // 4)
+    text = value.known_part
+    budget.write(len(text) if isinstance(text, str) else 0)
+    return value.as_secret() if _returns_secret(name, arguments) else value
+
+
+def _arguments(call: tree.Call, scope: Scope) -> list[Value[Any]]:
+    """Evaluate the arguments of a call, expanding a final `list...`."""
+    arguments = [evaluate(argument, scope) for argument in call.arguments]
+    if call.expands:
+        last = arguments.pop()
+        tf.require_known(last)
+        arguments += tf.to_list(last.data)
+    return arguments
+
+
+def _result(name: str, arguments: list[Value[Any]], scope: Scope) -> Value[Any]:
+    """Apply a built-in function. Plain data gets the origins and sensitivity of the arguments."""
     try:
-        result = _apply(*FUNCTIONS[name], arguments, scope)
+        result = _apply(FUNCTIONS[name], arguments, scope)
     except tf.NotKnown as stopped:
         result = stopped.value
     except (LookupError, TypeError, ValueError, OverflowError):
         raise tf.EvaluationError(f"{name}() has invalid arguments") from None
-    is_sensitive = any(argument.sensitive for argument in arguments)
     if name in ("min", "max"):  # The chosen argument supplies the result.
-        arguments.sort(key=lambda argument: argument.known_part != result)
-    value = wrap(
-        result, *tf.places(arguments), sensitive=is_sensitive and name not in _NONSENSITIVE
-    )
-    if name in _DEFEATS_REDACTION or name == "base64encode":
-        secrets = scope.world.secrets_in(_texts(arguments))
-        if any(secret not in text for secret in secrets for text in _texts([value]) or [""]):
-            if name in _DEFEATS_REDACTION:
-                return tf.unknown_from(phrase("terraform.secret"), *arguments)
-            scope.world.conceal(value)
-    budget.spend(budget.weigh(value) // 4)
-    budget.write(len(value.known_part) if isinstance(value.known_part, str) else 0)
+        arguments = sorted(arguments, key=lambda argument: argument.known_part != result)
+    is_sensitive = name not in _NONSENSITIVE and any(argument.sensitive for argument in arguments)
+    return wrap(result, *tf.places(arguments), sensitive=is_sensitive)
+
+
+def _alters_secret(arguments: list[Value[Any]], result: Value[Any], scope: Scope) -> bool:
+    """Return whether a secret in the arguments is missing from any string of the result."""
+    secrets = scope.world.secrets_in(_texts(arguments))
+    if not secrets:
+        return False
+    texts = _texts([result]) or [""]
+    return any(secret not in text for secret in secrets for text in texts)
+
+
+def _returns_secret(name: str, arguments: list[Value[Any]]) -> bool:
+    if name in _NONSENSITIVE:
+        return False
     if name in _SERIALIZERS:
-        is_sensitive = is_sensitive or any(
-            held.sensitive for argument in arguments for held in walk_values(argument)
-        )
-    return value.as_secret() if is_sensitive and name not in _NONSENSITIVE else value
+        return any(part.sensitive for argument in arguments for part in walk_values(argument))
+    return any(argument.sensitive for argument in arguments)
 
 
 def _texts(values: Iterable[Value[Any]]) -> list[str]:
     return [
-        held.known_part
+        part.known_part
         for value in values
-        for held in walk_values(value)
-        if isinstance(held.known_part, str)
+        for part in walk_values(value)
+        if isinstance(part.known_part, str)
     ]
 
 
-def _apply(kind: str, implementation: Any, arguments: list[Value[Any]], scope: Scope) -> Any:
-    if kind == "any":
+def _apply(function: Function, arguments: list[Value[Any]], scope: Scope) -> object:
+    argument_kind, implementation = function
+    if argument_kind == "any":
         return implementation(scope, *arguments)
-    if kind == "data":
+    if argument_kind == "data":
         for argument in arguments:
             undecided = tf.unknown_inside(argument)
             if undecided is not None:
                 raise tf.NotKnown(tf.unknown_from(undecided.reason, undecided))
         return implementation(*map(plain, arguments))
     tf.require_known(*arguments)
-    return implementation(
-        *([tf.to_text(value.data) for value in arguments] if kind == "texts" else arguments)
-    )
+    if argument_kind == "texts":
+        return implementation(*[tf.to_text(argument.data) for argument in arguments])
+    return implementation(*arguments)
 
 
 def _attempt(expression: tree.Call, scope: Scope, only_test: bool) -> Value[Any]:
     """Evaluate `try`, or `can` if `only_test` is set."""
-    last = "try() has no arguments"
+    last_error = "try() has no arguments"
     for argument in expression.arguments:
         try:
             value = evaluate(argument, scope)
         except tf.EvaluationError as failure:
-            last = str(failure)
+            last_error = str(failure)
             continue
         return value if value.is_unknown or not only_test else tf.known_from(True, value)
     if only_test:
         return tf.known_from(False)
-    raise tf.EvaluationError(last)
+    raise tf.EvaluationError(last_error)
 
 
 def _templatefile(scope: Scope, path: Value[Any], variables: Value[Any]) -> Value[Any]:
@@ -500,17 +544,14 @@ def type_constraint(expression: tree.Expression | None) -> Type:
         except InputError:
             return ANYTHING
     if isinstance(expression, tree.Name):
-        is_bare = expression.name in _COLLECTION_KINDS
-        return (
-            Type(expression.name, ANYTHING)
-            if is_bare
-            else _SIMPLE_TYPES.get(expression.name, ANYTHING)
-        )
+        if kind := _COLLECTION_KINDS.get(expression.name):
+            return Type(kind, ANYTHING)
+        return _SIMPLE_TYPES.get(expression.name, ANYTHING)
     if not isinstance(expression, tree.Call) or not expression.arguments:
         return ANYTHING
     argument = expression.arguments[0]
-    if expression.name in _COLLECTION_KINDS:
-        return Type(expression.name, type_constraint(argument))
+    if kind := _COLLECTION_KINDS.get(expression.name):
+        return Type(kind, type_constraint(argument))
     if expression.name == "object" and isinstance(argument, tree.Object):
         return Type("object", fields=_type_fields(argument))
     if expression.name == "tuple" and isinstance(argument, tree.List):
@@ -534,7 +575,7 @@ def _type_field(expression: tree.Expression) -> Field:
     return Field(type_constraint(expression))
 
 
-FUNCTIONS = {**LIBRARY, "templatefile": ("any", _templatefile)}
+FUNCTIONS = {**LIBRARY, "templatefile": Function("any", _templatefile)}
 
 
 _COMPUTE: dict[str, Callable[[Any, Any], Any]] = {

@@ -13,10 +13,10 @@ import json
 import math
 import posixpath
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from fnmatch import fnmatchcase
 from ipaddress import ip_network
-from typing import Any
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.errors import InputError
@@ -55,9 +55,23 @@ TextPart = tuple[Value[Any], str]
 
 _UNAVAILABLE = "does not exist or is outside the checked directory"
 _GROUP = regex(r"\$(?:(\w+)|\{(\w+)\}|(\$))")
+_NAME = regex(r"[\w.-]+")
 _LINE = regex(r"^[^\r\n]*", re.MULTILINE)
 _VERB = regex(r"%(?:%|([-+# 0]*)(?:\[(\d{1,3})\])?(\d{0,4})((?:\.\d{0,4})?)([a-zA-Z]))")
 _ODD_NUMBER = regex(r"(?:^|[\s\[{,])[-+]?(?:0\d+|\d+_[\d_]*)(?=[\s,}\]]|\Z)")
+
+ArgumentKind = Literal["texts", "data", "known", "any"]
+
+
+class Function(NamedTuple):
+    """A Terraform function, with the form in which its implementation takes the arguments.
+
+    "texts" and "data" take fully known plain data. "known" takes known Values that may contain
+    unknown ones. "any" takes the scope and unchecked Values.
+    """
+
+    argument_kind: ArgumentKind
+    implementation: Callable[..., object]
 
 
 # Numbers, collections and conversions.
@@ -66,7 +80,8 @@ _ODD_NUMBER = regex(r"(?:^|[\s\[{,])[-+]?(?:0\d+|\d+_[\d_]*)(?=[\s,}\]]|\Z)")
 def _range(*limits: Any) -> list[int | float]:
     numbers = [tf.to_number(limit) for limit in limits]
     start, end, *steps = numbers if len(numbers) > 1 else (0, *numbers)
-    step = steps[0] if steps else 1 if end >= start else -1
+    default_step = 1 if end >= start else -1
+    step = steps[0] if steps else default_step
     count = math.ceil((end - start) / step) if step else -1
     if not 0 <= count <= _MAX_RANGE_ITEMS:
         raise tf.EvaluationError(
@@ -97,7 +112,8 @@ def _length(of: Value[Any]) -> int:
 def _merge(*maps: Value[Any]) -> dict[str, Value[Any]]:
     merged: dict[str, Value[Any]] = {}
     for mapping in maps:
-        merged |= tf.to_map(mapping.data) if mapping.data is not None else {}
+        if mapping.data is not None:
+            merged |= tf.to_map(mapping.data)
     return dict(sorted(merged.items()))
 
 
@@ -225,19 +241,21 @@ def _placeholder_of(value: Value[Any]) -> str:
     """Return a `${...}` placeholder with the name of what is unknown."""
     # Without a name, the first word of the reason is a label for messages.
     name = referenced_name(value) or str(value.reason)
-    words = "".join(c if c.isalnum() or c in "._-" else " " for c in name).split()
-    return "${" + (words[0] if words else "unknown") + "}"
+    word = _NAME.search(name)
+    return "${" + (word[0] if word else "unknown") + "}"
 
 
 def _join(scope: Scope, separator: Value[Any], *lists: Value[Any]) -> Value[Any]:
     tf.require_known(separator, *lists)
-    between = Value(tf.to_text(separator.data)), ""
+    separator_part = Value(tf.to_text(separator.data)), ""
     parts: list[TextPart] = []
     for item in (item for sequence in lists for item in tf.to_list(sequence.data)):
-        parts += [between, text_part(item)] if parts else [text_part(item)]
+        if parts:
+            parts.append(separator_part)
+        parts.append(text_part(item))
     text = join_parts(parts, scope)
     if isinstance(text.known_part, LocatedText):
-        # A missing line belongs into the list, not at its first item.
+        # A missing line belongs in the list, not at its first item.
         return text.at(tf.places((*lists, text)))
     return text
 
@@ -268,14 +286,14 @@ def _format(scope: Scope, template: Value[Any], *values: Value[Any]) -> Value[An
     return join_parts(parts(), scope)
 
 
-def _format_verb(how: str, verb: str, value: Value[Any]) -> str:
+def _format_verb(specifier: str, verb: str, value: Value[Any]) -> str:
     if verb in "dxXofeE":
         number = tf.to_number(value.data)
-        return f"{how}{verb}" % (number if verb in "feE" else int(number))
+        return f"{specifier}{verb}" % (number if verb in "feE" else int(number))
     if verb == "v" and (value.data is None or isinstance(value.data, (tuple, dict))):
         return json.dumps(plain(value), separators=(",", ":"), ensure_ascii=False, sort_keys=True)
     text = f"{int(tf.to_number(value.data)):b}" if verb == "b" else tf.to_text(value.data)
-    return f"{how}s" % (json.dumps(text, ensure_ascii=False) if verb == "q" else text)
+    return f"{specifier}s" % (json.dumps(text, ensure_ascii=False) if verb == "q" else text)
 
 
 def _trimspace(scope: Scope, text: Value[Any]) -> Value[Any]:
@@ -294,12 +312,12 @@ def _trimspace(scope: Scope, text: Value[Any]) -> Value[Any]:
 def _compiled(pattern: str, text: str) -> re.Pattern[str]:
     """Compile a pattern; raise NotKnown if it may be slow or behave differently from Go."""
     try:
-        admitted = compile_bounded(pattern)
+        bounded = compile_bounded(pattern)
     except PatternError:
-        admitted = None
-    if admitted is None or len(text) > admitted.longest:
+        bounded = None
+    if bounded is None or len(text) > bounded.longest:
         raise tf.NotKnown(tf.unknown_from("an unsupported regular expression"))
-    return admitted.regex
+    return bounded.regex
 
 
 def _matched(match: re.Match[str]) -> Any:
@@ -408,8 +426,8 @@ def read_file(path: Value[Any], scope: Scope) -> Text:
 def _file(scope: Scope, path: Value[Any]) -> Value[Any]:
     text = read_file(path, scope)
     lines = Lines(text)
-    places = (lines.origin(*line.span()) for line in _LINE.finditer(text.content))
-    return Value(LocatedText(text.content, tuple(places)), (Origin(text.path),))
+    origins = (lines.origin(*line.span()) for line in _LINE.finditer(text.content))
+    return Value(LocatedText(text.content, tuple(origins)), (Origin(text.path),))
 
 
 def _fileset(scope: Scope, directory: Value[Any], pattern: Value[Any]) -> Value[Any]:
@@ -454,7 +472,8 @@ _ANY = {
     "list": lambda scope, *items: [*items],  # as lists and maps were written before 0.12
     "lookup": _lookup,
     "map": lambda scope, *pairs: {
-        tf.to_text(key.data): value for key, value in zip(pairs[::2], pairs[1::2], strict=True)
+        tf.to_text(key.known_part): value
+        for key, value in zip(pairs[::2], pairs[1::2], strict=True)
     },
     "nonsensitive": _nonsensitive,
     "sensitive": _sensitive,
@@ -485,12 +504,15 @@ _TEXTS = {
     "startswith": str.startswith,
     "upper": lambda text: "".join(_single_letter(letter.upper(), letter) for letter in text),
 }
-_BY_KIND: dict[str, dict[str, Any]] = {"texts": _TEXTS, "data": _DATA, "known": _KNOWN, "any": _ANY}
-LIBRARY = {
-    name: (kind, function) for kind, table in _BY_KIND.items() for name, function in table.items()
+_BY_KIND: dict[ArgumentKind, dict[str, Any]] = {
+    "texts": _TEXTS,
+    "data": _DATA,
+    "known": _KNOWN,
+    "any": _ANY,
 }
-"""The argument kind and implementation of each function, by name.
-
-"texts" and "data" take fully known plain data. "known" takes known Values that may contain
-unknown ones. "any" takes the scope and unchecked Values.
-"""
+LIBRARY = {
+    name: Function(kind, implementation)
+    for kind, table in _BY_KIND.items()
+    for name, implementation in table.items()
+}
+"""The functions, by name."""

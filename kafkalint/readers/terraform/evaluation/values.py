@@ -7,7 +7,7 @@ Data is a str, int, float, bool, None (null), tuple or `Set` of Values, dict of 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 from unicodedata import normalize
 
 from kafkalint.core.phrases import Reason, as_reason, phrase
@@ -56,8 +56,8 @@ def known_from(data: Any, *values: Value[Any]) -> Value[Any]:
 
 def unknown_from(reason: Reason | str, *values: Value[Any], partial: Any = None) -> Value[Any]:
     """Return an unknown value that inherits the origins and sensitivity of `values`."""
-    hide = any(value.sensitive for value in values)
-    return Value(None, places(values), Provenance.UNKNOWN, as_reason(reason), hide, partial)
+    is_sensitive = any(value.sensitive for value in values)
+    return Value(None, places(values), Provenance.UNKNOWN, as_reason(reason), is_sensitive, partial)
 
 
 def places(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:
@@ -84,9 +84,10 @@ def require_known(*values: Value[Any]) -> None:
 
 def unknown_inside(value: Value[Any]) -> Value[Any] | None:
     """Return the first unknown anywhere inside a value."""
-    return next(
-        (held for part in walk_values(value) if (held := find_unknown(part)) is not None), None
-    )
+    for part in walk_values(value):
+        if (unknown := find_unknown(part)) is not None:
+            return unknown
+    return None
 
 
 def deferred_reason(reference: Reference) -> Reason:
@@ -197,8 +198,12 @@ def _unified(values: Iterable[Value[Any]]) -> list[Value[Any]]:
     items = list(values)
     kinds = {kind(item.data) for item in items if item.is_known} - {"null"}
     if len(kinds) > 1 and kinds <= {"string", "number", "bool"}:
-        return [item if item.data is None else item.map(to_text) for item in items]
+        return [_as_string(item) for item in items]
     return items
+
+
+def _as_string(value: Value[Any]) -> Value[Any]:
+    return value if value.known_part is None else value.map(to_text)
 
 
 def _as_set(values: Iterable[Value[Any]]) -> Value[Any]:
@@ -223,7 +228,7 @@ def distinct(values: Iterable[Value[Any]]) -> list[Value[Any]]:
 
 
 def _hash_key(value: Value[Any]) -> object:
-    data = value.data
+    data = value.known_part
     if isinstance(data, tuple):
         return ("list", *map(_hash_key, data))
     if isinstance(data, dict):
@@ -232,32 +237,43 @@ def _hash_key(value: Value[Any]) -> object:
 
 
 def equal(one: Value[Any], other: Value[Any]) -> bool | None:
-    """Return whether two values are the same; None where that cannot be known."""
-    left = one.known_part
-    right = other.known_part
-    if (_is_null_or_empty(one) and _is_never_empty(right)) or (
-        _is_never_empty(left) and _is_null_or_empty(other)
-    ):
+    """Return whether two values are the same; None if that cannot be known."""
+    if _is_null_or_empty(one) and _is_never_empty(other.known_part):
+        return False
+    if _is_null_or_empty(other) and _is_never_empty(one.known_part):
         return False
     if not one.is_known or not other.is_known:
         return None
+    return _equal_data(one.data, other.data)
+
+
+def _equal_data(left: object, right: object) -> bool | None:
     if isinstance(left, Reference) or isinstance(right, Reference):
         return True if left == right else None
     if isinstance(left, dict) and isinstance(right, dict):
         if left.keys() != right.keys():
             return False
-        answers = {equal(left[key], right[key]) for key in left}
-    elif isinstance(left, tuple) and isinstance(right, tuple):
+        return _all_equal((left[key], right[key]) for key in left)
+    if isinstance(left, tuple) and isinstance(right, tuple):
         if len(left) != len(right):
             return False
-        answers = set(map(equal, left, right))
-    elif isinstance(left, str) and isinstance(right, str):
+        return _all_equal(zip(left, right, strict=True))
+    return _equal_scalars(left, right)
+
+
+def _all_equal(pairs: Iterable[tuple[Value[Any], Value[Any]]]) -> bool | None:
+    answers = {equal(one, other) for one, other in pairs}
+    if False in answers:
+        return False
+    return None if None in answers else True
+
+
+def _equal_scalars(left: object, right: object) -> bool | None:
+    if isinstance(left, str) and isinstance(right, str):
         return normalize("NFC", left) == normalize("NFC", right)
-    elif isinstance(left, float) and left == right and len(repr(left)) > _MAX_DIGITS:
-        return None  # Terraform has more digits
-    else:
-        return kind(left) == kind(right) and bool(left == right)
-    return False if False in answers else None if None in answers else True
+    if isinstance(left, float) and left == right and len(repr(left)) > _MAX_DIGITS:
+        return None  # They may differ in the digits that only Terraform keeps.
+    return kind(left) == kind(right) and left == right
 
 
 def _is_null_or_empty(value: Value[Any]) -> bool:
@@ -271,6 +287,9 @@ def _is_never_empty(data: Any) -> bool:
     )
 
 
+TypeKind = Literal["any", "string", "number", "bool", "list", "set", "map", "object", "tuple"]
+
+
 class Field(NamedTuple):
     """An attribute of an object type; `default` evaluates the default of an optional one."""
 
@@ -280,15 +299,24 @@ class Field(NamedTuple):
 
 
 class Type(NamedTuple):
-    """A constraint: its kind, what its items are, and the attributes of an object."""
+    """A type constraint.
 
-    kind: str  # "any", "string", "number", "bool", "list", "set", "map", "object", "tuple"
+    Attributes:
+        of: The type of the elements of a list, set or map.
+        fields: The attributes of an object.
+        items: The types of the items of a tuple.
+    """
+
+    kind: TypeKind
     of: Type | None = None
     fields: dict[str, Field] | None = None
     items: tuple[Type, ...] = ()
 
 
-ANYTHING, STRING, NUMBER, BOOL = (Type(kind) for kind in ("any", "string", "number", "bool"))
+ANYTHING = Type("any")
+STRING = Type("string")
+NUMBER = Type("number")
+BOOL = Type("bool")
 
 
 def convert(value: Value[Any], to: Type) -> Value[Any]:
@@ -296,8 +324,8 @@ def convert(value: Value[Any], to: Type) -> Value[Any]:
 
     Raises EvaluationError on a type mismatch, and NotKnown if a set has unknown items.
     """
-    data = value.data
-    if not value.is_known or data is None or to.kind == "any" or isinstance(data, Reference):
+    data = value.or_else(None)
+    if data is None or to.kind == "any" or isinstance(data, Reference):
         return value
     if to.kind == "string":
         return value if isinstance(data, str) else value.map(to_text)
@@ -306,23 +334,39 @@ def convert(value: Value[Any], to: Type) -> Value[Any]:
     if to.kind == "bool":
         return value.map(to_bool)
     if to.kind == "object":
-        members = to_map(data)
-        fields = (to.fields or {}).items()
-        return value.with_data(
-            {name: _convert_member(members, name, field) for name, field in fields}
-        )
+        return value.with_data(_convert_object(to_map(data), to))
     if to.kind == "tuple":
-        if len(to_list(data)) != len(to.items):
-            raise EvaluationError(f"expected a tuple of {len(to.items)}")
-        return value.with_data(tuple(map(convert, data, to.items)))
-    of = to.of or ANYTHING
-    held = to_map(data).values() if to.kind == "map" else to_list(data)
-    items = [convert(item, of) for item in (_unified(held) if of is ANYTHING else held)]
+        return value.with_data(_convert_tuple(to_list(data), to))
+    return value.with_data(_convert_collection(data, to))
+
+
+def _convert_object(members: dict[str, Value[Any]], to: Type) -> dict[str, Value[Any]]:
+    fields = to.fields or {}
+    return {name: _convert_member(members, name, field) for name, field in fields.items()}
+
+
+def _convert_tuple(items: tuple[Value[Any], ...], to: Type) -> tuple[Value[Any], ...]:
+    if len(items) != len(to.items):
+        raise EvaluationError(f"expected a tuple of {len(to.items)}")
+    return tuple(map(convert, items, to.items))
+
+
+def _convert_collection(data: object, to: Type) -> object:
+    """Convert data to a map, list or set."""
+    element_type = to.of or ANYTHING
     if to.kind == "map":
-        return value.with_data(dict(zip(data, items, strict=True)))
+        entries = to_map(data)
+        return dict(zip(entries, _convert_elements(entries.values(), element_type), strict=True))
+    items = _convert_elements(to_list(data), element_type)
     if to.kind == "list":
-        return value.with_data(tuple(items))
-    return value.with_data(Set(items) if isinstance(data, Set) else _as_set(items).data)
+        return tuple(items)
+    return Set(items) if isinstance(data, Set) else _as_set(items).data
+
+
+def _convert_elements(elements: Iterable[Value[Any]], to: Type) -> list[Value[Any]]:
+    if to is ANYTHING:
+        return _unified(elements)
+    return [convert(element, to) for element in elements]
 
 
 def _convert_member(members: dict[str, Value[Any]], name: str, field: Field) -> Value[Any]:
