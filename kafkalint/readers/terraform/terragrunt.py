@@ -137,7 +137,7 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
             if _directory(file):
                 yield _unit(_File(file.text, workspace, Budget()), workspace)
         except InputError as problem:
-            is_kafka = _names_kafka(file)  # then even a syntax error leaves it unchecked
+            is_kafka = _may_deploy_kafka(file)  # then even a syntax error leaves it unchecked
             unread = InputError(problem.text, line=problem.line) if is_kafka else problem
             workspace.leave_out(file.path, unread)
         except (BudgetExceeded, RecursionError) as problem:
@@ -145,54 +145,110 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
 
 
 def _unit(unit_file: _File, workspace: Workspace) -> Unit:
-    parts = [*unit_file.included.values(), unit_file]
-    known = [part for part in parts if part]
-    if any(part.generates_resources() for part in known):
+    """Evaluate a unit with its includes. Raises InputError and BudgetExceeded."""
+    parts = unit_file.readable_parts()
+    if any(part.generates_resources() for part in parts):
         raise InputError(_with_command(_GENERATED, unit_file.path))
-    sources = [
-        part.value(source)
-        for part in known
-        for block in part.body.of_type("terraform")
-        if (source := block.body.expression("source"))
-    ]
-    arguments = {block.labels: (part, block.body) for part in known for block in part.arguments()}
-    var_files = [path for part, body in arguments.values() for path in part.var_files(body)]
-    is_overridden = None in var_files or any(part.overrides_inputs() for part in known)
-    layers: list[Any] = [layer for part in parts for layer in (part.inputs() if part else [None])]
-    inputs: Values = {}
-    while layers and not is_overridden and isinstance(layers[-1], dict):
-        weaker = layers.pop()
-        both = (name for name in weaker.keys() & inputs.keys() if unit_file.is_merged_deeply)
-        joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
-        inputs = (
-            weaker
-            | inputs
-            | dict.fromkeys(joined, unknown_from(phrase("terraform.terragrunt-merges")))
-        )
-    module = unit_file.path_of(sources[-1]) if sources else unit_file.directory
-    files = [*dict.fromkeys(part.path for part in reversed(known))]
-    paths = [] if is_overridden else [path for path in var_files if path]
-    remote = ""
-    if module is None or not any(map(is_configuration, workspace.list(module))):
-        named = sources[-1].known_part if sources else None
-        is_deployed = sources or None in parts  # otherwise other units may only include it
-        remote = str(named or posixpath.basename(unit_file.directory)) if is_deployed else ""
-    written = unit_file.body.attributes.get("inputs")
-    environments = (part.environment() for part in reversed(known))
+    sources = [source for part in parts for source in part.sources()]
+    var_files = _var_files(parts)
+    is_overridden = var_files is None or any(part.overrides_inputs() for part in parts)
+    layers = _input_layers(unit_file)
+    inputs = _Inputs({}, is_complete=False) if is_overridden else _merge_inputs(layers, unit_file)
+    source = _module_source(unit_file, sources[-1] if sources else None, workspace)
     return Unit(
-        files,
-        unit_file.directory if module is None else module,
-        inputs,
-        paths,
-        is_whole=not (layers or is_overridden),
+        files=list(dict.fromkeys(part.path for part in reversed(parts))),
+        module=source.directory,
+        inputs=inputs.values,
+        var_files=() if var_files is None or is_overridden else var_files,
+        is_whole=inputs.is_complete,
         is_overridden=is_overridden,
-        remote=remote,
-        anchor=written.origin if written else Origin(unit_file.path, Span(1, 1, 1, 1)),
-        environment=declared_environment(inputs, inputs.__getitem__)
-        or next(filter(None, environments), ""),
-        dependencies=tuple(_dependencies(known)),
-        generated_providers=tuple(text for part in known for text in part.generated_providers()),
+        remote=source.remote,
+        anchor=unit_file.anchor,
+        environment=_environment(inputs.values, parts),
+        dependencies=tuple(_dependencies(parts)),
+        generated_providers=tuple(_generated_providers(parts)),
     )
+
+
+def _var_files(parts: Sequence[_File]) -> list[str] | None:
+    """Return the variable files that `extra_arguments` passes, or None if any is unknown."""
+    blocks = {block.labels: (part, block) for part in parts for block in part.extra_arguments()}
+    paths = [path for part, block in blocks.values() for path in part.var_files(block.body)]
+    if None in paths:
+        return None
+    return [path for path in paths if path]
+
+
+class _Inputs(NamedTuple):
+    values: Values
+    is_complete: bool
+
+
+def _input_layers(unit_file: _File) -> list[Values | None]:
+    """Return the input maps of a unit in increasing precedence, with None for unknown ones."""
+    layers: list[Values | None] = []
+    for part in (*unit_file.included.values(), unit_file):
+        if part is None:
+            layers.append(None)
+        else:
+            layers += part.inputs()
+    return layers
+
+
+def _merge_inputs(layers: Sequence[Values | None], unit_file: _File) -> _Inputs:
+    """Merge the layers above the last unknown one, which may override all those below it."""
+    inputs: Values = {}
+    for layer in reversed(layers):
+        if layer is None:
+            return _Inputs(inputs, is_complete=False)
+        merged = layer | inputs
+        if unit_file.is_merged_deeply:
+            for name in layer.keys() & inputs.keys():
+                if isinstance(inputs[name].known_part, (dict, tuple)):
+                    merged[name] = unknown_from(phrase("terraform.terragrunt-merges"))
+        inputs = merged
+    return _Inputs(inputs, is_complete=True)
+
+
+class _ModuleSource(NamedTuple):
+    """The values of `Unit.module` and `Unit.remote`."""
+
+    directory: str
+    remote: str = ""
+
+
+def _module_source(
+    unit_file: _File, source: Value[Any] | None, workspace: Workspace
+) -> _ModuleSource:
+    """Locate the module of a unit, given the value of its `terraform.source`."""
+    directory = unit_file.path_of(source) if source else unit_file.directory
+    if directory is None:
+        directory = unit_file.directory
+    elif any(map(is_configuration, workspace.list(directory))):
+        return _ModuleSource(directory)
+    if source is None and None not in unit_file.included.values():
+        return _ModuleSource(directory)  # It may only exist for other units to include.
+    address = source.known_part if source else None
+    return _ModuleSource(directory, str(address or posixpath.basename(unit_file.directory)))
+
+
+def _environment(inputs: Values, parts: Sequence[_File]) -> str:
+    """Return the environment that an input declares, or else the nearest local, or ""."""
+    if environment := declared_environment(inputs, inputs.__getitem__):
+        return environment
+    for part in reversed(parts):
+        if environment := part.environment():
+            return environment
+    return ""
+
+
+def _generated_providers(parts: Sequence[_File]) -> Iterator[Value[object]]:
+    """Yield the contents of the generated files that configure the Kafka provider."""
+    for part in parts:
+        for block in part.body.of_type("generate"):
+            contents = block.body.expression("contents")
+            if contents and _KAFKA_PROVIDER.search(contents.source):
+                yield part.value(contents)
 
 
 def _dependencies(parts: Sequence[_File]) -> Iterator[Dependency]:
@@ -213,14 +269,14 @@ def _dependencies(parts: Sequence[_File]) -> Iterator[Dependency]:
 
 
 class _File(EvaluationContext):
-    """A Terragrunt file, evaluated on its own or as an include of the unit `by`."""
+    """A Terragrunt file, evaluated on its own or as an include of `including_unit`."""
 
     def __init__(
         self,
         text: Text,
         workspace: Workspace,
         budget: Budget,
-        by: _File | None = None,
+        including_unit: _File | None = None,
         depth: int = 0,
     ) -> None:
         super().__init__(budget)
@@ -228,13 +284,15 @@ class _File(EvaluationContext):
         self.path = text.path
         self.body = hcl.read(text)
         self.content = text.content
-        self.directory: str = by.directory if by else posixpath.dirname(text.path)
+        self.directory: str = (
+            including_unit.directory if including_unit else posixpath.dirname(text.path)
+        )
         self._workspace = workspace
-        self._by = by
+        self._including_unit = including_unit
         self._depth = depth
         self._locals: Values = {}
         self.is_merged_deeply = False
-        self.included: dict[str, _File | None] = {}  # None for one that is not understood
+        self.included: dict[str, _File | None] = {}  # None if it cannot be evaluated
         for number, block in enumerate(self.body.of_type("include")):
             self.included[(*block.labels, str(number))[0]] = self._include(block.body)
 
@@ -242,13 +300,13 @@ class _File(EvaluationContext):
         strategy = self.value(block.expression("merge_strategy")).or_else("shallow")
         self.is_merged_deeply |= strategy == "deep"
         text = self._read(self.value(block.expression("path")))
-        if text is None or self._by or strategy not in ("shallow", "deep"):
+        if text is None or self._including_unit or strategy not in ("shallow", "deep"):
             return None
         return _File(text, self._workspace, self.budget, self, self._depth)
 
     def _read(self, path: Value[Any]) -> Text | None:
-        named = self.path_of(path)
-        return read_or_none(self._workspace, named) if named else None
+        resolved = self.path_of(path)
+        return read_or_none(self._workspace, resolved) if resolved else None
 
     def name(self, root: str, name: str) -> Value[Any]:
         elsewhere = unknown_from(phrase("terraform.terragrunt-reference", root=root, name=name))
@@ -268,7 +326,9 @@ class _File(EvaluationContext):
 
     def file(self, path: str) -> Text | None:
         # In an include, only an absolute path is unambiguous.
-        return None if self._by and not local_paths.is_absolute(path) else self._read(Value(path))
+        if self._including_unit and not local_paths.is_absolute(path):
+            return None
+        return self._read(Value(path))
 
     def environment(self) -> str:
         """Return the environment that a local declares, or ""."""
@@ -294,17 +354,19 @@ class _File(EvaluationContext):
             text = self._read(first) if self._depth < _MAX_READ_DEPTH else None
             other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
             return other.exposed() if other else None
-        included = self if self._by else next(filter(None, self.included.values()), self)
-        here = local_paths.absolute(self.directory)
+        included = (
+            self if self._including_unit else next(filter(None, self.included.values()), self)
+        )
+        unit_directory = local_paths.absolute(self.directory)
         parent = local_paths.absolute(posixpath.dirname(included.path))
         repository = self._workspace.repository(self.path)
         path = {
             "get_repo_root": repository,
-            "get_path_to_repo_root": local_paths.relative(repository, here),
-            "get_terragrunt_dir": here,
+            "get_path_to_repo_root": local_paths.relative(repository, unit_directory),
+            "get_terragrunt_dir": unit_directory,
             "get_parent_terragrunt_dir": parent,
-            "path_relative_to_include": local_paths.relative(here, parent),
-            "path_relative_from_include": local_paths.relative(parent, here),
+            "path_relative_to_include": local_paths.relative(unit_directory, parent),
+            "path_relative_from_include": local_paths.relative(parent, unit_directory),
         }.get(name)
         if name == "find_in_parent_folders" and isinstance(first.known_part, str):
             path = next(
@@ -319,7 +381,8 @@ class _File(EvaluationContext):
             directory = module_files.resolve_directory(directory, "..")
             path = posixpath.join(directory, name)
             if path in workspace.list(directory):
-                yield from () if workspace.is_hidden(path) else [path]
+                if not workspace.is_hidden(path):
+                    yield path
             elif "." not in name and not all(map(workspace.is_hidden, self._files_below(path))):
                 yield path
 
@@ -346,44 +409,67 @@ class _File(EvaluationContext):
         path = self.path_of(value)
         return posixpath.dirname(path) if path and is_unit(path) else path
 
-    def generated_providers(self) -> Iterator[Value[object]]:
-        """Yield the contents of the generated files that configure the Kafka provider."""
-        for block in self.body.of_type("generate"):
-            contents = block.body.expression("contents")
-            if contents and _KAFKA_PROVIDER.search(contents.source):
-                yield self.value(contents)
+    @property
+    def anchor(self) -> Origin:
+        """The location of its `inputs`, or else its first line."""
+        inputs = self.body.attributes.get("inputs")
+        return inputs.origin if inputs else Origin(self.path, Span(1, 1, 1, 1))
 
-    def inputs(self) -> list[Any]:
-        """Return the input maps in increasing precedence; unknown layers are not dicts."""
-        written = self.body.expression("inputs")
-        if isinstance(written, Call) and written.name == "merge" and not written.expands:
-            return [self.value(argument).known_part for argument in written.arguments]
-        return [self.value(written).known_part] if written else []
+    def readable_parts(self) -> list[_File]:
+        """Return the includes that could be evaluated and itself, in increasing precedence."""
+        return [part for part in (*self.included.values(), self) if part is not None]
 
-    def arguments(self) -> list[Block]:
+    def sources(self) -> Iterator[Value[Any]]:
+        """Yield the `source` of each `terraform` block."""
+        for block in self.body.of_type("terraform"):
+            if source := block.body.expression("source"):
+                yield self.value(source)
+
+    def inputs(self) -> list[Values | None]:
+        """Return the input maps in increasing precedence, with None for unknown ones."""
+        expression = self.body.expression("inputs")
+        if expression is None:
+            return []
+        if isinstance(expression, Call) and expression.name == "merge" and not expression.expands:
+            return [self._map(argument) for argument in expression.arguments]
+        return [self._map(expression)]
+
+    def _map(self, expression: Expression) -> Values | None:
+        data = self.value(expression).known_part
+        return data if isinstance(data, dict) else None
+
+    def extra_arguments(self) -> list[Block]:
         """Return the `extra_arguments` blocks, which replace included ones of the same name."""
-        around = self.body.of_type("terraform")
-        return [extra for block in around for extra in block.body.of_type("extra_arguments")]
+        blocks = self.body.of_type("terraform")
+        return [extra for block in blocks for extra in block.body.of_type("extra_arguments")]
 
     def var_files(self, arguments: Body) -> Iterator[str | None]:
         """Yield the variable files of an `extra_arguments` block, with None for unknown ones.
 
         Terraform runs in a copy of the module, from where a relative path may lead anywhere.
         """
-        commands = self.value(arguments.expression("commands")).or_else(())
-        is_for_deploying = isinstance(commands, tuple) and all(
-            any(item.data == command for item in commands) for command in _COMMANDS
-        )
-        for listed in filter(None, map(arguments.expression, _VAR_FILES)):
-            paths = self.value(listed).data
-            for path in paths if is_for_deploying and isinstance(paths, tuple) else [absent()]:
-                is_outside = str(path.data).startswith("..")
+        is_for_deploying = self._applies_to_deploying(arguments)
+        for expression in filter(None, map(arguments.expression, _VAR_FILES)):
+            paths = self.value(expression).known_part
+            if not is_for_deploying or not isinstance(paths, tuple):
+                yield None
+                continue
+            for path in paths:
+                is_outside = str(path.known_part).startswith("..")
                 yield None if is_outside else self.path_of(path)
+
+    def _applies_to_deploying(self, arguments: Body) -> bool:
+        """Return whether an `extra_arguments` block applies to both `plan` and `apply`."""
+        commands = self.value(arguments.expression("commands")).or_else(())
+        if not isinstance(commands, tuple):
+            return False
+        names = [command.known_part for command in commands]
+        return all(command in names for command in _COMMANDS)
 
     def overrides_inputs(self) -> bool:
         """Return whether the file passes values outside `inputs` or filters the copied files."""
         copies = (block.body.attributes for block in self.body.of_type("terraform"))
-        texts = [*self._texts(self.arguments()), *self._generated()]
+        texts = [*self._texts(self.extra_arguments()), *self._generated()]
         return any(map(_COPIES.intersection, copies)) or any(map(_OVERRIDES.search, texts))
 
     def generates_resources(self) -> bool:
@@ -399,17 +485,15 @@ class _File(EvaluationContext):
     def _texts(self, blocks: Iterable[Block], other: Expression | None = None) -> list[str]:
         """Return the source and evaluated strings of all attributes except variable files."""
         attributes = (attribute for block in blocks for attribute in block.body.attributes.values())
-        written = [attribute.value for attribute in attributes if attribute.name not in _VAR_FILES]
-        written += filter(None, [other])
-        values = (
-            held.known_part
-            for expression in written
-            for held in walk_values(self.value(expression))
-        )
-        return [
-            *(expression.source for expression in written),
-            *(x for x in values if isinstance(x, str)),
-        ]
+        expressions = [item.value for item in attributes if item.name not in _VAR_FILES]
+        if other is not None:
+            expressions.append(other)
+        texts = [expression.source for expression in expressions]
+        for expression in expressions:
+            for part in walk_values(self.value(expression)):
+                if isinstance(part.known_part, str):
+                    texts.append(part.known_part)
+        return texts
 
 
 def modules(file: SourceFile) -> set[str]:
@@ -428,9 +512,13 @@ def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[
             yield Notice("unreadable", unit.files[0], 1, _with_command(_REMOTE, unit.files[0]))
         elif not unit.is_whole and mentions_kafka(f"{unit.module} {unit.remote}".encode()):
             yield Notice("unresolved", unit.files[0], 1, _with_command(_UNREAD, unit.files[0]))
-    read = {path for unit in evaluated for path in unit.files}
+    evaluated_paths = {path for unit in evaluated for path in unit.files}
     for file in files:
-        if file.path not in read and not is_hidden(file.path) and _names_kafka(file):
+        if (
+            file.path not in evaluated_paths
+            and not is_hidden(file.path)
+            and _may_deploy_kafka(file)
+        ):
             yield Notice(
                 "unreadable" if file.path.endswith(_STACK) else "unresolved",
                 file.path,
@@ -439,7 +527,7 @@ def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[
             )
 
 
-def _names_kafka(file: SourceFile) -> bool:
+def _may_deploy_kafka(file: SourceFile) -> bool:
     sources = modules(file) - {*_directory(file)} or _directory(file)
     return any(remote_modules.deploys_kafka(name, ()) for name in sources)
 
