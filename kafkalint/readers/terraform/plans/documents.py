@@ -13,7 +13,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core import render_commands
 from kafkalint.core.errors import UnreadableError
@@ -35,7 +35,6 @@ _OLD_STATE = (
     "state format {} of Terraform before 0.12: run `terraform state pull` with a current "
     "version to get format 4"
 )
-_IDENTITY = ("address", "mode", "type", "name")
 _NEW_STATE = "unknown state format {}; the newest known is 4"
 _STREAM = joined(
     ": ",
@@ -45,9 +44,10 @@ _STREAM = joined(
     ),
 )
 
+DocumentKind = Literal["plan", "state"]
 Path = tuple[str | int, ...]
 """An attribute path of names and block indexes."""
-Place = Callable[[Path], tuple[Origin, ...]]
+SourceLocator = Callable[[Path], tuple[Origin, ...]]
 """A function that returns the Terraform source locations of an attribute path."""
 _HIDDEN = phrase("terraform.sensitive")
 _ZERO_IS_UNSET = frozenset({"datapoints_to_alarm", "period", "volume_throughput"})
@@ -92,7 +92,7 @@ class ResourceInstance(NamedTuple):
 class Document(NamedTuple):
     """A parsed plan or state, with the root module's `configuration` if included."""
 
-    kind: str  # "plan", "state"
+    kind: DocumentKind
     resources: list[ResourceInstance]
     configuration: Any = None
     partial: Reason = NO_REASON
@@ -103,17 +103,17 @@ def read(text: Text) -> Document | None:
     """Parse a plan or state; None for other JSON. Raises SyntaxProblem and UnreadableError."""
     if '{"@level"' in text.content[:20]:  # and each line is a document
         raise UnreadableError(_STREAM, path=text.path, line=1)
-    top = load(text)
-    if "format_version" in top:
-        return _parse_show_output(top)
-    version = top.get("version")
-    if not isinstance(version, int) or not {"resources", "modules"} & top.keys():
+    root = load(text)
+    if "format_version" in root:
+        return _parse_show_output(root)
+    version = root.get("version")
+    if not isinstance(version, int) or not {"resources", "modules"} & root.keys():
         return None
     if version != 4:
         message = _OLD_STATE if version < 4 else _NEW_STATE
         raise UnreadableError(message.format(version), path=text.path, line=1)
     instances = (
-        instance for item in as_list(top.get("resources")) for instance in _instances(item)
+        instance for item in as_list(root.get("resources")) for instance in _instances(item)
     )
     return Document("state", [*instances])
 
@@ -122,23 +122,26 @@ def _is_wanted(data: Any) -> bool:
     """Return whether a resource can matter to a Kafka cluster."""
     if not isinstance(data, dict) or data.get("deposed_key"):
         return False
-    kind = str(data.get("type"))
-    known = json_table("cloud", "terraform.json")
+    resource_type = str(data.get("type"))
+    supported = json_table("cloud", "terraform.json")
     if data.get("mode") == "data":
-        return kind in known["data"]
+        return resource_type in supported["data"]
     prefixes = filter(None, (platform.resource_prefix for platform in all_platforms()))
-    return kind.startswith((*prefixes, *known["prefixes"])) or kind in known["types"]
+    return (
+        resource_type.startswith((*prefixes, *supported["prefixes"]))
+        or resource_type in supported["types"]
+    )
 
 
-def _parse_show_output(top: dict[str, Any]) -> Document:
+def _parse_show_output(root: dict[str, Any]) -> Document:
     changes = {
         data.get("address"): data["change"]
-        for data in as_list(top.get("resource_changes"))
+        for data in as_list(root.get("resource_changes"))
         if _is_wanted(data) and isinstance(data.get("change"), dict)
     }
     resources = []
     for instance in _module_instances(
-        get_path(top.get("planned_values", top.get("values")), "root_module")
+        get_path(root.get("planned_values", root.get("values")), "root_module")
     ):
         change = changes.get(instance.address, {})
         hidden = (*instance.hidden, change.get("after_sensitive"))
@@ -146,51 +149,59 @@ def _parse_show_output(top: dict[str, Any]) -> Document:
     planned = {resource.address for resource in resources}
     resources += [
         resource
-        for resource in _module_instances(get_path(top, "prior_state", "values", "root_module"))
+        for resource in _module_instances(get_path(root, "prior_state", "values", "root_module"))
         if resource.mode == "data" and resource.address not in planned
     ]
-    prior = tuple(_prior_instances(top))
+    prior = tuple(_prior_instances(root))
     return Document(
-        "state" if "values" in top else "plan",
+        "state" if "values" in root else "plan",
         resources,
-        get_path(top, "configuration", "root_module"),
-        phrase("terraform.plan-unfinished") if top.get("errored") is True else NO_REASON,
+        get_path(root, "configuration", "root_module"),
+        phrase("terraform.plan-unfinished") if root.get("errored") is True else NO_REASON,
         prior if any(instance.actions != ("no-op",) for instance in prior) else (),
     )
 
 
-def _prior_instances(top: dict[str, Any]) -> Iterator[ResourceInstance]:
+def _prior_instances(root: dict[str, Any]) -> Iterator[ResourceInstance]:
     """Yield the deployed resources of a plan, at the addresses to which it moves them."""
-    for data in as_list(top.get("resource_changes")):
+    for data in as_list(root.get("resource_changes")):
         values = get_path(data, "change", "before")
         if _is_wanted(data) and isinstance(values, dict) and not data.get("deposed"):
-            address, mode, kind, name = (str(data.get(key, "")) for key in _IDENTITY)
-            hidden = (data["change"].get("before_sensitive"),)
-            actions = tuple(as_list(data["change"].get("actions")))
-            yield ResourceInstance(
-                address, mode, kind, name, data.get("index"), values, False, hidden, actions
-            )
+            change = data["change"]
+            instance = _shown_instance(data, values, change.get("before_sensitive"))
+            yield instance._replace(actions=tuple(as_list(change.get("actions"))))
 
 
-def _module_instances(module: Any) -> Iterator[ResourceInstance]:
+def _module_instances(root_module: Any) -> Iterator[ResourceInstance]:
     """Yield the resources of a module and of those within it."""
-    waiting = [module]
-    for here in waiting:  # grows while it runs
-        waiting += as_list(get_path(here, "child_modules"))
-        for data in as_list(get_path(here, "resources")):
+    pending = [root_module]
+    for module in pending:  # grows while it runs
+        pending += as_list(get_path(module, "child_modules"))
+        for data in as_list(get_path(module, "resources")):
             if _is_wanted(data) and isinstance(data.get("values"), dict):
-                address, mode, kind, name = (str(data.get(key, "")) for key in _IDENTITY)
-                hidden = (data.get("sensitive_values"),)
-                yield ResourceInstance(
-                    address, mode, kind, name, data.get("index"), data["values"], hidden=hidden
-                )
+                yield _shown_instance(data, data["values"], data.get("sensitive_values"))
+
+
+def _shown_instance(
+    data: dict[str, Any], values: dict[str, Any], sensitive_mask: object
+) -> ResourceInstance:
+    """Convert a resource in the output of `terraform show -json`."""
+    return ResourceInstance(
+        address=str(data.get("address", "")),
+        mode=str(data.get("mode", "")),
+        type=str(data.get("type", "")),
+        name=str(data.get("name", "")),
+        key=data.get("index"),
+        values=values,
+        hidden=(sensitive_mask,),
+    )
 
 
 def _instances(resource: Any) -> Iterator[ResourceInstance]:
     """Yield every instance of a resource of a state file."""
     if not _is_wanted(resource):
         return
-    mode, kind, name = (str(resource.get(field, "")) for field in ("mode", "type", "name"))
+    mode, resource_type, name = (str(resource.get(field, "")) for field in ("mode", "type", "name"))
     prefix = f"{resource['module']}." if resource.get("module") else ""
     for data in as_list(resource.get("instances")):
         values = get_path(data, "attributes")
@@ -198,69 +209,93 @@ def _instances(resource: Any) -> Iterator[ResourceInstance]:
             index = data.get("index_key")
             key = f"[{json.dumps(index, ensure_ascii=False)}]" if index is not None else ""
             instance = ResourceInstance(
-                "", mode, kind, name, index, values, hidden=(_sensitive_mask(data),)
+                "", mode, resource_type, name, index, values, hidden=(_sensitive_mask(data),)
             )
             yield instance._replace(address=f"{prefix}{instance.local}{key}")
 
 
-def _sensitive_mask(instance: dict[str, Any]) -> dict[Any, Any]:
-    """Return a mask of an instance's sensitive attributes, with lists keyed by index.
+def _sensitive_mask(instance: dict[str, Any]) -> dict[str | int, object]:
+    """Return a mask of an instance's sensitive attributes, with lists keyed by index."""
+    mask: dict[str | int, object] = {}
+    for raw_path in as_list(instance.get("sensitive_attributes")):
+        if path := _attribute_path(raw_path):
+            _add_to_mask(mask, path)
+    return mask
 
-    A path step that is neither a name nor an index, as into a set, masks the whole subtree.
-    """
-    shape: dict[Any, Any] = {}
-    paths = instance.get("sensitive_attributes")
-    for path in paths if isinstance(paths, list) else ():
-        steps = []
-        for step in path if isinstance(path, list) else [path]:
-            value = step.get("value") if isinstance(step, dict) else None
-            value = value.get("value") if isinstance(value, dict) else value
-            if not isinstance(value, (str, int)):
-                break
-            steps.append(value)
-        here: Any = shape
-        for step in steps[:-1]:
-            here = here if here is True else here.setdefault(step, {})
-        if steps and here is not True:
-            here[steps[-1]] = True
-    return shape
+
+def _attribute_path(raw_path: object) -> Path:
+    """Parse a path of a state file, up to a step that is no name or index, as into a set."""
+    steps = raw_path if isinstance(raw_path, list) else [raw_path]
+    path = []
+    for step in steps:
+        key = get_path(step, "value")
+        if isinstance(key, dict):
+            key = key.get("value")
+        if not isinstance(key, (str, int)):
+            break
+        path.append(key)
+    return tuple(path)
+
+
+def _add_to_mask(mask: dict[str | int, Any], path: Path) -> None:
+    for step in path[:-1]:
+        if mask.get(step) is True:
+            return
+        mask = mask.setdefault(step, {})
+    mask[path[-1]] = True
 
 
 # Arguments.
 
 
-def planned_arguments(text: Text, address: str, place: Place) -> Value[Any]:
+def planned_arguments(text: Text, address: str, locate: SourceLocator) -> Value[Any]:
     """Return all attributes of the object in `text`; null means not set."""
-    return _value(json_nodes.read(text), (), (), address, place)
+    return _ArgumentConverter(address, locate).value(json_nodes.read(text), (), ())
 
 
-def _value(
-    node: Node, path: Path, origins: tuple[Origin, ...], address: str, place: Place
-) -> Value[Any]:
-    node_origins = (Origin(node.path, node.span, logical_path(address, path)),)
-    if isinstance(node, Mapping):
+class _ArgumentConverter(NamedTuple):
+    """A converter of the JSON attributes of the resource at `address` to Values."""
+
+    address: str
+    locate: SourceLocator
+
+    def value(self, node: Node, path: Path, origins: tuple[Origin, ...]) -> Value[Any]:
+        """Convert the node at an attribute path. A block in a list has no `origins`."""
+        if isinstance(node, Mapping):
+            return self._block(node, path, origins)
+        if isinstance(node, Sequence):
+            return self._list(node, path, origins)
+        assert isinstance(node, Scalar)
+        return self._scalar(node, path, origins)
+
+    def _block(self, node: Mapping, path: Path, origins: tuple[Origin, ...]) -> Value[Any]:
         members = {}
         for entry in node:
-            at = (*path, entry.key.text)
-            written_at = entry.origin._replace(logical=logical_path(address, at))
-            value = _value(entry.value, at, (*place(at), written_at), address, place)
-            if value.data is not None:
-                members[entry.key.text] = value
-        return Value(members, origins or place(path) or node_origins)
-    if isinstance(node, Sequence):
+            member_path = (*path, entry.key.text)
+            in_json = entry.origin._replace(logical=logical_path(self.address, member_path))
+            member = self.value(entry.value, member_path, (*self.locate(member_path), in_json))
+            if member.data is not None:
+                members[entry.key.text] = member
+        json_origin = Origin(node.path, node.span, logical_path(self.address, path))
+        return Value(members, origins or self.locate(path) or (json_origin,))
+
+    def _list(self, node: Sequence, path: Path, origins: tuple[Origin, ...]) -> Value[Any]:
         items = []
         for index, item in enumerate(node.items):
-            here = origins if isinstance(item, Scalar) else ()
-            items.append(_value(item, (*path, index), here, address, place))
+            item_origins = origins if isinstance(item, Scalar) else ()
+            items.append(self.value(item, (*path, index), item_origins))
         return Value(tuple(items), origins)
-    data = scalar.data(node) if isinstance(node, Scalar) else None
-    name = path[-1] if path else ""
-    if data == "" or (data == 0 and data is not False and name in _ZERO_IS_UNSET):
-        data = None  # providers keep it so where it is not set
-    if not isinstance(data, str) or not isinstance(node, Scalar):
-        return Value(data, origins)
-    secret = isinstance(name, str) and is_sensitive(name)
-    return Value(located_text(node, data, logical_path(address, path)), origins, sensitive=secret)
+
+    def _scalar(self, node: Scalar, path: Path, origins: tuple[Origin, ...]) -> Value[Any]:
+        data = scalar.data(node)
+        name = path[-1] if path else ""
+        is_zero = data == 0 and data is not False
+        if data == "" or (is_zero and name in _ZERO_IS_UNSET):
+            return Value(None, origins)  # Providers store these for an attribute that is not set.
+        if not isinstance(data, str):
+            return Value(data, origins)
+        text = located_text(node, data, logical_path(self.address, path))
+        return Value(text, origins, sensitive=isinstance(name, str) and is_sensitive(name))
 
 
 def apply_mask(
@@ -294,7 +329,10 @@ def hidden(value: Value[Any], _: Path) -> Value[Any]:
 
 def logical_path(address: str, path: Path) -> str:
     """Format an attribute path as Terraform does: "aws_x.this.ingress[0].from_port"."""
-    return address + "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path)
+    logical = address
+    for step in path:
+        logical += f"[{step}]" if isinstance(step, int) else f".{step}"
+    return logical
 
 
 # References.
@@ -323,7 +361,7 @@ class _Candidate:
 
 
 class References:
-    """All expressions of a plan's configuration, and the instances that there will be."""
+    """All expressions of a plan's configuration, and the planned instances."""
 
     def __init__(self, configuration: Any, planned: Iterable[ResourceInstance]) -> None:
         self.configuration = configuration
@@ -331,66 +369,73 @@ class References:
         for resource in planned:
             self.instances.setdefault((resource.module, resource.local), []).append(resource)
 
-    def later(self, of: ResourceInstance, path: Path) -> Value[Any]:
+    def later(self, instance: ResourceInstance, path: Path) -> Value[Any]:
         """Resolve a known-after-apply attribute to the resources that it refers to.
 
         The result is absent if the attribute is not configured, so that the provider's default
         applies, and unknown if it cannot be resolved.
         """
-        expression = self.expression(of, path)
+        expression = self.expression(instance, path)
         if expression is False:
             return absent()
-        candidates = self._candidates(expression, of.module)
+        candidates = self._candidates(expression, instance.module)
         if not candidates:
             return unknown(_AFTER_APPLY)
         if path and isinstance(path[-1], int):
-            return _list_item(candidates, _part_at(of.unknown, path[:-1]), path[-1])
+            return _list_item(candidates, _part_at(instance.unknown, path[:-1]), path[-1])
         # The masks of sensitive values show the type of an unknown collection.
-        shapes = [_part_at(mask, path) for mask in of.hidden]
+        shapes = [_part_at(mask, path) for mask in instance.hidden]
         if [] in shapes:
             return _list_of_unknown_length(candidates)
         if not _OWN_KEY.isdisjoint(_referenced_names(expression)):
-            candidates = self._with_same_key(candidates, of)
+            candidates = self._with_same_key(candidates, instance)
         if {} in shapes or len(candidates) != 1:
             return unknown(_AFTER_APPLY)
         return candidates[0].reference
 
     def _with_same_key(
-        self, candidates: list[_Candidate], of: ResourceInstance
+        self, candidates: list[_Candidate], referrer: ResourceInstance
     ) -> list[_Candidate]:
         """Select the counterpart of an instance if both resources have exactly the same keys."""
-        own_keys = [instance.key for instance in self.instances[of.module, of.local]]
-        if [candidate.instance.key for candidate in candidates] != own_keys:
+        keys = [instance.key for instance in self.instances[referrer.module, referrer.local]]
+        if [candidate.instance.key for candidate in candidates] != keys:
             return candidates
-        return [candidate for candidate in candidates if candidate.instance.key == of.key]
+        return [candidate for candidate in candidates if candidate.instance.key == referrer.key]
 
-    def expression(self, of: ResourceInstance, path: Path) -> Any:
+    def expression(self, instance: ResourceInstance, path: Path) -> Any:
         """Return an attribute's configured expression, False if unset, or None if unknown."""
-        resources = get_path(self._module(of.module), "resources")
-        here = None
-        for resource in resources if isinstance(resources, list) else ():
-            if get_path(resource, "address") == of.local:
-                here = get_path(resource, "expressions")
+        expression = self._expressions(instance)
         for step in path:
             if isinstance(step, int):
-                if isinstance(here, list):
-                    here = here[step] if step < len(here) else None
+                if isinstance(expression, list):
+                    expression = expression[step] if step < len(expression) else None
                 continue
-            if isinstance(here, list):
-                here = here[0] if len(here) == 1 else None
-            if isinstance(here, dict) and step not in here and "references" not in here:
+            if isinstance(expression, list):
+                expression = expression[0] if len(expression) == 1 else None
+            if (
+                isinstance(expression, dict)
+                and step not in expression
+                and "references" not in expression
+            ):
                 # A plan's configuration leaves out dynamic blocks.
-                written = json_table("cloud", "terraform.json")["written_blocks"]
-                return None if step in written else False
-            here = get_path(here, step)
-        return here
+                dynamic_blocks = json_table("cloud", "terraform.json")["written_blocks"]
+                return None if step in dynamic_blocks else False
+            expression = get_path(expression, step)
+        return expression
 
-    def declares(self, kind: str, attribute: str, data: str) -> bool:
-        """Return whether a resource of type `kind` has `attribute` equal to `data`."""
-        everything = (instance for instances in self.instances.values() for instance in instances)
+    def _expressions(self, instance: ResourceInstance) -> Any:
+        """Return the configured expressions of an instance's resource, or None."""
+        for resource in reversed(as_list(get_path(self._module(instance.module), "resources"))):
+            if get_path(resource, "address") == instance.local:
+                return get_path(resource, "expressions")
+        return None
+
+    def declares(self, resource_type: str, attribute: str, data: str) -> bool:
+        """Return whether a resource of a type has `attribute` equal to `data`."""
+        planned = (instance for instances in self.instances.values() for instance in instances)
         return any(
-            instance.type == kind and instance.values.get(attribute) == data
-            for instance in everything
+            instance.type == resource_type and instance.values.get(attribute) == data
+            for instance in planned
         )
 
     def _candidates(self, expression: object, module: str, depth: int = 0) -> list[_Candidate]:
@@ -430,10 +475,10 @@ class References:
 
     def _module(self, address: str) -> Any:
         """Return the configuration of the module at an address."""
-        here = self.configuration
+        module = self.configuration
         for name in calls_of(address):
-            here = get_path(here, "module_calls", name, "module")
-        return here
+            module = get_path(module, "module_calls", name, "module")
+        return module
 
 
 def calls_of(address: str) -> list[str]:

@@ -24,6 +24,7 @@ from kafkalint.readers.terraform.module_files import ModuleLoader
 from kafkalint.readers.terraform.plans import documents
 from kafkalint.readers.terraform.plans.documents import (
     Document,
+    DocumentKind,
     Path,
     References,
     ResourceInstance,
@@ -36,11 +37,13 @@ from kafkalint.readers.terraform.plans.documents import (
 from kafkalint.syntax.hcl.tree import Attribute, Block, Literal
 from kafkalint.syntax.text import Text
 
+_ENCRYPTION_KEY = "encryption_at_rest_kms_key_arn"
+
 
 class TerraformOutput(NamedTuple):
     """A parsed "plan" or "state", with its stack and the source files that it supersedes."""
 
-    kind: str
+    kind: DocumentKind
     stack: Stack
     covers: set[str]
     named: bool = True
@@ -54,27 +57,30 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     reading = Reading()
     outputs: list[TerraformOutput] = []
     for file in files:
-        read = read_file(file.text, workspace, reading.notices)
-        if read is not None:
-            outputs.append(read._replace(named=file.named))
-    planned = {(_directory(read), read.named) for read in outputs if read.kind == "plan"}
-    for read in outputs:
-        same = (_directory(read), True) in planned or (_directory(read), read.named) in planned
-        if read.kind == "state" and same:
+        output = read_file(file.text, workspace, reading.notices)
+        if output is not None:
+            outputs.append(output._replace(named=file.named))
+    planned = {(_directory(output), output.named) for output in outputs if output.kind == "plan"}
+    for output in outputs:
+        has_plan = (_directory(output), True) in planned or (
+            _directory(output),
+            output.named,
+        ) in planned
+        if output.kind == "state" and has_plan:
             message = "the plan in the same directory is checked instead"
-            reading.notices.append(Notice("skipped", read.stack.files[0], 0, message))
+            reading.notices.append(Notice("skipped", output.stack.files[0], 0, message))
             continue
-        described = platforms.clusters(read.stack)
+        described = platforms.clusters(output.stack)
         reading.clusters.extend(described.clusters)
         reading.alerts.extend(described.alerts)
         reading.notices.extend(described.notices)
         if described.clusters:
-            reading.consumed.update(read.covers)
+            reading.consumed.update(output.covers)
     return reading
 
 
-def _directory(read: TerraformOutput) -> str:
-    return posixpath.dirname(read.stack.files[0])
+def _directory(output: TerraformOutput) -> str:
+    return posixpath.dirname(output.stack.files[0])
 
 
 def read_file(text: Text, workspace: Workspace, notices: list[Notice]) -> TerraformOutput | None:
@@ -130,82 +136,100 @@ def _state(document: Document, stack: Stack) -> StackState:
 def _resource(
     instance: ResourceInstance,
     partial: Reason,
-    part: Text,
+    json_text: Text,
     block: Block | None,
     references: References,
 ) -> Resource:
     def origins_of(path: Path) -> tuple[Origin, ...]:
-        return (_source_place(block, path, instance.address),) if block is not None else ()
+        return (_source_origin(block, path, instance.address),) if block is not None else ()
 
     def later(value: Value[Any], path: Path) -> Value[Any]:
         """Resolve a known-after-apply attribute to the resources that it refers to."""
         return references.later(instance, path).at(origins_of(path) or value.origins)
 
-    held = planned_arguments(part, instance.address, origins_of)
-    for shape in instance.hidden:
-        held = apply_mask(held, shape, hidden)
-    held = apply_mask(held, instance.unknown, later)
+    arguments = planned_arguments(json_text, instance.address, origins_of)
+    for mask in instance.hidden:
+        arguments = apply_mask(arguments, mask, hidden)
+    arguments = apply_mask(arguments, instance.unknown, later)
     if instance.type == "aws_msk_cluster":
-        _remove_aws_defaults(instance, held.data, references, block)
+        _remove_default_storage_mode(arguments.data, instance, references)
+        _remove_default_encryption_key(arguments.data, instance, references, block)
     if block is not None:
-        held = held.with_data(dict(_locate_heredocs(held.data, block, instance.address)))
-    json_origin = part.origin(1, 1, 1, 2)._replace(logical=instance.address)
+        arguments = arguments.with_data(
+            dict(_locate_heredocs(arguments.data, block, instance.address))
+        )
+    json_origin = json_text.origin(1, 1, 1, 2)._replace(logical=instance.address)
     return Resource(
         type=instance.type,
         address=instance.address,
         anchor=origins_of(())[0] if block is not None else json_origin,
-        arguments=held.data,
+        arguments=arguments.data,
         partial=partial,
         related=(json_origin,) if block is not None else (),
-        identities=identities(held.data),
+        identities=identities(arguments.data),
         guards=dict(_guards(block)),
     )
 
 
-def _remove_aws_defaults(
-    instance: ResourceInstance,
-    held: dict[str, Value[Any]],
+def _remove_default_storage_mode(
+    arguments: dict[str, Value[Any]], cluster: ResourceInstance, references: References
+) -> None:
+    """Remove the storage mode if AWS supplied it, as it does even for brokers that forbid it."""
+    mode = arguments.get("storage_mode")
+    if mode is None or mode.known_part != "LOCAL":
+        return
+    expression = references.expression(cluster, ("storage_mode",))
+    is_deployed = bool(cluster.values.get("arn"))
+    # A variable may be null, and a deployed cluster then keeps the value from AWS.
+    is_configured = get_path(expression, "constant_value") if is_deployed else expression
+    if not is_configured:
+        del arguments["storage_mode"]
+
+
+def _remove_default_encryption_key(
+    arguments: dict[str, Value[Any]],
+    cluster: ResourceInstance,
     references: References,
     block: Block | None,
 ) -> None:
-    """Remove the storage mode and encryption key if AWS supplied them.
+    """Remove the encryption key if AWS supplied it.
 
     An AWS managed key has an ordinary ARN, so its owner is unknown without the configuration.
     """
-    mode = held.get("storage_mode")
-    blocks = held.get("encryption_info")
-    is_default = mode is not None and mode.known_part == "LOCAL"
-    expression = references.expression(instance, ("storage_mode",))
-    is_deployed = bool(instance.values.get("arn"))
-    # A variable may be null, and a deployed cluster then keeps the value from AWS.
-    is_configured = get_path(expression, "constant_value") if is_deployed else expression
-    if is_default and not is_configured:
-        del held["storage_mode"]  # AWS reports it even for brokers that forbid setting it.
-    path = ("encryption_info", "encryption_at_rest_kms_key_arn")
-    for inside in blocks.data if blocks is not None and isinstance(blocks.data, tuple) else ():
-        key = inside.data.get(path[1]) if isinstance(inside.data, dict) else None
-        if key is None or not isinstance(key.data, str):
+    path = ("encryption_info", _ENCRYPTION_KEY)
+    for encryption in _nested_blocks(arguments, "encryption_info"):
+        key = encryption.get(_ENCRYPTION_KEY)
+        if key is None or not isinstance(key.known_part, str):
             continue
-        written = references.expression(instance, path)
-        if written is None and block is not None:
-            written = _is_written(block, path)
-        if written is False:
-            del inside.data[path[1]]
-        elif written is None and not references.declares("aws_kms_key", "arn", key.data):
+        configured = references.expression(cluster, path)
+        if configured is None and block is not None:
+            configured = _is_written(block, path)
+        if configured is False:
+            del encryption[_ENCRYPTION_KEY]
+        elif configured is None and not references.declares("aws_kms_key", "arn", key.known_part):
             reason = "an AWS managed key has the same form of ARN"
-            inside.data[path[1]] = unknown(reason, *key.origins)
+            encryption[_ENCRYPTION_KEY] = unknown(reason, *key.origins)
+
+
+def _nested_blocks(arguments: dict[str, Value[Any]], name: str) -> list[dict[str, Value[Any]]]:
+    """Return the arguments of each block with a name, which the caller may change in place."""
+    blocks = arguments.get(name)
+    if blocks is None or not isinstance(blocks.known_part, tuple):
+        return []
+    return [block.known_part for block in blocks.known_part if isinstance(block.known_part, dict)]
 
 
 def _locate_heredocs(
-    held: dict[str, Value[Any]], block: Block, address: str
+    arguments: dict[str, Value[Any]], block: Block, address: str
 ) -> Iterator[tuple[str, Value[Any]]]:
     """Yield the arguments with multi-line strings located at their source heredocs."""
-    for name, value in held.items():
-        if isinstance(value.known_part, LocatedText):
-            at = _source_lines(block, (name,), len(value.known_part.splitlines()), address)
-            yield name, value.with_known_part(LocatedText(value.known_part, at)) if at else value
-        else:
-            yield name, value
+    for name, value in arguments.items():
+        text = value.known_part
+        if isinstance(text, LocatedText):
+            lines = _source_lines(block, (name,), len(text.splitlines()), address)
+            if lines:
+                value = value.with_known_part(LocatedText(text, lines))
+        yield name, value
 
 
 def _guards(block: Block | None) -> Iterator[tuple[Guard, Value[bool]]]:
@@ -228,17 +252,17 @@ class SourceLines:
         self.files: set[str] = set()
         """The files of the modules in which a resource was found."""
 
-    def block(self, of: ResourceInstance) -> Block | None:
-        """Return the block that declares a resource, None where it is not here."""
+    def block(self, instance: ResourceInstance) -> Block | None:
+        """Return the block that declares a resource, or None if its source is unavailable."""
         module = self.loader.load(self.directory)
-        for name in calls_of(of.module):
+        for name in calls_of(instance.module):
             call = module.calls.get(name)
             source = module_files.call_source(call) if call is not None else ""
             if not module_files.is_local_source(source):
                 return None
             module = self.loader.load(module_files.resolve_directory(module.directory, source))
-        table = module.data if of.mode == "data" else module.resources
-        block = table.get((of.type, of.name))
+        table = module.data if instance.mode == "data" else module.resources
+        block = table.get((instance.type, instance.name))
         if block is not None:
             self.files.update(module.files)
         return block
@@ -277,7 +301,7 @@ def _is_written(block: Block, path: Path) -> bool | None:
     return None if is_dynamic else False
 
 
-def _source_place(block: Block, path: Path, address: str) -> Origin:
+def _source_origin(block: Block, path: Path, address: str) -> Origin:
     """Return the origin of the attribute at `path`, or of the closest enclosing block."""
     return _find_source(block, path)[-1].origin._replace(logical=logical_path(address, path))
 
@@ -287,14 +311,13 @@ def _source_lines(block: Block, path: Path, count: int, address: str) -> tuple[O
     attribute = _find_source(block, path)[-1]
     if not isinstance(attribute, Attribute) or not attribute.value.source.startswith("<<"):
         return ()
-    written = attribute.value.source.splitlines()[1:-1]
+    lines = attribute.value.source.splitlines()[1:-1]
     first = attribute.value.span.line + 1
     file = attribute.origin.path
-    logical = ""
     logical = logical_path(address, path)
-    if len(written) != count:
+    if len(lines) != count:
         return ()
     return tuple(
-        Origin(file, Span(at, len(line) - len(line.lstrip()) + 1, at, len(line) + 1), logical)
-        for at, line in enumerate(written, first)
+        Origin(file, Span(row, len(line) - len(line.lstrip()) + 1, row, len(line) + 1), logical)
+        for row, line in enumerate(lines, first)
     )
