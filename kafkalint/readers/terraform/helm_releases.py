@@ -50,7 +50,7 @@ def _release_clusters(
 ) -> Iterator[Cluster]:
     values = Mapping(release.anchor.path, release.anchor.span or _ANYWHERE)
     unseen = NO_REASON
-    caveats = list(_open_arguments(release))
+    caveats = list(_argument_caveats(release))
     layers = list(_layers(release))
     for layer in layers:
         if layer.values is None:
@@ -82,7 +82,7 @@ def _source_files(release: Resource) -> Iterator[str]:
                 yield origin.path
 
 
-def _open_arguments(release: Resource) -> Iterator[Caveat]:
+def _argument_caveats(release: Resource) -> Iterator[Caveat]:
     for name, value in release.arguments.items():
         if value.is_absent:
             continue
@@ -101,10 +101,8 @@ def _layers(release: Resource) -> Iterator[Layer]:
     texts = release.value("values")
     if texts.is_unknown:
         yield Layer("values", None)
-    for text in texts.known_part if isinstance(texts.known_part, tuple) else ():
-        node = _document(text)
-        if text.known_part != "":
-            yield Layer("values", node if isinstance(node, Mapping) else None)
+    if isinstance(texts.known_part, tuple):
+        yield from (_values_layer(text) for text in texts.known_part if text.known_part != "")
     for block in release.blocks("set"):
         if name := _parameter_name(block):
             value = block.data.get("value", Value(None))
@@ -113,49 +111,58 @@ def _layers(release: Resource) -> Iterator[Layer]:
             yield Layer("set", None)
 
 
-def _document(text: Value[Any]) -> Node | None:
-    if isinstance(text.known_part, Encoded):
-        return _node(text.known_part.value, text.origins[0])
-    if not isinstance(text.known_part, str):
+def _values_layer(text: Value[Any]) -> Layer:
+    node = _document(text)
+    return Layer("values", node if isinstance(node, Mapping) else None)
+
+
+def _document(value: Value[Any]) -> Node | None:
+    """Parse a text of `values` at its position in the source; None if it is unknown or invalid."""
+    text = value.known_part
+    if isinstance(text, Encoded):
+        return _node(text.value, value.origins[0])
+    if not isinstance(text, str):
         return None
-    first = (
-        text.known_part.line(1, text.origins[0])
-        if isinstance(text.known_part, LocatedText)
-        else text.origins[0]
-    )
-    line, column, _, _ = first.span or _ANYWHERE
+    start = value.origins[0]
+    if isinstance(text, LocatedText):
+        start = text.line(1, start)
+    line, column, _, _ = start.span or _ANYWHERE
     try:
-        documents = yaml.read(Text(first.path, str(text.known_part), line, column, column - 1))
+        documents = yaml.read(Text(start.path, str(text), line, column, column - 1))
     except InputError:
         return None
     root = documents[0].root if documents else None
-    return root or releases.empty_values(first.path)
+    return root or releases.empty_values(start.path)
 
 
-def _node(value: Value[Any], around: Origin) -> Node:
+def _node(value: Value[Any], parent_origin: Origin) -> Node:
     """Convert a Value to a YAML node, with placeholders for unknown parts."""
-    place = value.origins[0] if value.origins else around
-    span = place.span or _ANYWHERE
+    origin = value.origins[0] if value.origins else parent_origin
+    span = origin.span or _ANYWHERE
     if value.is_known and isinstance(value.data, dict):
-        mapping = Mapping(place.path, span)
+        mapping = Mapping(origin.path, span)
         for key, item in value.data.items():
-            node = _node(item, place)
+            node = _node(item, origin)
             mapping.entries[key] = Entry(Scalar(node.path, node.span, key), node)
         return mapping
     if value.is_known and isinstance(value.data, tuple) and not isinstance(value.data, Reference):
-        items = Sequence(place.path, span)
-        items.items += [_node(item, place) for item in value.data]
+        items = Sequence(origin.path, span)
+        items.items += [_node(item, origin) for item in value.data]
         return items
-    data = value.data if value.is_known else "${value}"
-    text = str(data).lower() if isinstance(data, bool) else "" if data is None else str(data)
-    return Scalar(place.path, span, text)
+    return Scalar(origin.path, span, _scalar_text(value))
+
+
+def _scalar_text(value: Value[object]) -> str:
+    if not value.is_known:
+        return "${value}"
+    if isinstance(value.data, bool):
+        return str(value.data).lower()
+    return "" if value.data is None else str(value.data)
 
 
 def _advice(release: Resource) -> Reason:
     """Return the command for the installed release, because Terraform computes its values."""
-    name, namespace = (
-        render_commands.word(str(release.value(key).or_else("") or ""), key.upper())
-        for key in ("name", "namespace")
-    )
+    name = render_commands.word(_text(release, "name"), "NAME")
+    namespace = render_commands.word(_text(release, "namespace"), "NAMESPACE")
     option = "" if release.value("namespace").is_absent else f" --namespace {namespace}"
     return render_commands.run(f"helm get manifest {name}{option}")

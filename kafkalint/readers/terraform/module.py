@@ -24,7 +24,7 @@ from kafkalint.readers.cloud.resource import Reference, Resource, map_values, wa
 from kafkalint.readers.cloud.supplied_values import declared_environment, opposite
 from kafkalint.readers.terraform import bodies, mentions_kafka, module_files, remote_modules
 from kafkalint.readers.terraform.bodies import Expansion, expand
-from kafkalint.readers.terraform.evaluation import evaluator, values
+from kafkalint.readers.terraform.evaluation import evaluator
 from kafkalint.readers.terraform.evaluation import values as tf
 from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.terraform.evaluation.scope import EvaluationContext, Scope
@@ -58,7 +58,7 @@ _CALL_META = frozenset({"source", "version", "providers", "count", "for_each", "
 
 
 class DeclaredBlock(NamedTuple):
-    """A resource or data source block with the scope of its arguments."""
+    """A resource, data source or module block with the scope of its arguments."""
 
     block: Block
     scope: Scope
@@ -67,7 +67,7 @@ class DeclaredBlock(NamedTuple):
 class UnreadableModule(NamedTuple):
     """A module whose source is unavailable, with the reason."""
 
-    why: Reason | str
+    reason: Reason | str
 
 
 class RootModule:
@@ -143,17 +143,22 @@ class RootModule:
     @cached_property
     def _fetched(self) -> dict[str, str]:
         """The directories of downloaded modules, by module key."""
-        home = posixpath.join(self.directory, FETCHED)
+        cache = posixpath.join(self.directory, FETCHED)
         try:
-            text = self.loader.workspace.read(posixpath.join(home, "modules.json"))
-            listed = json.loads(text.content)["Modules"] if text else []
-            named = [(str(module["Key"]), str(module["Dir"])) for module in listed]
+            text = self.loader.workspace.read(posixpath.join(cache, "modules.json"))
+            modules = json.loads(text.content)["Modules"] if text else []
+            relative_directories = [(str(module["Key"]), str(module["Dir"])) for module in modules]
         except (InputError, ValueError, RecursionError, TypeError, KeyError):
             return {}
         directories = {
-            key: posixpath.normpath(posixpath.join(self.directory, to)) for key, to in named
+            key: posixpath.normpath(posixpath.join(self.directory, path))
+            for key, path in relative_directories
         }
-        return {key: at for key, at in directories.items() if at.startswith(f"{home}/")}
+        return {
+            key: directory
+            for key, directory in directories.items()
+            if directory.startswith(f"{cache}/")
+        }
 
     def path_from_here(self, directory: str) -> str:
         """Return `path.module`: a module's directory relative to the root module."""
@@ -182,7 +187,9 @@ class RootModule:
         if resolved is None or self.loader.workspace.refusal(resolved):
             return None
         files = self.loader.workspace.list(resolved)
-        return [posixpath.basename(x) for x in files if not self.loader.workspace.is_hidden(x)]
+        return [
+            posixpath.basename(path) for path in files if not self.loader.workspace.is_hidden(path)
+        ]
 
 
 class Argument(NamedTuple):
@@ -207,7 +214,7 @@ class Module(EvaluationContext):
         call_arguments: Mapping[str, Argument] | None = None,
         related: tuple[Origin, ...] = (),
         ancestors: tuple[str, ...] = (),
-        by: str = "",
+        published: str = "",
         uncertain: Value[Any] | None = None,
         key: str = "",
         release: ModuleRelease | None = None,
@@ -219,7 +226,7 @@ class Module(EvaluationContext):
         self.call_arguments = call_arguments
         self.related = related
         self.ancestors = (*ancestors, configuration.directory)
-        self.published = by
+        self.published = published
         self.release = release
         self.uncertain = uncertain
         self.key = key  # its name and those of the modules around it: "kafka.label"
@@ -229,7 +236,7 @@ class Module(EvaluationContext):
         root.modules += 1
         root.directories.add(configuration.directory)
         root.is_broken = root.is_broken or bool(configuration.partial)
-        if not by:
+        if not published:
             root.files.update(dict.fromkeys(configuration.files))
             root.notices.update(dict.fromkeys(configuration.notices))
         root.partial = root.partial or configuration.partial
@@ -238,8 +245,10 @@ class Module(EvaluationContext):
 
     def name(self, root: str, name: str) -> Value[Any]:
         """Resolve `root.name`, where `root` is not bound by the expression itself."""
-        if root in ("var", "local"):
-            return self.variable(name) if root == "var" else self.local(name)
+        if root == "var":
+            return self.variable(name)
+        if root == "local":
+            return self.local(name)
         if root == "module":
             block = self.configuration.calls.get(name)
             return self._instances(f"module.{name}", block, call_instances)
@@ -261,16 +270,18 @@ class Module(EvaluationContext):
     def attribute(self, reference: Reference, name: str) -> Value[Any]:
         """Return an attribute of the referenced resource, data source or module."""
         target = self.root.registry.get(reference.address)
-        wanted = Reference(reference.address, name)
+        attribute_reference = Reference(reference.address, name)
         if isinstance(target, Module):
             value = target.output(name)
             if target.uncertain is not None and value.is_known:
                 return tf.unknown_from(target.uncertain.reason, target.uncertain)
             return value
         if isinstance(target, UnreadableModule) or target is None:
-            why = target.why if target else phrase("terraform.not-in-files")
-            return tf.unknown_from(phrase("terraform.unknown", name=str(wanted), reason=why))
-        kind = target.block.type
+            reason = target.reason if target else phrase("terraform.not-in-files")
+            return tf.unknown_from(
+                phrase("terraform.unknown", name=str(attribute_reference), reason=reason)
+            )
+        block_type = target.block.type
         type_ = target.block.labels[0]
         if name not in bodies.META and name in bodies.argument_names(target.block.body):
             owner = target.scope.world
@@ -284,9 +295,9 @@ class Module(EvaluationContext):
                 return Value((), value.origins)
             if not (value.is_known and value.data is None):
                 return value
-        if kind == "resource" or name in _REFERRED_TO.get(type_, ()):
-            return Value(wanted)
-        return tf.unknown_from(tf.deferred_reason(wanted))
+        if block_type == "resource" or name in _REFERRED_TO.get(type_, ()):
+            return Value(attribute_reference)
+        return tf.unknown_from(tf.deferred_reason(attribute_reference))
 
     def file(self, path: str) -> Text | None:
         """Return the text of a file relative to the root module, or None."""
@@ -298,10 +309,13 @@ class Module(EvaluationContext):
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""
-        for held in walk_values(value):
-            if isinstance(held.known_part, (str, dict)):
-                names = held.known_part if isinstance(held.known_part, dict) else (held.known_part,)
-                self.root.loader.workspace.concealed.update(names)
+        concealed = self.root.loader.workspace.concealed
+        for part in walk_values(value):
+            data = part.known_part
+            if isinstance(data, str):
+                concealed.add(data)
+            elif isinstance(data, dict):
+                concealed.update(data.keys())
 
     def secrets_in(self, texts: Iterable[str]) -> list[str]:
         """Return the registered secrets that occur in `texts`."""
@@ -330,17 +344,17 @@ class Module(EvaluationContext):
         by_variable = declared_environment(self.configuration.variables, self.variable)
         return by_variable or declared_environment(self.configuration.locals, self.local)
 
-    def _cached(self, of: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
-        key = (of, name)
+    def _cached(self, namespace: str, name: str, evaluate: Callable[[], Value[Any]]) -> Value[Any]:
+        key = (namespace, name)
         if key not in self._values:
-            self._values[key] = tf.unknown_from(f"{of}.{name} refers to itself")
-            value = self._values[key] = work()
-            if value.sensitive or (of in ("var", "local", "output") and is_sensitive(name)):
+            self._values[key] = tf.unknown_from(f"{namespace}.{name} refers to itself")
+            value = self._values[key] = evaluate()
+            if value.sensitive or (namespace in ("var", "local", "output") and is_sensitive(name)):
                 self.conceal(value)
         return self._values[key]
 
-    def _missing(self, what: str) -> Value[Any]:
-        reason = phrase("terraform.undeclared", name=what)
+    def _missing(self, name: str) -> Value[Any]:
+        reason = phrase("terraform.undeclared", name=name)
         if self.configuration.partial:
             reason = joined(": ", (reason, self.configuration.partial))
         return tf.unknown_from(reason)
@@ -349,47 +363,61 @@ class Module(EvaluationContext):
         block = self.configuration.variables.get(name)
         if block is None:
             return self._missing(f"var.{name}")
-        value = self._passed(name)
-        if value is not None and value.is_known and value.data is None:
-            value = None if has_flag(block.body, "nullable", False) else value
-        default = block.body.attributes.get("default")
-        may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
-        if value is None and default is not None and not may_be_set_by_unit:
-            value = self._default(name, default)
+        value = self._passed_or_default(name, block)
         if value is None:
-            why = (
-                phrase("terraform.module-changes", module=self.published)
-                if self.published
-                else NO_REASON
-            )
-            reason = why or phrase("terraform.variable", name=name)
-            if self.call_arguments is None:
-                reason = lacking(reason, InputKind.PARAMETER, name)
-            return tf.unknown_from(reason).at(self._place(block))
+            return tf.unknown_from(self._unset_reason(name)).at(self._origins_of(block))
         try:
-            value = values.convert(value, evaluator.type_constraint(block.body.expression("type")))
+            value = tf.convert(value, evaluator.type_constraint(block.body.expression("type")))
         except tf.NotKnown as stopped:
             value = stopped.value
         except tf.EvaluationError as failure:
             value = tf.unknown_from(f"var.{name}: {failure}", value)
         return _mark_sensitive(value, block)
 
+    def _passed_or_default(self, name: str, declaration: Block) -> Value[Any] | None:
+        """Return the unconverted value of a variable, or None if the files do not set it."""
+        passed = self._passed(name)
+        if passed is not None:
+            is_null = passed.is_known and passed.data is None
+            if not (is_null and has_flag(declaration.body, "nullable", False)):
+                return passed
+        default = declaration.body.attributes.get("default")
+        may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
+        if default is None or may_be_set_by_unit:
+            return None
+        return self._default(name, default)
+
+    def _unset_reason(self, name: str) -> Reason:
+        if self.published:
+            reason = phrase("terraform.module-changes", module=self.published)
+        else:
+            reason = phrase("terraform.variable", name=name)
+        if self.call_arguments is None:
+            return lacking(reason, InputKind.PARAMETER, name)
+        return reason
+
     def _default(self, name: str, default: Attribute) -> Value[Any]:
         value = evaluate_or_unknown(default.value, self.scope)
-        if not self.published:
-            self.root.defaults.add(default.origin)
-            if (other := opposite(value.data)) is not None:
-                self.root.switches[default.origin] = f"var.{name}"
-                value = Value(other) if default.origin in self.root.inverted else value
-            return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
+        if self.published:
+            return self._as_published_default(name, value)
+        self.root.defaults.add(default.origin)
+        if (inverse := opposite(value.known_part)) is not None:
+            self.root.switches[default.origin] = f"var.{name}"
+            if default.origin in self.root.inverted:
+                value = Value(inverse)
+        omitting_call = self.related[:1]
+        return value.at((default.origin, *omitting_call))
+
+    def _as_published_default(self, name: str, value: Value[Any]) -> Value[Any]:
         reason = phrase("default.of-image", image=self.published, setting=name)
-        at = self.shown_at
-        return map_values(
-            value,
-            lambda held: (
-                Value(held.data, at, Provenance.PLATFORM, reason) if held.is_known else held.at(at)
-            ),
-        )
+        call = self.shown_at
+
+        def at_call(part: Value[Any]) -> Value[Any]:
+            if not part.is_known:
+                return part.at(call)
+            return Value(part.data, call, Provenance.PLATFORM, reason)
+
+        return map_values(value, at_call)
 
     def _passed(self, name: str) -> Value[Any] | None:
         """Return the value from the module call, or for a root from the user or variable files."""
@@ -431,7 +459,7 @@ class Module(EvaluationContext):
         """The origin of the innermost module call in the user's own files."""
         return tuple(filter(remote_modules.is_user_source, self.related))[:1]
 
-    def _place(self, piece: Block | Attribute) -> tuple[Origin, ...]:
+    def _origins_of(self, piece: Block | Attribute) -> tuple[Origin, ...]:
         return self.shown_at if self.published else (piece.origin,)
 
     def _path(self, name: str) -> Value[Any]:
@@ -459,8 +487,10 @@ class Module(EvaluationContext):
     def declared(self, block: Block) -> dict[str, DeclaredBlock]:
         """Register and return the instances of a resource or data source, by address."""
         expansion = self.expansion(block)
+        if expansion is None:
+            return {}
         instances: dict[str, DeclaredBlock] = {}
-        for instance in expansion.instances if expansion else ():
+        for instance in expansion.instances:
             address = f"{self.address(block)}{instance.suffix}"
             scope = self.scope.with_(**instance.names) if instance.names else self.scope
             declared = self.root.registry.setdefault(address, DeclaredBlock(block, scope))
@@ -469,23 +499,25 @@ class Module(EvaluationContext):
         return instances
 
     def _instances(
-        self, shown: str, block: Block | None, register: Callable[[Module, Block], object]
+        self, name: str, block: Block | None, register: Callable[[Module, Block], object]
     ) -> Value[Any]:
         """Return a reference to a resource or module, or a list or map of its instances."""
         if block is None:
-            return self._missing(shown)
+            return self._missing(name)
         expansion = self.expansion(block)
         if expansion is None:
-            return tf.unknown_from(f"{shown} refers to itself")
+            return tf.unknown_from(f"{name} refers to itself")
         register(self, block)
         address = self.address(block)
-        held = [Value(Reference(address + instance.suffix)) for instance in expansion.instances]
+        references = [
+            Value(Reference(address + instance.suffix)) for instance in expansion.instances
+        ]
         if expansion.uncertain is not None or not expansion.kind:
-            return held[0]
+            return references[0]
         if expansion.kind == "count":
-            return Value(tuple(held))
+            return Value(tuple(references))
         keys = (str(instance.key) for instance in expansion.instances)
-        return Value(dict(zip(keys, held, strict=True)))
+        return Value(dict(zip(keys, references, strict=True)))
 
 
 def _mark_sensitive(value: Value[Any], block: Block) -> Value[Any]:
@@ -503,45 +535,60 @@ def call_instances(module: Module, block: Block) -> list[Module]:
 
     Unreadable modules are omitted. Raises BudgetExceeded if there are too many modules.
     """
-    registry = module.root.registry
     expansion = module.expansion(block)
+    if expansion is None:
+        return []
+    registry = module.root.registry
     modules: list[Module] = []
-    for instance in expansion.instances if expansion else ():
-        here = module.address(block) + instance.suffix
-        if here not in registry:
+    for instance in expansion.instances:
+        address = module.address(block) + instance.suffix
+        if address not in registry:
             scope = module.scope.with_(**instance.names)
-            origin = _load_source(module, block)
-            if isinstance(origin, UnreadableModule):
-                registry[here] = origin
-                if _deploys_kafka(module, block):
-                    inputs = bodies.arguments(block.body, scope)
-                    call = Resource("module", here, block.origin, inputs, related=module.related)
-                    module.root.remote_calls.append(call)
-                continue
-            if module.root.modules >= _MAX_MODULES:
-                raise BudgetExceeded(f"calls more than {_MAX_MODULES} modules")
-            arguments = {
-                attribute.name: Argument(attribute, scope)
-                for attribute in block.body.attributes.values()
-                if attribute.name not in _CALL_META
-            }
-            configuration, by = origin
-            registry[here] = Module(
-                module.root,
-                configuration,
-                here,
-                arguments,
-                (block.origin, *module.related),
-                module.ancestors,
-                by,
-                (expansion and expansion.uncertain) or module.uncertain,
-                _manifest_key(module, block),
-                module.release or (_release(block) if by else None),
-            )
-        held = registry[here]
-        if isinstance(held, Module):
-            modules.append(held)
+            _register_call(module, DeclaredBlock(block, scope), address, expansion.uncertain)
+        called = registry[address]
+        if isinstance(called, Module):
+            modules.append(called)
     return modules
+
+
+def _register_call(
+    caller: Module, call: DeclaredBlock, address: str, uncertain: Value[Any] | None
+) -> None:
+    """Register one instance of a module call; `uncertain` is set if it may not exist."""
+    block, scope = call
+    root = caller.root
+    source = _load_source(caller, block)
+    if isinstance(source, UnreadableModule):
+        root.registry[address] = source
+        if _deploys_kafka(caller, block):
+            inputs = bodies.arguments(block.body, scope)
+            remote_call = Resource("module", address, block.origin, inputs, related=caller.related)
+            root.remote_calls.append(remote_call)
+        return
+
+    if root.modules >= _MAX_MODULES:
+        raise BudgetExceeded(f"calls more than {_MAX_MODULES} modules")
+    configuration, published = source
+    release = caller.release
+    if release is None and published:
+        release = _release(block)
+    arguments = {
+        attribute.name: Argument(attribute, scope)
+        for attribute in block.body.attributes.values()
+        if attribute.name not in _CALL_META
+    }
+    root.registry[address] = Module(
+        root,
+        configuration,
+        address,
+        arguments,
+        related=(block.origin, *caller.related),
+        ancestors=caller.ancestors,
+        published=published,
+        uncertain=uncertain or caller.uncertain,
+        key=_manifest_key(caller, block),
+        release=release,
+    )
 
 
 def _release(block: Block) -> ModuleRelease:
@@ -560,57 +607,56 @@ def _manifest_key(module: Module, block: Block) -> str:
 
 def called_resource_types(module: Module, block: Block) -> frozenset[str]:
     """Return the resource types that a called local or bundled module declares."""
-    named = call_source(block)
-    if is_local_source(named):
+    source = call_source(block)
+    if is_local_source(source):
         configuration = module.root.loader.load(
-            resolve_directory(module.configuration.directory, named)
+            resolve_directory(module.configuration.directory, source)
         )
     else:
-        known = remote_modules.find_published(_release(block))
-        if known is None:
+        published = remote_modules.find_published(_release(block))
+        if published is None:
             return frozenset()
-        configuration = known[0]
+        configuration = published[0]
     return frozenset(type_ for type_, _ in configuration.resources)
 
 
 def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | UnreadableModule:
     """Load a called module from a local directory, the download cache or a bundled model."""
-    named = call_source(block)
-    if is_local_source(named):
-        where = resolve_directory(module.configuration.directory, named)
-        if where in module.ancestors or len(module.ancestors) > _MAX_CALL_DEPTH:
+    source = call_source(block)
+    if is_local_source(source):
+        directory = resolve_directory(module.configuration.directory, source)
+        if directory in module.ancestors or len(module.ancestors) > _MAX_CALL_DEPTH:
             return UnreadableModule("the module calls itself")
-        configuration = module.root.loader.load(where)
+        configuration = module.root.loader.load(directory)
         if configuration.files:
             return configuration, module.published
-        refusal = module.root.loader.workspace.refusal(where)
-        missing = phrase("terraform.module-path", path=where or ".")
-        return _unreadable(module, block, f"{where} is {refusal}" if refusal else missing)
+        refusal = module.root.loader.workspace.refusal(directory)
+        missing = phrase("terraform.module-path", path=directory or ".")
+        return _unreadable(module, block, f"{directory} is {refusal}" if refusal else missing)
     fetched = module.root.fetched(_manifest_key(module, block))
     if fetched is not None:
-        return fetched, remote_modules.registry_address(named)
-    why = phrase("terraform.module-not-installed", source=named or "its source")
-    return remote_modules.find_published(_release(block)) or _unreadable(module, block, why)
+        return fetched, remote_modules.registry_address(source)
+    reason = phrase("terraform.module-not-installed", source=source or "its source")
+    return remote_modules.find_published(_release(block)) or _unreadable(module, block, reason)
 
 
-def _unreadable(module: Module, block: Block, why: Reason | str) -> UnreadableModule:
+def _unreadable(module: Module, block: Block, reason: Reason | str) -> UnreadableModule:
     """Return an unreadable module, adding a notice if it may define a cluster."""
     words = " ".join([call_source(block), *block.body.attributes])
     may_be_cluster = "broker" in words or mentions_kafka(words.encode("utf-8", "replace"))
     if not module.published and may_be_cluster:
-        module.root.partial = module.root.partial or as_reason(why)
+        module.root.partial = module.root.partial or as_reason(reason)
     if not module.published and (alert_type := _alert_type(block)):
         address = module.address(block)
-        stand_in = alerts.unread(alert_type, address, block.origin, as_reason(why))
+        stand_in = alerts.unread(alert_type, address, block.origin, as_reason(reason))
         module.root.unread_alerts[address] = stand_in
     if _deploys_kafka(module, block):
-        message = as_reason(f"module {block.labels[0]} is not evaluated: {why}")
+        message = as_reason(f"module {block.labels[0]} is not evaluated: {reason}")
         if not is_local_source(call_source(block)):
             message = joined(", or ", (message, render_commands.plan(module.root.directory)))
-        module.root.notices[Notice("unreadable", block.origin.path, block.span.line, message)] = (
-            None
-        )
-    return UnreadableModule(why)
+        notice = Notice("unreadable", block.origin.path, block.span.line, message)
+        module.root.notices[notice] = None
+    return UnreadableModule(reason)
 
 
 def _alert_type(call: Block) -> str:

@@ -47,7 +47,11 @@ def build_stack(root: RootModule) -> Stack:
     if root.unit and root.unit.published:
         release = remote_modules.module_release(root.unit.remote, root.unit.anchor)
         top = Module(
-            root, configuration, related=(root.unit.anchor,), by=release.address, release=release
+            root,
+            configuration,
+            related=(root.unit.anchor,),
+            published=release.address,
+            release=release,
         )
     else:
         top = Module(root, configuration)

@@ -83,8 +83,8 @@ def registry_address(source: str) -> str:
     """Return the registry's address of a module, however its source is written."""
     repository = _REPOSITORY.fullmatch(source)
     if repository is not None:
-        owner, provider, name, below = repository.groups()
-        return f"{owner}/{name}/{provider}{below or ''}"
+        owner, provider, name, subdirectory = repository.groups()
+        return f"{owner}/{name}/{provider}{subdirectory or ''}"
     registry = _REGISTRY.fullmatch(source)
     return registry[1] if registry else source
 
@@ -107,26 +107,32 @@ def find_published(release: ModuleRelease) -> tuple[Configuration, str] | None:
     return _load_bundled(model, overrides), release.address
 
 
-def relocate_to_call(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
-    """Drop origins inside a published module; values without others become defaults at `at`."""
-    origins = tuple(_in_user_source(origin) for origin in value.origins if is_user_source(origin))
-    data = value.known_part
+def relocate_to_call(value: Value[Any], module: str, call: tuple[Origin, ...]) -> Value[Any]:
+    """Drop origins inside a published module; values without others become defaults at `call`."""
+    user_origins = tuple(
+        _in_user_source(origin) for origin in value.origins if is_user_source(origin)
+    )
+    origins = user_origins or call
+    data = _relocated_data(value.known_part, module, origins)
+    is_scalar = data is not None and not isinstance(data, (dict, tuple))
+    if is_scalar and not user_origins and value.provenance is Provenance.EXPLICIT:
+        reason = phrase("platform.set-by", name=module)
+        return Value(data, origins, Provenance.PLATFORM, reason, value.sensitive)
+    return value.at(origins).with_known_part(data)
+
+
+def _relocated_data(data: object, module: str, origins: tuple[Origin, ...]) -> object:
+    """Relocate the members of a collection or the lines of a text, falling back to `origins`."""
     if isinstance(data, dict):
-        data = {key: relocate_to_call(item, name, origins or at) for key, item in data.items()}
-    elif isinstance(data, LocatedText):
-        here = (origins or at)[:1]
-        lines = (_relocated_line(line, here[0]) if here else line for line in data.lines)
-        data = LocatedText(str(data), tuple(lines))
-    elif isinstance(data, tuple):
-        data = type(data)(relocate_to_call(item, name, origins or at) for item in data)
-    provenance = value.provenance
-    reason = value.reason
-    is_plain = not isinstance(data, (dict, tuple)) and data is not None
-    if not origins and provenance is Provenance.EXPLICIT and is_plain:
-        provenance = Provenance.PLATFORM
-        reason = phrase("platform.set-by", name=name)
-    relocated = Value(None, origins or at, provenance, reason, value.sensitive)
-    return relocated.with_known_part(data)
+        return {key: relocate_to_call(item, module, origins) for key, item in data.items()}
+    if isinstance(data, tuple):
+        return type(data)(relocate_to_call(item, module, origins) for item in data)
+    if isinstance(data, LocatedText):
+        lines = data.lines
+        if origins:
+            lines = tuple(_relocated_line(line, origins[0]) for line in lines)
+        return LocatedText(str(data), lines)
+    return data
 
 
 def _relocated_line(line: Origin, fallback: Origin) -> Origin:
@@ -194,10 +200,10 @@ def clusters(stack: str, calls: Iterable[Resource]) -> Iterator[Cluster]:
 def _broker_settings(call: Resource) -> Iterator[tuple[str, Value[str]]]:
     """Yield the settings of each map or properties text that can only be meant for brokers."""
     for name, value in call.arguments.items():
-        written = read_settings(value, name).settings
-        keys = [key for key in written if "." in key and exists_in_any_version(key)]
+        settings = read_settings(value, name).settings
+        keys = [key for key in settings if "." in key and exists_in_any_version(key)]
         if name.endswith("server_properties") or any(map(_is_only_for_brokers, keys)):
-            yield from ((key, written[key]) for key in keys)
+            yield from ((key, settings[key]) for key in keys)
 
 
 def _is_only_for_brokers(key: str) -> bool:

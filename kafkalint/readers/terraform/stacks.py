@@ -166,8 +166,8 @@ def _uses_only_defaults(root: RootModule) -> bool:
 
 def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
     """Return the files included in `server_properties`, which are not standalone broker files."""
-    written = [held.value("server_properties").known_part for held in stack.resources]
-    lines = [line for text in written if isinstance(text, LocatedText) for line in text.lines]
+    texts = [resource.value("server_properties").known_part for resource in stack.resources]
+    lines = [line for text in texts if isinstance(text, LocatedText) for line in text.lines]
     return {origin.path for origin in lines} & root.read.keys()
 
 
@@ -323,7 +323,8 @@ def _root_directories(files: Sequence[SourceFile], graph: ModuleGraph) -> list[s
             is_trial = environment_word(directory).lower() in DEVELOPMENT
             callees = reached[directory] - {directory}
             called |= {callee for callee in callees if not (is_trial and _is_production(callee))}
-    called -= {"" if path == "." else path for path in graph.workspace.declared.paths}
+    for declared_path in graph.workspace.declared.paths:
+        called.discard("" if declared_path == "." else declared_path)
     return [
         directory
         for directory in candidates
