@@ -32,19 +32,36 @@ def claims(path: str, content: bytes) -> bool:
 
 def has_rules(content: bytes) -> bool:
     """Return whether YAML may configure Prometheus, alerts, their routes or the JMX exporter."""
-    is_server = _SERVER.search(content) and b"openAPIV3Schema" not in content
-    if is_server or b"prometheusSpec:" in content:
-        return True
-    is_monitor = b"Monitor" in content and b"ndpoints:" in content
-    is_monitor = is_monitor and (b"strimzi" in content or b"kafka" in content)
-    if is_monitor or (b"job_name:" in content and b"_configs:" in content):
+    if _may_configure_server(content) or _may_define_scrape_targets(content):
         return True
     if b"DatadogMonitor" in content and b"kafka" in content:
         return True
     if b"expr:" in content:
-        return b"alert:" in content or (b"condition:" in content and b"datasourceUid" in content)
-    is_route = b"receivers:" in content and (b"route:" in content or b"contactPoints:" in content)
-    return is_route or (b"rules:" in content and b"pattern" in content and b"kafka." in content)
+        is_grafana_rule = b"condition:" in content and b"datasourceUid" in content
+        return is_grafana_rule or b"alert:" in content
+    return _may_define_routes(content) or _may_configure_jmx_exporter(content)
+
+
+def _may_configure_server(content: bytes) -> bool:
+    if _SERVER.search(content) and b"openAPIV3Schema" not in content:
+        return True
+    return b"prometheusSpec:" in content
+
+
+def _may_define_scrape_targets(content: bytes) -> bool:
+    # "ndpoints:" matches both `endpoints` and `podMetricsEndpoints`.
+    is_monitor = b"Monitor" in content and b"ndpoints:" in content
+    if is_monitor and (b"strimzi" in content or b"kafka" in content):
+        return True
+    return b"job_name:" in content and b"_configs:" in content
+
+
+def _may_define_routes(content: bytes) -> bool:
+    return b"receivers:" in content and (b"route:" in content or b"contactPoints:" in content)
+
+
+def _may_configure_jmx_exporter(content: bytes) -> bool:
+    return b"rules:" in content and b"pattern" in content and b"kafka." in content
 
 
 read = reader("kafkalint.readers.alerts.alerting_rules")

@@ -39,7 +39,7 @@ _MATCHER = regex(r'^\s*"?([\w.-]+)"?\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^"{},]*?))\
 _PLACEHOLDER_ADDRESS = "<example@email.com>"
 """The address of Grafana's default contact point."""
 
-_INNER = regex(
+_EMBEDDED_FILE_KEY = regex(
     r"(?m)^[ \t]*(?:- )?(?:alert|receivers|pattern|job_name|prometheusSpec"
     r"|kafka_connect_str|kafkametrics)\s*:"
 )
@@ -65,46 +65,65 @@ class _Routes(NamedTuple):
         return [self.receivers[name].origin for name in sorted(names)]
 
 
-_Placed = TypeVar("_Placed", tree_node.Mapping, _Routes)
+_Configuration = TypeVar("_Configuration", tree_node.Mapping, _Routes)
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Parse alerts and scrape targets, with a notice for invalid files about Kafka."""
     reading = Reading()
     routes: list[_Routes] = []
-    exporters: list[tree_node.Mapping] = []
-    recorded: set[str] = set()
+    all_nodes: list[tree_node.Mapping] = []
     for file in files:
         if file.path.endswith(UNIT_ENDINGS):
             reading.collectors.extend(collectors.read_unit(file.text))
             continue
+
+        # The mappings before a syntax error are still used.
         nodes: list[tree_node.Mapping] = []
         try:
             for node in _mappings(file.text):
                 nodes.append(node)
-                recorded.update(name.text for name in [node.scalar("record")] if name)
-                exporters += [node] if metric_sources.is_exporter(node) else []
-                own_routes = list(_routing_trees(node))
-                routes += [] if own_routes and _is_template(file, workspace) else own_routes
+                trees = list(_routing_trees(node))
+                if trees and not _is_template(file, workspace):
+                    routes += trees
         except InputError as problem:
-            content = file.text.plain.encode(errors="replace")
-            if b"kafka" in content.lower() and (file.path.endswith(".json") or has_rules(content)):
-                kind: NoticeKind = (
-                    "skipped" if placeholders.placeholder(file.text.content) else "unreadable"
-                )
-                message = f"its monitoring is not checked: {problem.message}"
-                reading.notices.append(Notice(kind, file.path, problem.line, message))
+            if _may_monitor_kafka(file):
+                reading.notices.append(_invalid_file_notice(file, problem))
         reading.add(_observers(nodes, file, workspace))
-    by_path: dict[str, list[Alert]] = {}
-    for alert in reading.alerts:
-        by_path.setdefault(alert.anchor.path, []).append(alert)
-    reading.alerts.clear()
-    for path, alerts in by_path.items():
-        alerts = metric_sources.with_exported_names(
-            alerts, _closest(path, exporters), frozenset(recorded)
-        )
-        reading.alerts.extend(_routed(alerts, _closest(path, routes)))
+        all_nodes += nodes
+
+    reading.alerts[:] = _linked_alerts(reading.alerts, all_nodes, routes)
     return reading
+
+
+def _may_monitor_kafka(file: SourceFile) -> bool:
+    content = file.text.plain.encode(errors="replace")
+    return b"kafka" in content.lower() and (file.path.endswith(".json") or has_rules(content))
+
+
+def _invalid_file_notice(file: SourceFile, problem: InputError) -> Notice:
+    kind: NoticeKind = "skipped" if placeholders.placeholder(file.text.content) else "unreadable"
+    message = f"its monitoring is not checked: {problem.message}"
+    return Notice(kind, file.path, problem.line, message)
+
+
+def _linked_alerts(
+    alerts: Iterable[Alert], nodes: Sequence[tree_node.Mapping], routes: Sequence[_Routes]
+) -> list[Alert]:
+    """Apply the nearest JMX exporter rules among `nodes`, and the nearest routes, to each alert."""
+    exporters = [node for node in nodes if metric_sources.is_exporter(node)]
+    recorded_metrics = frozenset(name.text for node in nodes if (name := node.scalar("record")))
+    alerts_by_path: dict[str, list[Alert]] = {}
+    for alert in alerts:
+        alerts_by_path.setdefault(alert.anchor.path, []).append(alert)
+
+    linked: list[Alert] = []
+    for path, file_alerts in alerts_by_path.items():
+        with_names = metric_sources.with_exported_names(
+            file_alerts, _closest(path, exporters), recorded_metrics
+        )
+        linked.extend(_routed(with_names, _closest(path, routes)))
+    return linked
 
 
 def _observers(
@@ -114,28 +133,32 @@ def _observers(
     reading = Reading()
     is_template = file.chart is None and _TEMPLATE_LINE.search(file.text.content) is not None
     release = file.release or file.unit
-    omitted = NO_REASON
+    omission_reason = NO_REASON
     if any("apiVersion" in node and "kind" in node for node in nodes[:1]):
-        omitted = operator_resources.omission_reason(file, workspace)
+        omission_reason = operator_resources.omission_reason(file, workspace)
     owners: dict[int, MonitoringResource] = {}
     for node in nodes:
-        defined = operator_resources.read(node, file, workspace, is_template)
-        if defined and defined.kind in operator_resources.SELECTED_KINDS:
-            owners.update(dict.fromkeys(map(id, node.all()), defined))
-        elif defined:
-            server = Observer("Prometheus", node.origin, release=release, resource=defined)
+        resource = operator_resources.read(node, file, workspace, is_template)
+        if resource and resource.kind in operator_resources.SELECTED_KINDS:
+            owners.update(dict.fromkeys(map(id, node.all()), resource))
+        elif resource:
+            server = Observer("Prometheus", node.origin, release=release, resource=resource)
             reading.prometheus_servers.append(server)
         owner = owners.get(id(node))
         for alert in alerts_of(node):
             reading.alerts.append(
-                replace(alert, release=release, resource=owner, unknown_cluster_reason=omitted)
+                replace(
+                    alert, release=release, resource=owner, unknown_cluster_reason=omission_reason
+                )
             )
         for target in metric_sources.scrape_targets(node):
             reading.scrape_targets.append(
-                replace(target, release=release, resource=owner, unknown_cluster_reason=omitted)
+                replace(
+                    target, release=release, resource=owner, unknown_cluster_reason=omission_reason
+                )
             )
     for collector in collectors.read(nodes):
-        reason = omitted or collector.unknown_cluster_reason
+        reason = omission_reason or collector.unknown_cluster_reason
         reading.collectors.append(
             replace(collector, release=release, unknown_cluster_reason=reason)
         )
@@ -148,28 +171,31 @@ def alerts_of(node: tree_node.Mapping) -> Iterator[Alert]:
         yield from _alerts_by_metric(rule)
 
 
-def _closest(path: str, nodes: Sequence[_Placed]) -> list[_Placed]:
+def _closest(path: str, nodes: Sequence[_Configuration]) -> list[_Configuration]:
     """Return the nodes whose files are nearest to `path`, within `_LEVELS` directories.
 
     Prometheus refers to files by their deployed paths, so proximity has to link them here.
     """
     directories = path.split("/")[:-1]
-    shared = [len(common_prefix([directories, node.path.split("/")[:-1]])) for node in nodes]
-    most = max(shared, default=-1)
-    if len(directories) - most >= _LEVELS:
+    shared_depths = [len(common_prefix([directories, node.path.split("/")[:-1]])) for node in nodes]
+    deepest = max(shared_depths, default=-1)
+    if len(directories) - deepest >= _LEVELS:
         return []
-    return [node for node, number in zip(nodes, shared, strict=True) if number == most]
+    return [node for node, depth in zip(nodes, shared_depths, strict=True) if depth == deepest]
 
 
 def _routed(alerts: Sequence[Alert], routes: Sequence[_Routes]) -> Iterator[Alert]:
     """Yield the alerts, with empty actions for those that no route delivers."""
     for alert in alerts:
-        ends = [
+        silent_by_tree = [
             route.silent_receivers(alert.labels) for route in routes if route.system == alert.system
         ]
-        if ends and all(ends) and alert.actions.is_absent:
+        if silent_by_tree and all(silent_by_tree) and alert.actions.is_absent:
             alert = replace(
-                alert, actions=known((), *(place for receivers in ends for place in receivers))
+                alert,
+                actions=known(
+                    (), *(origin for receivers in silent_by_tree for origin in receivers)
+                ),
             )
         yield alert
 
@@ -202,7 +228,7 @@ def mappings_among(nodes: Iterable[Node]) -> Iterator[tree_node.Mapping]:
     for node in nodes:
         if isinstance(node, tree_node.Mapping):
             yield node
-        elif isinstance(node, Scalar) and _INNER.search(node.text):
+        elif isinstance(node, Scalar) and _EMBEDDED_FILE_KEY.search(node.text):
             yield from _mappings(node.embedded_text())
 
 
@@ -249,19 +275,24 @@ def _condition(query: Node) -> Value[tuple[str, float]] | None:
     conditions = query.sequence("model", "conditions")
     if conditions is None or len(conditions) != 1:
         return None
-    kind = conditions.items[0].scalar("evaluator", "type")
-    limits = conditions.items[0].sequence("evaluator", "params")
-    if kind is None or limits is None or len(limits) != 1 or kind.text not in _COMPARISONS:
+    operator = conditions.items[0].scalar("evaluator", "type")
+    thresholds = conditions.items[0].sequence("evaluator", "params")
+    if (
+        operator is None
+        or thresholds is None
+        or len(thresholds) != 1
+        or operator.text not in _COMPARISONS
+    ):
         return None
-    limit = number(limits.items[0]) if isinstance(limits.items[0], Scalar) else None
-    return None if limit is None else known((kind.text, limit), kind.origin)
+    threshold = number(thresholds.items[0]) if isinstance(thresholds.items[0], Scalar) else None
+    return None if threshold is None else known((operator.text, threshold), operator.origin)
 
 
 def _alerts_by_metric(rule: _Rule) -> Iterator[Alert]:
     """Yield one alert for each metric that the rule's expression compares."""
     text = rule.expression.embedded_text()
 
-    def place(metric: str) -> Origin:
+    def locate(metric: str) -> Origin:
         """Locate the metric by text search, because the parser keeps no positions."""
         start = text.content.find(metric) if metric else -1
         if start < 0 or text.within is not None:
@@ -279,7 +310,7 @@ def _alerts_by_metric(rule: _Rule) -> Iterator[Alert]:
         labels=_labels(rule),
         actions=_actions(rule.root),
     )
-    return by_metric(alert, place)
+    return by_metric(alert, locate)
 
 
 def _labels(rule: _Rule) -> dict[str, str]:
@@ -298,13 +329,13 @@ def _actions(rule: tree_node.Mapping) -> Value[tuple[str, ...]]:
 
 
 def _duration(rule: tree_node.Mapping) -> Value[float]:
-    written = rule.scalar("for")
-    if written is None:
+    duration = rule.scalar("for")
+    if duration is None:
         return absent(rule.origin)
     try:
-        return known(promql.seconds(written.text), written.origin)
+        return known(promql.seconds(duration.text), duration.origin)
     except InputError:
-        return unknown(phrase("monitoring.duration-templated"), written.origin)
+        return unknown(phrase("monitoring.duration-templated"), duration.origin)
 
 
 def _enabled(rule: tree_node.Mapping) -> Value[bool]:
@@ -390,9 +421,7 @@ def _matches(name: str, operator: str, value: str, labels: Mapping[str, str]) ->
     if operator in ("=", "!="):
         return (actual == value) == (operator == "=")
     try:
-        is_equal = (
-            bounded_patterns.compile_bounded(f"^(?:{value})$").regex.search(actual) is not None
-        )
+        match = bounded_patterns.compile_bounded(f"^(?:{value})$").regex.search(actual)
     except bounded_patterns.PatternError:
         return None
-    return is_equal == (operator == "=~")
+    return (match is not None) == (operator == "=~")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
+from typing import Literal
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.phrases import phrase
@@ -19,6 +20,9 @@ from kafkalint.syntax.placeholders import literal, placeholder
 from kafkalint.syntax.scalar import boolean
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 
+_MonitorKind = Literal["PodMonitor", "ServiceMonitor"]
+
+_MONITOR_KINDS: tuple[_MonitorKind, ...] = ("PodMonitor", "ServiceMonitor")
 _PORTS = ("port", "targetPort", "portNumber")
 
 _GROUP = regex(r"\$(\d)")
@@ -30,7 +34,7 @@ def scrape_targets(node: Mapping) -> Iterator[ScrapeTarget]:
     Sources: prometheus-operator.dev/docs, API reference; prometheus.io/docs, Configuration.
     """
     kind = node.word("kind")
-    if kind in ("PodMonitor", "ServiceMonitor"):
+    if kind in _MONITOR_KINDS:
         yield from _monitor_targets(kind, node)
     elif node.scalar("job_name") is not None:
         filters = tuple(_metric_filters(node.sequence("metric_relabel_configs") or ()))
@@ -41,8 +45,8 @@ def scrape_targets(node: Mapping) -> Iterator[ScrapeTarget]:
 def _metric_filters(steps: Iterable[Node]) -> Iterator[MetricFilter]:
     for step in steps:
         action = step.word("action").lower()
-        listed = step.sequence("source_labels") or step.sequence("sourceLabels") or ()
-        labels = [label.text for label in listed if isinstance(label, Scalar)]
+        source_labels = step.sequence("source_labels") or step.sequence("sourceLabels") or ()
+        labels = [label.text for label in source_labels if isinstance(label, Scalar)]
         if action == "keep" and "__name__" in labels and len(labels) > 1:
             yield MetricFilter(True, unknown(phrase("monitoring.relabeled"), step.origin))
         elif action in ("keep", "drop") and labels == ["__name__"]:
@@ -50,39 +54,54 @@ def _metric_filters(steps: Iterable[Node]) -> Iterator[MetricFilter]:
             yield MetricFilter(action == "keep", literal(pattern))
 
 
-def _monitor_targets(kind: str, node: Mapping) -> Iterator[ScrapeTarget]:
+def _monitor_targets(kind: _MonitorKind, node: Mapping) -> Iterator[ScrapeTarget]:
     name = node.scalar("metadata", "name")
     selector = node.mapping("spec", "selector")
     endpoints = node.sequence("spec", "endpoints") or node.sequence("spec", "podMetricsEndpoints")
     if name is None or selector is None or endpoints is None:
         return
-    labels = {entry.key.text: entry.value for entry in selector.mapping("matchLabels") or ()}
-    ports = [port for endpoint in endpoints for key in _PORTS if (port := endpoint.scalar(key))]
+
+    ports: list[Scalar] = []
     filters: list[MetricFilter] = []
     for endpoint in endpoints:
+        ports += [port for key in _PORTS if (port := endpoint.scalar(key))]
         filters += _metric_filters(endpoint.sequence("metricRelabelings") or ())
     yield ScrapeTarget(
         f"{kind} {name.text}",
-        (ports or [name])[0].origin,
+        ports[0].origin if ports else name.origin,
         address=unknown(phrase("monitoring.discovery-resource", kind=kind), name.origin),
         monitor=kind,
-        labels={key: value.text for key, value in labels.items() if isinstance(value, Scalar)},
+        labels=_match_labels(selector),
         namespaces=_namespaces(node),
-        ports=tuple([port.text for port in ports]),
+        ports=tuple(port.text for port in ports),
         metric_filters=tuple(filters),
     )
+
+
+def _match_labels(selector: Mapping) -> dict[str, str]:
+    entries = selector.mapping("matchLabels") or ()
+    return {
+        entry.key.text: entry.value.text for entry in entries if isinstance(entry.value, Scalar)
+    }
 
 
 def _namespaces(monitor: Mapping) -> tuple[str, ...]:
     """Return the namespaces that a monitor searches, by default its own; none if unknown."""
     selector = monitor.get("spec", "namespaceSelector")
-    listed = monitor.sequence("spec", "namespaceSelector", "matchNames") or ()
-    names = [item.text if isinstance(item, Scalar) else "" for item in listed]
     if selector is None:
         names = [monitor.word("metadata", "namespace")]
     elif selector.word("any") not in ("", "false"):
         return ()
-    return tuple(names) if all(name and not placeholder(name) for name in names) else ()
+    else:
+        names = []
+        for item in selector.sequence("matchNames") or ():
+            if not isinstance(item, Scalar):
+                return ()
+            names.append(item.text)
+
+    if all(name and not placeholder(name) for name in names):
+        return tuple(names)
+    return ()
 
 
 def _job_targets(job: Mapping) -> Iterator[ScrapeTarget]:
@@ -93,22 +112,23 @@ def _job_targets(job: Mapping) -> Iterator[ScrapeTarget]:
     discovery_key = next((key for key in job.entries if key.endswith("_sd_configs")), "")
     if discovery_key:
         yield _target(name, unknown(phrase("monitoring.discovery", key=discovery_key), name.origin))
-    if _is_relabelled(job):  # an exporter such as blackbox is asked about the targets instead
+    if _is_relabelled(job):  # Prometheus scrapes an exporter such as blackbox, not the targets.
         yield _target(name, unknown(phrase("monitoring.relabeled"), name.origin))
         return
     for group in job.sequence("static_configs") or ():
         for address in group.sequence("targets") or ():
             if isinstance(address, Scalar):
-                is_open = placeholder(address.text) is not None
-                reason = phrase("monitoring.address-templated")
-                origin = address.origin
-                yield _target(
-                    address, unknown(reason, origin) if is_open else known(address.text, origin)
-                )
+                yield _target(address, _static_address(address))
 
 
-def _target(written: Scalar, address: Value[str]) -> ScrapeTarget:
-    return ScrapeTarget(written.text, written.origin, address=address)
+def _static_address(address: Scalar) -> Value[str]:
+    if placeholder(address.text) is not None:
+        return unknown(phrase("monitoring.address-templated"), address.origin)
+    return known(address.text, address.origin)
+
+
+def _target(name: Scalar, address: Value[str]) -> ScrapeTarget:
+    return ScrapeTarget(name.text, name.origin, address=address)
 
 
 def _is_relabelled(job: Mapping) -> bool:
@@ -131,32 +151,44 @@ def with_exported_names(
     One correct metric per rule suffices, as the rest may target other exporters. `recorded`
     holds the names that recording rules define.
     """
-    names = cache(lambda mbean: [name for node in exporters if (name := _metric_name(node, mbean))])
-    called = [_exported_names(alert, names) for alert in alerts]
-    right = {
-        alert.anchor
-        for alert, others in zip(alerts, called, strict=True)
-        if not others or _selector(alert) in others or alert.metric.or_else("") in recorded
-    }
-    return [
-        alert
-        if alert.anchor in right
-        else replace(alert, reported_as=known(others[0], *alert.metric.origins))
-        for alert, others in zip(alerts, called, strict=True)
-    ]
+
+    @cache
+    def names_of(mbean: MBean) -> list[str]:
+        return [name for exporter in exporters if (name := _metric_name(exporter, mbean))]
+
+    exported_names = [_exported_names(alert, names_of) for alert in alerts]
+    correct_rules = set()
+    for alert, names in zip(alerts, exported_names, strict=True):
+        if not names or _selector(alert) in names or alert.metric.or_else("") in recorded:
+            correct_rules.add(alert.anchor)
+
+    result = []
+    for alert, names in zip(alerts, exported_names, strict=True):
+        if alert.anchor not in correct_rules:
+            alert = replace(alert, reported_as=known(names[0], *alert.metric.origins))
+        result.append(alert)
+    return result
 
 
-def _exported_names(alert: Alert, names: Callable[[MBean], list[str]]) -> list[str]:
-    selected = alert.dimensions.get("name")
-    metric = f"{alert.metric.or_else('')}{selected.or_else('') if selected else ''}"
-    about = signals.plain(metric)
+def _exported_names(alert: Alert, names_of: Callable[[MBean], list[str]]) -> list[str]:
+    """Return the names that the exporters give to the MBean that an alert watches."""
+    metric = alert.metric.or_else("")
+    if name_label := alert.dimensions.get("name"):
+        metric += name_label.or_else("")
     if signals.exporter_of(metric) != "jmx":
         return []
-    return next((names(mbean) for mbean in signals.mbeans() if mbean.name.lower() in about), [])
+
+    normalized = signals.plain(metric)
+    for mbean in signals.mbeans():
+        if mbean.name.lower() in normalized:
+            return names_of(mbean)
+    return []
 
 
 def _selector(alert: Alert) -> str:
-    return f"{alert.metric.or_else('')}{'{name}' if 'name' in alert.dimensions else ''}"
+    """Return the metric of an alert in the form of `_metric_name`."""
+    suffix = "{name}" if "name" in alert.dimensions else ""
+    return alert.metric.or_else("") + suffix
 
 
 def _metric_name(exporter: Mapping, mbean: MBean) -> str:
@@ -166,7 +198,7 @@ def _metric_name(exporter: Mapping, mbean: MBean) -> str:
     the MBean (github.com/prometheus/jmx_exporter).
     """
     text = f"kafka.{mbean.domain}<type={mbean.kind}, name={mbean.name}><>{mbean.attribute}: 0"
-    lowered = exporter.scalar("lowercaseOutputName")
+    lowercase_option = exporter.scalar("lowercaseOutputName")
     for rule in exporter.sequence("rules") or ():
         pattern = rule.scalar("pattern") if isinstance(rule, Mapping) else None
         try:
@@ -179,7 +211,7 @@ def _metric_name(exporter: Mapping, mbean: MBean) -> str:
             name = rule.scalar("name")
             default = f"kafka_{mbean.domain}_{mbean.kind}_{mbean.attribute}{{name}}"
             metric = _substitute_groups(name.text, match) if name else default
-            return metric.lower() if lowered and boolean(lowered) else metric
+            return metric.lower() if lowercase_option and boolean(lowercase_option) else metric
     return ""
 
 
