@@ -15,6 +15,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Provenance, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.ansible.hosts import Host, Site
+from kafkalint.readers.ansible.tasks import RoleDirectory
 from kafkalint.readers.ansible.variables import Locals, Resolved, definitions, unresolved
 from kafkalint.readers.properties.brokers.host_files import release_of
 from kafkalint.readers.properties.file import PropertyFile
@@ -124,14 +125,14 @@ def server_files(site: Site) -> Iterator[tuple[str, PropertyFile]]:
             yield name, _Server(site, name, group).build()
 
 
-def _copied_variables(site: Site, kind: str) -> dict[str, Node]:
+def _copied_variables(site: Site, directory: RoleDirectory) -> dict[str, Node]:
     """Return the `defaults` or `vars` of the project's copy of the collection, if it has one."""
-    roots = dirname(site.inventory.path), site.project.directory
-    directories = (join(root, copy, "roles/variables", kind) for root in roots for copy in _COPIES)
-    layers = (
-        x for directory in directories for x in site.project.tasks.variable_set(directory, "main")
-    )
-    return next(layers, {})
+    for root in (dirname(site.inventory.path), site.project.directory):
+        for copy in _COPIES:
+            path = join(root, copy, "roles/variables", directory)
+            if layers := site.project.tasks.variable_set(path, "main"):
+                return layers[0]
+    return {}
 
 
 class _Server(Host):

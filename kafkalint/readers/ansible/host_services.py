@@ -33,25 +33,32 @@ _MAY_BE_ONE_HOST = regex(r"\{\{|\[-?\d+\]")
 
 
 def attach_inventory_services(
-    site: Site, servers: Sequence[tuple[str, PropertyFile]], beside: HostFiles
+    site: Site, servers: Sequence[tuple[str, PropertyFile]], host_files: HostFiles
 ) -> list[RelatedService]:
     """Give the file on each host its service files, and return the relevant plays and tasks."""
     # Other playbooks must not use up the budget of the cluster or add to its inputs.
-    separate = replace(site, budget=Budget(), files={})
+    separate_site = replace(site, budget=Budget(), files={})
     services: list[RelatedService] = []
     restarts: dict[str, list[Node]] = {}
     for host, file in servers:
-        installation = _run_playbooks(separate, host)
-        services += _attach(file, installation, beside)
-        origins = all_origins(line.value for lines in installation.files.values() for line in lines)
-        site.files.update({place.path: None for place in origins if place.path in separate.files})
+        installation = _run_playbooks(separate_site, host)
+        services += _attach(file, installation, host_files)
+        for lines in installation.files.values():
+            for origin in all_origins(line.value for line in lines):
+                if origin.path in separate_site.files:
+                    site.files[origin.path] = None
         if _is_broker(file):
             restarts[host] = installation.parallel_restarts(file)
     if len(restarts) > 1:
-        first, *others = restarts.values()
-        on_all_brokers = [play for play in first if all(play in plays for plays in others)]
-        services += _play_services(on_all_brokers)
+        services += _play_services(_common_plays(restarts.values()))
     return _distinct(services)
+
+
+def _common_plays(plays_by_host: Iterable[list[Node]]) -> list[Node]:
+    common, *others = plays_by_host
+    for plays in others:
+        common = [play for play in common if play in plays]
+    return common
 
 
 def _run_playbooks(site: Site, name: str) -> Installation:
@@ -84,9 +91,9 @@ def _run_local_play(site: Site, play: Play, broker: str, installation: Installat
 class RoleServices:
     """The tasks around broker files that no inventory applies."""
 
-    def __init__(self, workspace: Workspace, beside: HostFiles) -> None:
+    def __init__(self, workspace: Workspace, host_files: HostFiles) -> None:
         self._workspace = workspace
-        self._beside = beside
+        self._host_files = host_files
         self._projects = Projects(workspace)
         self._variables = cache(self._role_variables)
 
@@ -99,7 +106,7 @@ class RoleServices:
                 installation = self._installation(member.file)
             if installation is None:
                 continue
-            services += _attach(member.file, installation, self._beside)
+            services += _attach(member.file, installation, self._host_files)
             if _is_broker(member.file) and not member.id:  # a literal ID fits only one host
                 services += _play_services(installation.parallel_restarts(member.file))
         return _distinct(services)
@@ -158,9 +165,9 @@ def _is_broker(file: PropertyFile) -> bool:
 
 
 def _attach(
-    file: PropertyFile, installation: Installation, beside: HostFiles
+    file: PropertyFile, installation: Installation, host_files: HostFiles
 ) -> list[RelatedService]:
-    """Give a file its service files, and return the task that leaves Kafka's logging as it is."""
+    """Give a file its service files, and return the task that installs Kafka's default logging."""
     file.service_files = installation.files
     file.task_files = tuple(installation.task_files)
     file.task_scripts = tuple(
@@ -170,7 +177,7 @@ def _attach(
     )
     file.skipped_commands = tuple(installation.skipped_commands)
     file.installed_scripts = installation.scripts
-    if installation.archive is None or beside.may_limit_logs(file):
+    if installation.archive is None or host_files.may_limit_logs(file):
         return []
     return [_service(HostSetup(default_log4j=installation.archive))]
 

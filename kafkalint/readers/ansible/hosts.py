@@ -51,8 +51,12 @@ class Site:
         roots = dict.fromkeys((dirname(inventory.path), playbook_directory))
         groups = inventory.groups_of(host) or ["all"]
 
-        def files(kind: str, names: Sequence[str]) -> list[Layer]:
-            return [x for root in roots for name in names for x in load(join(root, kind), name)]
+        def files(directory: str, names: Sequence[str]) -> list[Layer]:
+            loaded: list[Layer] = []
+            for root in roots:
+                for name in names:
+                    loaded += load(join(root, directory), name)
+            return loaded
 
         layers = [inventory.groups[name].variables for name in groups]
         layers += files("group_vars", groups[:1]) + files("group_vars", groups[1:])
@@ -85,7 +89,7 @@ class Host(Variables):
         self._included: list[Layer] = []
         self._play_hosts: list[str] = []
         self._peers: dict[str, Host] = {}
-        self._written: dict[str, list[PropertyFile]] = {}
+        self._rendered_by_target: dict[str, list[PropertyFile]] = {}
 
     def definition(self, name: str) -> Resolved:
         """Evaluate the definition with the highest precedence."""
@@ -102,6 +106,10 @@ class Host(Variables):
             if is_runtime_name(name) or _VAULTED.search(name):
                 raise UnresolvedError
             return Resolved(UNDEFINED)
+        return self._merged(name, layers)
+
+    def _merged(self, name: str, layers: Sequence[Layer]) -> Resolved:
+        """Evaluate the last definition, or merge dictionaries under `hash_behaviour = merge`."""
         merges = self.site.project.merges_dictionaries
         values = self._evaluated(name, layers if merges else layers[-1:])
         if not isinstance(values[-1].data, dict):
@@ -149,9 +157,9 @@ class Host(Variables):
                     continue
                 if step.action == "template":
                     self._render(step)
-                elif step.action in EDITS and self._written:
+                elif step.action in EDITS and self._rendered_by_target:
                     self._edit(step)
-        return [file for files in self._written.values() for file in files]
+        return [file for files in self._rendered_by_target.values() for file in files]
 
     def walk(self, play: Play, hosts: list[str]) -> Iterator[Step]:
         """Yield the tasks and handlers of a play on `hosts`, each while its variables apply."""
@@ -163,7 +171,8 @@ class Host(Variables):
         ]
         start = Step(play.node, (self._directory,))
         layers = [definitions(node) for node in elements(play.node.get("vars"))]
-        layers += [_unknown({x.word("name"): x for x in elements(play.node.get("vars_prompt"))})]
+        prompts = elements(play.node.get("vars_prompt"))
+        layers.append(_unknown({prompt.word("name"): prompt for prompt in prompts}))
         for entry in elements(play.node.get("vars_files")):
             self._enter(start, roles, layers)
             for name in words(entry):
@@ -176,9 +185,9 @@ class Host(Variables):
                     self._set_variables(step)
                 yield step
 
-    def _enter(self, step: Step, roles: Sequence[str], of_play: Sequence[Layer]) -> None:
-        defaults, of_roles = self._tasks.role_layers((*roles, *reversed(step.directories[:-1])))
-        self._layers = [*defaults, *self._inventory, *of_play, *of_roles, step.variables]
+    def _enter(self, step: Step, roles: Sequence[str], play_vars: Sequence[Layer]) -> None:
+        defaults, role_vars = self._tasks.role_layers((*roles, *reversed(step.directories[:-1])))
+        self._layers = [*defaults, *self._inventory, *play_vars, *role_vars, step.variables]
         self._layers += self._included
         self._parameters = step.parameters
         self._values.clear()
@@ -210,7 +219,8 @@ class Host(Variables):
 
     def _render(self, step: Step) -> None:
         for local, is_certain in step.passes(self):
-            source, target = (self.text(step.argument(name), local) for name in ("src", "dest"))
+            source = self.text(step.argument("src"), local)
+            target = self.text(step.argument("dest"), local)
             paths = self._tasks.find(step, "templates", source)
             for path in sorted(self.site.project.templates.intersection(paths)):
                 if not is_named_properties(path) and not is_named_properties(target):
@@ -219,12 +229,12 @@ class Host(Variables):
                     raise UnreadableError("a task overrides the Jinja delimiters", path=path)
                 if text := self.workspace.read(path):
                     if is_certain and "{{" not in source + target and not target.endswith("/"):
-                        self._written.pop(target, None)
+                        self._rendered_by_target.pop(target, None)
                     with self.bound(local):
                         file = read_settings(text, self.workspace, self)
                     file.target = target
                     file.notifies = tuple(map(self.text, step.notifies))
-                    self._written.setdefault(target, []).append(file)
+                    self._rendered_by_target.setdefault(target, []).append(file)
 
     def _edit(self, step: Step) -> None:
         """Make the settings unknown that a task may change in a rendered file."""
@@ -232,12 +242,15 @@ class Host(Variables):
         for local, _ in step.passes(self):
             name = basename(self.text(step.argument("path", "dest"), local))
             keys = _SETTING.findall(self.text(step.argument("line", "block", "replace"), local))
-            for target, files in self._written.items():
-                for file in files if basename(target) == name else ():
+            for target, files in self._rendered_by_target.items():
+                if basename(target) != name:
+                    continue
+                for file in files:
                     edited = keys or [*file.settings]
                     file.settings.update(dict.fromkeys(edited, unknown(reason, step.task.origin)))
                     if not keys:
-                        file.partial, file.is_open = reason, True
+                        file.partial = reason
+                        file.is_open = True
 
 
 def _unknown(layer: Layer) -> Layer:

@@ -95,14 +95,18 @@ class Installation:
             for service, is_certain in _restarted_services(step, variables):
                 is_parallel = is_certain and step.is_parallel
                 self._restarts.append(_Restart(service, triggers, play if is_parallel else None))
-            if step.action in SOURCE_DIRECTORIES:
-                self._install(step, variables, play.path if play else "")
-            elif step.action in EDITS and self.files:
-                self._edit(step, variables)
-            elif step.action in COMMANDS:
-                self._run_command(step, variables)
-            if step.action in ("get_url", "copy", "unarchive"):
-                self._follow_archive(step, variables)
+            self._run_module(step, variables, play.path if play else "")
+
+    def _run_module(self, step: Step, variables: Variables, playbook: str) -> None:
+        """Record the files, commands and archives of a step's module."""
+        if step.action in SOURCE_DIRECTORIES:
+            self._install(step, variables, playbook)
+        elif step.action in EDITS and self.files:
+            self._edit(step, variables)
+        elif step.action in COMMANDS:
+            self._run_command(step, variables)
+        if step.action in ("get_url", "copy", "unarchive"):
+            self._follow_archive(step, variables)
 
     def parallel_restarts(self, broker: PropertyFile) -> list[Node]:
         """Return the plays that restart a broker's service on all their hosts at once."""
@@ -184,10 +188,10 @@ class Installation:
                 self.files.setdefault(target, [])
             if target not in self.files:
                 continue
-            written = variables.text(step.argument("line", "block", "replace"), local)
+            inserted_text = variables.text(step.argument("line", "block", "replace"), local)
             if option := step.argument("option"):
-                written = variables.text(f"{option}={step.argument('value')}", local)
-            for line in written.splitlines():
+                inserted_text = variables.text(f"{option}={step.argument('value')}", local)
+            for line in inserted_text.splitlines():
                 key, _equals, text = line.strip().removeprefix("export ").partition("=")
                 value = Value(text, (step.task.origin,), sensitive=True)
                 self.files[target].append(Line(key, value, is_certain=False))

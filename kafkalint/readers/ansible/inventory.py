@@ -57,7 +57,7 @@ class Inventory:
         self.path = text.path
         self.hosts: dict[str, Member] = {}
         self.groups = {"all": Member(text.origin(1, 1, 1, 1))}
-        self._left = _MAX_ENTRIES
+        self._remaining_entries = _MAX_ENTRIES
         lines = text.content.splitlines()
         if any(map(_SECTION.fullmatch, lines)) and not self.path.endswith((".yml", ".yaml")):
             self._parse_ini(lines)
@@ -110,24 +110,25 @@ class Inventory:
         for _ in range(_MAX_DEPTH):
             self._spend(len(level))
             yield level
-            level = [*dict.fromkeys(x for name in level for x in self.groups[name].children)]
+            children = [child for name in level for child in self.groups[name].children]
+            level = [*dict.fromkeys(children)]
             if not level:
                 return
         raise LimitExceeded("groups are circular or nested too deeply", path=self.path)
 
     def _spend(self, entries: int) -> None:
-        self._left -= entries
-        if self._left < 0:
+        self._remaining_entries -= entries
+        if self._remaining_entries < 0:
             raise LimitExceeded("has too many hosts and groups", path=self.path)
 
     def _parse_group(self, name: str, node: Node) -> None:
         self._spend(1)
         group = self.groups.setdefault(name, Member(node.origin))
         group.variables.update(definitions(node.get("vars")))
-        hosts = node.mapping("hosts")
-        repeated = [x for x in hosts.duplicates if blank_to_fill_in(x.key.text)] if hosts else []
-        for entry in (*repeated, *(hosts or ())):
-            self._add(group, entry.key.text, entry.key.origin, definitions(entry.value))
+        if hosts := node.mapping("hosts"):
+            repeated = [entry for entry in hosts.duplicates if blank_to_fill_in(entry.key.text)]
+            for entry in (*repeated, *hosts):
+                self._add(group, entry.key.text, entry.key.origin, definitions(entry.value))
         if host := node.word("hosts"):
             self._add(group, host, node.origin, {})
         for child, content in definitions(node.get("children")).items():
@@ -136,7 +137,7 @@ class Inventory:
 
     def _parse_ini(self, lines: Iterable[str]) -> None:
         group = self.groups["all"]
-        kind = None
+        section_type = None
         for number, line in enumerate(lines, 1):
             if line.strip()[:1] in "#;":
                 continue
@@ -144,11 +145,11 @@ class Inventory:
             origin = Origin(self.path, Span(number, 1, number, line.index(name) + len(name) + 1))
             if section := _SECTION.fullmatch(line):
                 group = self.groups.setdefault(section[1], Member(origin))
-                kind = section[2]
-            elif kind == "children":
+                section_type = section[2]
+            elif section_type == "children":
                 group.children.append(name)
                 self.groups.setdefault(name, Member(origin))
-            elif kind == "vars":
+            elif section_type == "vars":
                 group.variables.update(self._assignments(line, number, is_host=False))
             else:
                 self._add(group, name, origin, self._assignments(line, number, is_host=True))
@@ -293,44 +294,71 @@ class Projects:
             return None
         if local_paths.relative(root, self._workspace.repository(join(root, "ansible.cfg"))) != ".":
             paths = [*paths, *self._below(normpath(join(root, "../roles")))]
-        candidates = frozenset(
-            path
-            for path in paths
-            if path.endswith(".j2") or "/templates/" in path
-            if is_server_template(path, content := self._content(path))
-            and b"_final_properties" not in content  # a copy of cp-ansible
+
+        candidates = frozenset(self._server_templates(paths))
+        tasks = Tasks(self._workspace, _role_directories(paths))
+        kafka_playbooks = tuple(_kafka_playbooks(playbooks, tasks, candidates))
+        templates = {path for path in candidates if is_named_properties(path)}
+        for playbook in kafka_playbooks:
+            for play in playbook:
+                templates.update(play.templates)
+        return Project(
+            tasks,
+            kafka_playbooks,
+            frozenset(templates),
+            merges_dictionaries=self._merges_dictionaries(paths),
+            mentions_confluent=any(map(_mentions_confluent, playbooks.values())),
+            directory=dirname(next(iter(playbooks))) or ".",
         )
-        parts = (dirname(path) for path in paths)
-        roles = {dirname(x) for x in parts if basename(x) in ("tasks", "defaults", "vars", "meta")}
-        tasks = Tasks(self._workspace, sorted(roles))
-        names = {"kafka", *(basename(path.partition("/templates/")[0]) for path in candidates)}
-        plays = tuple(
-            tuple(_play(node, tasks, candidates) for node in elements(tasks.load(path)))
-            for path, content in playbooks.items()
-            if any(name.encode() in content for name in names)
-        )
-        rendered = (play.templates for playbook in plays for play in playbook)
-        templates = frozenset(filter(is_named_properties, candidates)).union(*rendered)
-        settings = (self._content(path) for path in paths if basename(path) == "ansible.cfg")
-        is_confluent = any(
-            b"confluent." in content or b"name: kafka_broker" in content
-            for content in playbooks.values()
-        )
-        merges = any(map(_MERGE.search, settings))
-        directory = dirname(next(iter(playbooks)))
-        return Project(tasks, plays, templates, merges, is_confluent, directory or ".")
+
+    def _server_templates(self, paths: Iterable[str]) -> Iterator[str]:
+        for path in paths:
+            if not path.endswith(".j2") and "/templates/" not in path:
+                continue
+            content = self._content(path)
+            # Templates with `_final_properties` belong to a copy of cp-ansible.
+            if is_server_template(path, content) and b"_final_properties" not in content:
+                yield path
+
+    def _merges_dictionaries(self, paths: Iterable[str]) -> bool:
+        config_paths = (path for path in paths if basename(path) == "ansible.cfg")
+        return any(_MERGE.search(self._content(path)) for path in config_paths)
+
+
+def _role_directories(paths: Iterable[str]) -> list[str]:
+    roles = set()
+    for path in paths:
+        directory = dirname(path)
+        if basename(directory) in ("tasks", "defaults", "vars", "meta"):
+            roles.add(dirname(directory))
+    return sorted(roles)
+
+
+def _kafka_playbooks(
+    playbooks: dict[str, bytes], tasks: Tasks, templates: frozenset[str]
+) -> Iterator[tuple[Play, ...]]:
+    """Yield the plays of each playbook that mentions Kafka or the role of a server template."""
+    role_names = {basename(path.partition("/templates/")[0]) for path in templates}
+    keywords = {"kafka", *role_names}
+    for path, content in playbooks.items():
+        if any(keyword.encode() in content for keyword in keywords):
+            yield tuple(_play(node, tasks, templates) for node in elements(tasks.load(path)))
+
+
+def _mentions_confluent(playbook: bytes) -> bool:
+    return b"confluent." in playbook or b"name: kafka_broker" in playbook
 
 
 def _play(node: Node, tasks: Tasks, candidates: frozenset[str]) -> Play:
     steps = tuple(tasks.of_play(node))
-    sources = (
-        path
-        for step in steps
-        if step.action == "template"
-        for path in tasks.find(step, "templates", step.argument("src"))
-        if path in candidates and (is_named_properties(path) or _may_write_properties(step))
-    )
-    return Play(node, steps, frozenset(sources), tasks)
+    templates = set()
+    for step in steps:
+        if step.action != "template":
+            continue
+        for path in tasks.find(step, "templates", step.argument("src")):
+            if path in candidates and (is_named_properties(path) or _may_write_properties(step)):
+                templates.add(path)
+    return Play(node, steps, frozenset(templates), tasks)
 
 
 def _may_write_properties(step: Step) -> bool:

@@ -35,9 +35,11 @@ _DELIMITERS = frozenset(
 )
 """Options of Ansible's `template` task."""
 _INVENTORIES = ("inventory", "inventories")
-_SETTING = ("tasks", *_INVENTORIES)
-_HOSTS = tuple(f"/{name}" for name in ("hosts", "inventory", *environment_files.PRODUCTION_NAMES))
-_WORD = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
+_ASSIGNING_DIRECTORIES = ("tasks", *_INVENTORIES)
+_INVENTORY_FILES = tuple(
+    f"/{name}" for name in ("hosts", "inventory", *environment_files.PRODUCTION_NAMES)
+)
+_ASSIGNED_NAME = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
 
 
 class RoleVariables(Variables):
@@ -53,15 +55,19 @@ class RoleVariables(Variables):
         parent, _, last = self._role.rpartition("/")[0].rpartition("/")
         names = ("", *environment_files.PRODUCTION_NAMES)
         inventories = [f"{base}/{name}".rstrip("/") for base in _INVENTORIES for name in names]
-        around = [parent, *(_join(parent, path) for path in inventories)] if last == "roles" else []
-        self._roots = around or [self._role]
+        project_roots = (
+            [parent, *(_join(parent, path) for path in inventories)] if last == "roles" else []
+        )
+        self._roots = project_roots or [self._role]
         self._is_partial = False  # variables of the role could not be read
         self._disputed: set[str] = set()
 
     def run_tasks(self) -> None:
         """Apply the `set_fact` tasks that precede the template in its role."""
+        if not self.is_ansible:
+            return
         try:
-            for step in Tasks(self.workspace).of_role(self._role) if self.is_ansible else ():
+            for step in Tasks(self.workspace).of_role(self._role):
                 if step.action == "template" and step.argument("src").endswith(self._name):
                     break
                 if step.action == "set_fact":
@@ -76,10 +82,9 @@ class RoleVariables(Variables):
         roots = [*self._roots, *self._other_roots]
         if not self.is_ansible or self._inventory_files(roots, "group_vars", "host_vars"):
             return None
-        is_role = any(self.workspace.list(_join(self._role, x)) for x in ("tasks", "defaults"))
-        return (
-            Unit(self._role or "role", self._role or ".", uses_defaults=True) if is_role else None
-        )
+        if not any(self.workspace.list(_join(self._role, name)) for name in ("tasks", "defaults")):
+            return None
+        return Unit(self._role or "role", self._role or ".", uses_defaults=True)
 
     def definition(self, name: str) -> Resolved:
         """Evaluate the definition that applies to all hosts."""
@@ -91,16 +96,16 @@ class RoleVariables(Variables):
         return Resolved(UNDEFINED) if node is None else self.convert(name, node)
 
     def _node(self, name: str) -> Node | None:
-        role_vars, usual, narrower = self._layers
+        role_vars, general, specific = self._layers
         if name in self._disputed:
             raise UnresolvedError(name)
         if name in role_vars:
             return role_vars[name]
-        chosen = next((layer[name] for layer in usual if name in layer), None)
-        others = (layer[name] for layer in narrower if name in layer)
-        if any(chosen is None or not _same(chosen, other) for other in others):
+        chosen = next((layer[name] for layer in general if name in layer), None)
+        others = (layer[name] for layer in specific if name in layer)
+        if any(chosen is None or not _is_same_scalar(chosen, other) for other in others):
             raise UnresolvedError(name)
-        if name in self._mentioned or self._is_partial:
+        if name in self._assigned_names or self._is_partial:
             raise UnresolvedError(name)
         return chosen
 
@@ -110,29 +115,32 @@ class RoleVariables(Variables):
 
         A role that uses a variable of only one group is assumed to run on that group.
         """
-        defaults, role_vars = (
-            self._main(self._role, name, "main") for name in ("defaults", "vars")
-        )
-        everywhere = [x for root in self._roots for x in self._main(root, "group_vars", "all")]
-        groups = self._inventory_files(self._roots, "group_vars")
-        some = [*variable_files(self.workspace, _join(self._role, "vars")), *groups]
-        some += self._inventory_files(self._roots, "host_vars")
-        some += self._inventory_files(self._other_roots, "group_vars", "host_vars")
-        narrower = [self._read([path]) for path in some if path not in {*role_vars, *everywhere}]
-        of_groups = [self._read([path]) for path in groups]
+        defaults = self._variable_set(self._role, "defaults", "main")
+        role_vars = self._variable_set(self._role, "vars", "main")
+        all_group_files = [
+            path for root in self._roots for path in self._variable_set(root, "group_vars", "all")
+        ]
+        group_files = self._inventory_files(self._roots, "group_vars")
+        other_files = [*variable_files(self.workspace, _join(self._role, "vars")), *group_files]
+        other_files += self._inventory_files(self._roots, "host_vars")
+        other_files += self._inventory_files(self._other_roots, "group_vars", "host_vars")
+        specific = [
+            self._read([path]) for path in other_files if path not in {*role_vars, *all_group_files}
+        ]
+        group_layers = [self._read([path]) for path in group_files]
         return (
             self._read(role_vars),
-            [self._read(everywhere), self._read(defaults), *of_groups],
-            narrower,
+            [self._read(all_group_files), self._read(defaults), *group_layers],
+            specific,
         )
 
     @cached_property
     def _other_roots(self) -> list[str]:
         """Inventories for a part of production (`prod-eu`), and the directory of playbooks."""
         project = self._roots[0]
-        directories = [
-            x for y in _INVENTORIES for x in self.workspace.directories(_join(project, y))
-        ]
+        directories: list[str] = []
+        for name in _INVENTORIES:
+            directories += self.workspace.directories(_join(project, name))
         roots = [
             *environment_files.for_production(directories, project),
             _join(project, "playbooks"),
@@ -140,28 +148,30 @@ class RoleVariables(Variables):
         return [root for root in roots if root not in self._roots]
 
     def _inventory_files(self, roots: Iterable[str], *names: str) -> list[str]:
-        return [
-            path for root in roots for x in names for path in self._nested_files(_join(root, x))
-        ]
+        paths = []
+        for root in roots:
+            for name in names:
+                paths += self._nested_files(_join(root, name))
+        return paths
 
     @property
     def has_other_delimiters(self) -> bool:
         """Whether a task may override the Jinja delimiters."""
-        return self.is_ansible and not _DELIMITERS.isdisjoint(self._mentioned)
+        return self.is_ansible and not _DELIMITERS.isdisjoint(self._assigned_names)
 
     @cached_property
-    def _mentioned(self) -> frozenset[str]:
-        """Names that tasks, playbooks and inventories set, however they do it."""
+    def _assigned_names(self) -> frozenset[str]:
+        """The names that tasks, playbooks and inventories may assign, by a text search."""
         names: set[str] = set()
         for root in dict.fromkeys([self._role, *self._roots, *self._other_roots]):
-            for directory in (root, *(_join(root, name) for name in _SETTING)):
+            for directory in (root, *(_join(root, name) for name in _ASSIGNING_DIRECTORIES)):
                 for path in self.workspace.list(directory):
-                    if f"/{path}".endswith((*_YAML, ".ini", *_HOSTS)):
+                    if f"/{path}".endswith((*_YAML, ".ini", *_INVENTORY_FILES)):
                         text = self._text(path)
-                        names.update(_WORD.findall(text.content) if text else ())
+                        names.update(_ASSIGNED_NAME.findall(text.content) if text else ())
         return frozenset(names)
 
-    def _main(self, root: str, directory: str, name: str) -> list[str]:
+    def _variable_set(self, root: str, directory: str, name: str) -> list[str]:
         """Return the files of a variable set, such as defaults/main.yml or defaults/main/*."""
         base = _join(root, directory)
         self._is_partial |= bool(self.workspace.refusal(base))
@@ -179,7 +189,7 @@ class RoleVariables(Variables):
             defined = {entry.key.text: entry.value for root in roots for entry in root}
             both = defined.keys() & variables.keys()
             self._disputed.update(
-                name for name in both if not _same(defined[name], variables[name])
+                name for name in both if not _is_same_scalar(defined[name], variables[name])
             )
             variables |= defined
         return variables
@@ -192,7 +202,7 @@ class RoleVariables(Variables):
             return None
 
 
-def _same(one: Node, other: Node) -> bool:
+def _is_same_scalar(one: Node, other: Node) -> bool:
     return isinstance(one, Scalar) and isinstance(other, Scalar) and one.text == other.text
 
 

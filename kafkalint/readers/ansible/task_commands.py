@@ -60,8 +60,12 @@ def task_scripts(step: Step, variables: Variables, tasks: Tasks) -> Iterator[Scr
 def _command_text(node: Node) -> Text:
     if isinstance(node, Scalar):
         return node.embedded_text()
-    quoted = [word if "{{" in word else shell_words.quote(word) for word in words(node)]
-    return Text(node.path, " ".join(quoted), within=node.span)
+    command = " ".join(_quote_unless_templated(word) for word in words(node))
+    return Text(node.path, command, within=node.span)
+
+
+def _quote_unless_templated(word: str) -> str:
+    return word if "{{" in word else shell_words.quote(word)
 
 
 def _local_scripts(step: Step, command: Script, tasks: Tasks) -> list[Script]:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import cache
 from posixpath import basename, dirname, join, normpath
+from typing import Literal, NamedTuple
 
 from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.regex import regex
@@ -22,8 +23,10 @@ from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
+RoleDirectory = Literal["defaults", "files", "tasks", "templates", "vars"]
+
 EDITS = ("lineinfile", "blockinfile", "replace", "ini_file")
-SOURCE_DIRECTORIES = {"template": "templates", "copy": "files"}
+SOURCE_DIRECTORIES: dict[str, RoleDirectory] = {"template": "templates", "copy": "files"}
 """The modules that install a file, and the directory of a role in which they find it."""
 SERVICE_MODULES = ("service", "systemd", "systemd_service", "sysvinit", "supervisorctl")
 COMMANDS = ("command", "shell", "raw", "script")
@@ -110,17 +113,21 @@ class Step:
     def set_facts(self, variables: Variables) -> None:
         """Run a `set_fact` task. A fact that may or may not be set becomes unknown."""
         for local, is_certain in self.passes(variables):
-            facts = {
-                name: variables.convert(name, node, local) if is_certain else unresolved(name)
-                for name, node in self.arguments.items()
-            }
+            facts = {}
+            for name, node in self.arguments.items():
+                if is_certain:
+                    facts[name] = variables.convert(name, node, local)
+                else:
+                    facts[name] = unresolved(name)
             for name, fact in facts.items():
                 variables.set_fact(variables.text(name, local), fact)
 
 
 def elements(node: Node | None) -> list[Node]:
     """Return the items of a sequence, or any other node as the only item."""
-    return node.items if isinstance(node, Sequence) else [] if node is None else [node]
+    if node is None:
+        return []
+    return node.items if isinstance(node, Sequence) else [node]
 
 
 def words(node: Node | None) -> list[str]:
@@ -145,13 +152,20 @@ def _arguments(node: Node) -> dict[str, Node]:
     return {name: Scalar(node.path, node.span, text) for name, text in texts.items() if text}
 
 
+class RoleLayers(NamedTuple):
+    """The variable files of roles, by rising precedence."""
+
+    defaults: list[dict[str, Node]]
+    variables: list[dict[str, Node]]
+
+
 class Tasks:
     """Cached access to playbooks, roles and variable files. Methods raise InputError."""
 
     def __init__(self, workspace: Workspace, roles: Iterable[str] = ()) -> None:
         self.workspace = workspace
         self._roles = tuple(roles)
-        self._left = _MAX_TASKS
+        self._remaining_tasks = _MAX_TASKS
         self.load = cache(self._load)
         self.variable_set = cache(self._variable_set)
         self.role_layers = cache(self._role_layers)
@@ -165,30 +179,37 @@ class Tasks:
         paths = variable_files(self.workspace, directory, name)
         return [definitions(self.load(path)) for path in paths]
 
-    def _role_layers(self, roles: tuple[str, ...]) -> list[list[dict[str, Node]]]:
-        """Return the defaults and the vars of `roles`."""
-        return [
-            [layer for role in roles for layer in self.variable_set(f"{role}/{kind}", "main")]
-            for kind in ("defaults", "vars")
-        ]
+    def _role_layers(self, roles: tuple[str, ...]) -> RoleLayers:
+        return RoleLayers(self._main_layers(roles, "defaults"), self._main_layers(roles, "vars"))
 
-    def find(self, step: Step, kind: str, name: str) -> list[str]:
-        """Return the files that a task may mean by `name`; `kind` is a role's subdirectory."""
+    def _main_layers(self, roles: Iterable[str], directory: RoleDirectory) -> list[dict[str, Node]]:
+        layers = []
+        for role in roles:
+            layers += self.variable_set(f"{role}/{directory}", "main")
+        return layers
+
+    def find(self, step: Step, subdirectory: RoleDirectory, name: str) -> list[str]:
+        """Return the files that a task may mean by `name`, in which expressions match any text."""
+        if name.startswith("/"):
+            return []
         pattern = _EXPRESSION.sub("*", name)
-        pattern = pattern.removeprefix("*/") if "_dir" in name or "_path" in name else pattern
-        directories = [
-            place for directory in step.directories for place in (join(directory, kind), directory)
-        ]
-        for directory in (
-            (*directories, dirname(step.task.path)) if not name.startswith("/") else ()
-        ):
-            wanted = normpath(join(directory, pattern))
-            parent = dirname(wanted.partition("*")[0])
-            places = self.workspace.directories(parent) if "*" in dirname(wanted) else [parent]
-            paths = [path for place in places for path in self.workspace.list(place)]
-            if matches := [path for path in paths if fnmatchcase(path, wanted)]:
+        if "_dir" in name or "_path" in name:
+            pattern = pattern.removeprefix("*/")
+
+        search_path = []
+        for directory in step.directories:
+            search_path += [join(directory, subdirectory), directory]
+        search_path.append(dirname(step.task.path))
+        for directory in search_path:
+            if matches := self._glob(normpath(join(directory, pattern))):
                 return matches
         return []
+
+    def _glob(self, pattern: str) -> list[str]:
+        parent = dirname(pattern.partition("*")[0])
+        directories = self.workspace.directories(parent) if "*" in dirname(pattern) else [parent]
+        paths = [path for directory in directories for path in self.workspace.list(directory)]
+        return [path for path in paths if fnmatchcase(path, pattern)]
 
     def of_play(self, play: Node) -> Iterator[Step]:
         """Yield the steps of a play in the order of execution."""
@@ -208,11 +229,11 @@ class Tasks:
         ]
         sections.append((play.get("handlers"), _first_step(play)))
         by_name: dict[str | int, tuple[Node, Step]] = {}  # the last one of a name wins
-        for section, around in sections:
+        for section, parent in sections:
             for handler in elements(section):
-                by_name[handler.word("name") or len(by_name)] = handler, around
-        for handler, around in by_name.values():
-            yield from self._tasks(handler, replace(around, conditions=(), triggers=()))
+                by_name[handler.word("name") or len(by_name)] = handler, parent
+        for handler, parent in by_name.values():
+            yield from self._tasks(handler, replace(parent, conditions=(), triggers=()))
 
     def of_role(self, role: str) -> Iterator[Step]:
         """Yield the steps of a role without its dependencies."""
@@ -220,10 +241,10 @@ class Tasks:
             if (root := self.load(path)) is not None:
                 yield from self._file(path, Step(root, (role,)))
 
-    def _listed_roles(self, entries: Node | None, around: Step) -> Iterator[Step]:
+    def _listed_roles(self, entries: Node | None, parent: Step) -> Iterator[Step]:
         for entry in elements(entries):
             name = entry.word("role") or entry.word("name") or "".join(words(entry))
-            step = replace(around.enter(entry), parameters=around.parameters | definitions(entry))
+            step = replace(parent.enter(entry), parameters=parent.parameters | definitions(entry))
             yield from self._role(name, step)
 
     def _role(self, name: str, step: Step, start: str = "main") -> Iterator[Step]:
@@ -247,18 +268,18 @@ class Tasks:
                 yield from self._file(path, step)
 
     def _spend(self, step: Step) -> None:
-        self._left -= 1
-        if self._left < 0 or len(step.parents) > _MAX_DEPTH:
+        self._remaining_tasks -= 1
+        if self._remaining_tasks < 0 or len(step.parents) > _MAX_DEPTH:
             raise LimitExceeded("includes too many tasks", path=step.task.path)
 
     def _file(self, path: str, step: Step) -> Iterator[Step]:
         if path not in step.parents:
             yield from self._tasks(self.load(path), replace(step, parents=(*step.parents, path)))
 
-    def _tasks(self, tasks: Node | None, around: Step) -> Iterator[Step]:
+    def _tasks(self, tasks: Node | None, parent: Step) -> Iterator[Step]:
         for task in elements(tasks):
-            self._spend(around)
-            step = around.enter(task)
+            self._spend(parent)
+            step = parent.enter(task)
             for key, node in definitions(task).items():
                 action = key.rpartition(".")[2]
                 if action in ("block", "always"):
@@ -279,11 +300,11 @@ class Tasks:
             return
         name = step.argument("file", "")
         for path in self.find(step, "tasks", name):
-            conditions = (*step.conditions, *_selecting(name, path))
+            conditions = (*step.conditions, *_selection_conditions(name, path))
             yield from self._file(path, replace(step, conditions=conditions))
 
 
-def _selecting(name: str, path: str) -> Iterator[str]:
+def _selection_conditions(name: str, path: str) -> Iterator[str]:
     """Yield the condition under which a templated file name means `path`."""
     if "{{" in (name := basename(name)):
         expression = name.replace("{{", "' ~ (").replace("}}", ") ~ '")

@@ -165,7 +165,9 @@ class Variables:
     def decide_all(self, conditions: Iterable[str], local: Locals | None = None) -> bool | None:
         """Return whether all conditions hold, or None if that is unknown."""
         results = {self.decide(condition, local) for condition in conditions}
-        return False if False in results else None if None in results else True
+        if False in results:
+            return False
+        return None if None in results else True
 
     def convert(self, name: str, node: Node, local: Locals | None = None) -> Resolved:
         """Evaluate the YAML value of the variable `name`."""
@@ -205,7 +207,7 @@ class Variables:
         return None if result.data.startswith(("[", "{'", '{"', "True", "False")) else result
 
 
-def _typed(text: str) -> Any:
+def _typed(text: str) -> str | bool | int | float | None:
     """Convert a plain scalar as Ansible does, with YAML 1.1 booleans and numbers."""
     try:
         data = yaml.safe_load(text)
