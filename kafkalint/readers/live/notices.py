@@ -16,7 +16,7 @@ from kafkalint.readers.live.model.topics import TOPIC_CALLS
 from kafkalint.readers.live.permissions import NEEDS, hidden_topics_reason, missing_rights
 from kafkalint.readers.live.snapshot import Refusal, Snapshot
 
-NAMED = 6  # subjects of one notice
+_MAX_SUBJECTS = 6  # in one notice
 _KINDS: dict[str, NoticeKind] = {"version": "skipped", "limit": "skipped"}
 _ADDRESS = regex(r"(?<!\S)\S+:\d+(:)?(?!\S) ?")
 
@@ -32,10 +32,12 @@ def snapshot_notices(snapshot: Snapshot) -> tuple[Notice, ...]:
     for refusal in snapshot.refusals:
         if refusal.kind not in ("permission", "unsupported"):
             kind = _KINDS.get(refusal.kind, "unreadable")
-            others.setdefault((kind, _words(refusal)), []).append(_subject(refusal))
-    result += [Notice("permission", "", 0, _forbidden(forbidden, snapshot))] if forbidden else []
-    for (kind, words), subjects in others.items():
-        message = visible(_named([*dict.fromkeys(subjects)]) + words)  # brokers' own, on one line
+            others.setdefault((kind, _failure_text(refusal)), []).append(_subject(refusal))
+    if forbidden:
+        result.append(Notice("permission", "", 0, _forbidden(forbidden, snapshot)))
+    for (kind, failure), subjects in others.items():
+        # The text comes from the brokers, and must stay on one line.
+        message = visible(_subject_list([*dict.fromkeys(subjects)]) + failure)
         result.append(Notice(kind, "", 0, message))
     result += _hidden_topic_notices(snapshot)
     result += _controller_notices(snapshot)
@@ -57,19 +59,19 @@ def _hidden_topic_notices(snapshot: Snapshot) -> list[Notice]:
 
 
 def _controller_notices(snapshot: Snapshot) -> list[Notice]:
-    """Return the failures of controllers. Their user may be another than that of the brokers."""
+    """Return the failures of controllers, where the principal may differ from the brokers'."""
     if snapshot.controllers is None:
         return []
     scopes: dict[tuple[NoticeKind, str], list[str]] = {}
     for refusal in snapshot.controllers.refusals:
         kind: NoticeKind = "permission" if refusal.kind == "permission" else "unreadable"
-        words = _words(refusal)
+        failure = _failure_text(refusal)
         if refusal.call == "Connect" and refusal.kind == "error":
-            words += "; check --bootstrap-controller and --controller-command-config"
-        scopes.setdefault((kind, words), []).append(refusal.scope)
+            failure += "; check --bootstrap-controller and --controller-command-config"
+        scopes.setdefault((kind, failure), []).append(refusal.scope)
     return [
-        Notice(kind, "", 0, visible(_named(names) + words))
-        for (kind, words), names in scopes.items()
+        Notice(kind, "", 0, visible(_subject_list(names) + failure))
+        for (kind, failure), names in scopes.items()
     ]
 
 
@@ -103,9 +105,9 @@ def _unfinished(snapshot: Snapshot) -> Iterator[Notice]:
         yield Notice("unreadable", "", 0, phrase("unknown.cluster"))
 
 
-def _named(subjects: Sequence[str]) -> str:
-    more = f" and {len(subjects) - NAMED} more" if len(subjects) > NAMED else ""
-    return ", ".join(subjects[:NAMED]) + more
+def _subject_list(subjects: Sequence[str]) -> str:
+    more = f" and {len(subjects) - _MAX_SUBJECTS} more" if len(subjects) > _MAX_SUBJECTS else ""
+    return ", ".join(subjects[:_MAX_SUBJECTS]) + more
 
 
 def _subject(refusal: Refusal) -> str:
@@ -116,7 +118,7 @@ def _subject(refusal: Refusal) -> str:
     return refusal.call if is_of_cluster else refusal.scope
 
 
-def _words(refusal: Refusal) -> str:
+def _failure_text(refusal: Refusal) -> str:
     """Describe a failure without its subject, so that equal failures can be grouped."""
     if refusal.kind == "limit":
         return refusal.error
@@ -145,8 +147,12 @@ def _grants(user: str, snapshot: Snapshot) -> Iterator[str]:
     reach = ["--bootstrap-server", ",".join(snapshot.bootstrap), "--command-config", ADMIN_FILE]
     program = shell_words.join(["kafka-acls.sh", *reach, "--add", "--allow-principal", user])
     for operation, rights in groupby(missing_rights(snapshot), lambda right: right[0]):
-        resources = ("--cluster" if kind == "cluster" else f"--{kind} '*'" for _, kind in rights)
+        resources = (_resource_option(resource_type) for _, resource_type in rights)
         yield f"{program} --operation {operation} {' '.join(resources)}"
+
+
+def _resource_option(resource_type: str) -> str:
+    return "--cluster" if resource_type == "cluster" else f"--{resource_type} '*'"
 
 
 def _listed(texts: Iterable[str]) -> str:

@@ -16,7 +16,7 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.model.authorizer import EVERY_CLIENT, Resource
-from kafkalint.readers.live.snapshot import Acl, Refusal, Snapshot
+from kafkalint.readers.live.snapshot import Acl, Broker, Refusal, Snapshot
 
 ADMINISTRATES = frozenset({"ALL", "ALTER"})
 _LISTS = (("Metadata", "topics"), ("ListGroups", "groups"))
@@ -104,30 +104,49 @@ def hidden_topics_reason(snapshot: Snapshot) -> Reason:
     visible = {topic.name for topic in snapshot.topics or ()}
     brokers = snapshot.brokers or ()
     for broker in brokers:
-        stored = {name.rpartition("-")[0] for at in broker.log_dirs or () for name in at.sizes}
-        if hidden := sorted(stored - visible):
-            return phrase("live.hidden-topic", id=broker.id, name=hidden[0])
-    if snapshot.authorizer and (number := _broker_with_extra_replicas(snapshot)) is not None:
-        return phrase("live.hidden-replicas", id=number)
-    if any(broker.log_dirs is None for broker in brokers):
-        for acl in snapshot.acls or ():
-            if _hides_topics(acl, snapshot.principal, visible):
-                return phrase(
-                    "live.describe-denied", principal=acl.principal, name=acl.resource_name
-                )
+        if hidden := _stored_topics(broker) - visible:
+            return phrase("live.hidden-topic", id=broker.id, name=min(hidden))
+    if snapshot.authorizer and (broker_id := _broker_with_extra_replicas(snapshot)) is not None:
+        return phrase("live.hidden-replicas", id=broker_id)
+    if all(broker.log_dirs is not None for broker in brokers):
+        return NO_REASON
+
+    for acl in snapshot.acls or ():
+        if _hides_topics(acl, snapshot.principal, visible):
+            return phrase("live.describe-denied", principal=acl.principal, name=acl.resource_name)
     return NO_REASON
 
 
+def _stored_topics(broker: Broker) -> set[str]:
+    topics: set[str] = set()
+    for log_dir in broker.log_dirs or ():
+        topics.update(partition.rpartition("-")[0] for partition in log_dir.sizes)
+    return topics
+
+
 def _broker_with_extra_replicas(snapshot: Snapshot) -> int | None:
-    """Compare counts where the snapshot names only the largest replicas of a directory."""
-    stored = {
-        broker.id: sum(at.replicas or 0 for at in broker.log_dirs)
-        for broker in snapshot.brokers or ()
-        if broker.log_dirs and any(len(at.sizes) < (at.replicas or 0) for at in broker.log_dirs)
-    }
-    partitions = (part for topic in snapshot.topics or () if stored for part in topic.partitions)
-    assigned = Counter(number for part in partitions for number in part.replicas)
-    return next((number for number, count in stored.items() if count > assigned[number]), None)
+    """Return the first broker that stores more replicas than the visible topics assign to it."""
+    stored = _counts_of_truncated_replica_lists(snapshot)
+    if not stored:
+        return None
+
+    assigned: Counter[int] = Counter()
+    for topic in snapshot.topics or ():
+        assigned.update(replica for partition in topic.partitions for replica in partition.replicas)
+    for broker_id, count in stored.items():
+        if count > assigned[broker_id]:
+            return broker_id
+    return None
+
+
+def _counts_of_truncated_replica_lists(snapshot: Snapshot) -> dict[int, int]:
+    """Return the replica count of each broker of which the snapshot lists only the largest."""
+    counts = {}
+    for broker in snapshot.brokers or ():
+        log_dirs = broker.log_dirs or ()
+        if any(len(log_dir.sizes) < (log_dir.replicas or 0) for log_dir in log_dirs):
+            counts[broker.id] = sum(log_dir.replicas or 0 for log_dir in log_dirs)
+    return counts
 
 
 def _hides_topics(acl: Acl, principal: str, visible: Set[str]) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
+from typing import Literal, NamedTuple
 
 from kafkalint.core.comparison import History, SnapshotDifference, pair_by_key
 from kafkalint.core.values import HIDDEN
@@ -13,6 +14,7 @@ from kafkalint.readers.live.model.topics import unknown_topics_reason
 from kafkalint.readers.live.snapshot import Config, Snapshot
 
 _Values = Mapping[str, str | None]
+_ListName = Literal["topics", "brokers", "ACLs"]
 _CONSUMING = ("consumer", "streams", "share", "")
 
 
@@ -25,98 +27,174 @@ def is_same_cluster(base: Snapshot, head: Snapshot) -> bool:
 
 def compare(base: Snapshot, head: Snapshot, hide: Callable[[str], str] = str) -> History:
     """Return what changed from `base` to `head`; `hide` redacts the values of settings."""
-    old = _Contents(base)
-    new = _Contents(head)
-    differences = []
-    unread = sorted(old.unread | new.unread)
-    for change, present, absent in (("removed", old, new), ("added", new, old)):
-        for kind, subjects in present.subjects.items():
-            if kind not in absent.unread:
-                differences += [
-                    SnapshotDifference(change, x) for x in sorted(subjects - absent.subjects[kind])
-                ]
-    idle = list[str]()
-    unknown = list[str]()
-    for name in sorted(old.topics.keys() & new.topics.keys()):
-        if len({old.topics[name].id, new.topics[name].id} - {""}) > 1:
+    before = _Contents(base)
+    after = _Contents(head)
+    differences = [SnapshotDifference("removed", subject) for subject in before.missing_from(after)]
+    differences += [SnapshotDifference("added", subject) for subject in after.missing_from(before)]
+
+    idle: list[str] = []
+    unknown: list[str] = []
+    for name in sorted(before.topics.keys() & after.topics.keys()):
+        topic_ids = {before.topics[name].id, after.topics[name].id} - {""}
+        if len(topic_ids) > 1:
             differences.append(SnapshotDifference("recreated", f"topic {name}"))
-        elif not new.topics[name].internal and not _was_used(name, old, new):
-            (idle if old.has_offsets(name) and new.has_offsets(name) else unknown).append(name)
-        differences += _changed(f"topic {name}", old.layout(name), new.layout(name), hide)
-    for subject in sorted(old.settings.keys() & new.settings.keys()):
-        before = old.settings[subject]
-        after = new.settings[subject]
-        if before is None or after is None:
+        elif not after.topics[name].internal and not _was_used(name, before, after):
+            if before.has_offsets(name) and after.has_offsets(name):
+                idle.append(name)
+            else:
+                unknown.append(name)
+        differences += _changed(f"topic {name}", before.layout(name), after.layout(name), hide)
+
+    unread: list[str] = sorted(before.unread | after.unread)
+    for subject in sorted(before.settings.keys() & after.settings.keys()):
+        base_settings = before.settings[subject]
+        head_settings = after.settings[subject]
+        if base_settings is None or head_settings is None:
             unread.append(f"settings of {subject}")
         else:
-            differences += _changed(subject, before, after, hide)
+            differences += _changed(subject, base_settings, head_settings, hide)
     return History(base.taken_at, tuple(differences), tuple(idle), tuple(unknown), tuple(unread))
 
 
+class _Commit(NamedTuple):
+    group: str
+    partition: int
+    offset: int
+
+
 class _Contents:
-    """The comparable parts of a snapshot; `unread` has the lists that may be incomplete."""
+    """The comparable parts of a snapshot.
+
+    Attributes:
+        topics: The topics by name.
+        settings: The explicit settings by subject, such as "broker 1"; None if they were not read.
+        subjects: The subjects in each list of the snapshot.
+        unread: The lists that may be incomplete.
+        has_commits: Whether the committed offsets of all consumer groups were read.
+        commits: The committed offsets by topic.
+        end_offsets: The end offsets by topic and partition.
+    """
 
     def __init__(self, snapshot: Snapshot) -> None:
         self.topics = {topic.name: topic for topic in snapshot.topics or ()}
-        topics = {f"topic {x.name}": _explicit(x.configs, OF_TOPIC) for x in self.topics.values()}
-        brokers = {f"broker {x.id}": _explicit(x.configs) for x in snapshot.brokers or ()}
-        acls = {
-            f"ACL {acl.permission} {acl.principal} {acl.operation} on {acl.pattern_type} "
-            f"{acl.resource_type} {acl.resource_name} from {acl.host}"
-            for acl in snapshot.acls or ()
+        self.settings = _settings_by_subject(snapshot)
+        self.subjects = _subjects(snapshot)
+        self.unread = _incomplete_lists(snapshot)
+        self.has_commits = _has_all_commits(snapshot)
+        self.commits = _commits(snapshot)
+        self.end_offsets = _end_offsets(snapshot)
+        self._adding = {
+            (move.topic, move.partition): move.adding for move in snapshot.reassignments or ()
         }
-        self.settings = topics | brokers
-        if snapshot.controllers:
-            for number, configs in snapshot.controllers.configs.items():
-                self.settings[f"controller {number}"] = _explicit(configs)
-        self.subjects = {"topics": set(topics), "brokers": set(brokers), "ACLs": acls}
-        missing = {
-            "topics": unknown_topics_reason(snapshot),
-            "brokers": snapshot.brokers is None,
-            "ACLs": snapshot.acls is None and snapshot.authorizer is not False,
-        }
-        self.unread = {kind for kind, is_missing in missing.items() if is_missing}
-        self._adding = {(x.topic, x.partition): x.adding for x in snapshot.reassignments or ()}
-        self.has_commits = (
-            snapshot.groups is not None
-            and all(x.offsets is not None for x in snapshot.groups if x.protocol_type in _CONSUMING)
-            and all(x.call not in ("Connect", "ListGroups") for x in snapshot.refusals)
-        )
-        self.ends = {name: dict(topic.end_offsets or {}) for name, topic in self.topics.items()}
-        self.commits: defaultdict[str, set[tuple[str, int, int]]] = defaultdict(set)
-        for group in snapshot.groups or ():
-            for offset in group.offsets or ():
-                self.commits[offset.topic].add((group.id, offset.partition, offset.committed))
-                if offset.end is not None:  # older snapshots have no other end offsets
-                    self.ends.get(offset.topic, {}).setdefault(offset.partition, offset.end)
 
-    def has_offsets(self, name: str) -> bool:
-        return self.has_commits and 0 < len(self.topics[name].partitions) <= len(self.ends[name])
+    def missing_from(self, other: _Contents) -> Iterator[str]:
+        """Yield the subjects that `other` certainly lacks."""
+        for list_name, subjects in self.subjects.items():
+            if list_name not in other.unread:
+                yield from sorted(subjects - other.subjects[list_name])
 
-    def layout(self, name: str) -> _Values:
-        partitions = self.topics[name].partitions
-        factors = {len(x.replicas) - len(self._adding.get((name, x.id), ())) for x in partitions}
+    def has_offsets(self, topic: str) -> bool:
+        """Return whether all commits, and the end offsets of all partitions, were read."""
+        partition_count = len(self.topics[topic].partitions)
+        return self.has_commits and 0 < partition_count <= len(self.end_offsets[topic])
+
+    def layout(self, topic: str) -> _Values:
+        """Return the partition count and the replication factors, without replicas being added."""
+        partitions = self.topics[topic].partitions
+        factors = set()
+        for partition in partitions:
+            adding = self._adding.get((topic, partition.id), ())
+            factors.add(len(partition.replicas) - len(adding))
         factor = "/".join(map(str, sorted(factors)))
         return {"partitions": str(len(partitions)), "replication factor": factor}
 
 
-def _was_used(name: str, old: _Contents, new: _Contents) -> bool:
-    count = len(old.topics[name].partitions)
-    was_written = any(
-        end != old.ends[name].get(number, end if number < count else 0)
-        for number, end in new.ends[name].items()
-    )
-    return was_written or (old.has_commits and not new.commits[name] <= old.commits[name])
+def _settings_by_subject(snapshot: Snapshot) -> dict[str, _Values | None]:
+    settings = {}
+    for topic in snapshot.topics or ():
+        settings[f"topic {topic.name}"] = _explicit(topic.configs, OF_TOPIC)
+    for broker in snapshot.brokers or ():
+        settings[f"broker {broker.id}"] = _explicit(broker.configs)
+    if snapshot.controllers:
+        for controller_id, configs in snapshot.controllers.configs.items():
+            settings[f"controller {controller_id}"] = _explicit(configs)
+    return settings
+
+
+def _subjects(snapshot: Snapshot) -> dict[_ListName, set[str]]:
+    acls = {
+        f"ACL {acl.permission} {acl.principal} {acl.operation} on {acl.pattern_type} "
+        f"{acl.resource_type} {acl.resource_name} from {acl.host}"
+        for acl in snapshot.acls or ()
+    }
+    return {
+        "topics": {f"topic {topic.name}" for topic in snapshot.topics or ()},
+        "brokers": {f"broker {broker.id}" for broker in snapshot.brokers or ()},
+        "ACLs": acls,
+    }
+
+
+def _incomplete_lists(snapshot: Snapshot) -> set[_ListName]:
+    incomplete: set[_ListName] = set()
+    if unknown_topics_reason(snapshot):
+        incomplete.add("topics")
+    if snapshot.brokers is None:
+        incomplete.add("brokers")
+    if snapshot.acls is None and snapshot.authorizer is not False:
+        incomplete.add("ACLs")
+    return incomplete
+
+
+def _has_all_commits(snapshot: Snapshot) -> bool:
+    if snapshot.groups is None:
+        return False
+    if any(refusal.call in ("Connect", "ListGroups") for refusal in snapshot.refusals):
+        return False
+    consumer_groups = (group for group in snapshot.groups if group.protocol_type in _CONSUMING)
+    return all(group.offsets is not None for group in consumer_groups)
+
+
+def _commits(snapshot: Snapshot) -> defaultdict[str, set[_Commit]]:
+    commits: defaultdict[str, set[_Commit]] = defaultdict(set)
+    for group in snapshot.groups or ():
+        for offset in group.offsets or ():
+            commits[offset.topic].add(_Commit(group.id, offset.partition, offset.committed))
+    return commits
+
+
+def _end_offsets(snapshot: Snapshot) -> dict[str, dict[int, int]]:
+    end_offsets = {topic.name: dict(topic.end_offsets or {}) for topic in snapshot.topics or ()}
+    # Older snapshots have end offsets only beside the commits.
+    for group in snapshot.groups or ():
+        for offset in group.offsets or ():
+            if offset.end is not None and offset.topic in end_offsets:
+                end_offsets[offset.topic].setdefault(offset.partition, offset.end)
+    return end_offsets
+
+
+def _was_used(topic: str, base: _Contents, head: _Contents) -> bool:
+    """Return whether records were produced to a topic, or offsets committed for it."""
+    base_partition_count = len(base.topics[topic].partitions)
+    for partition, head_end in head.end_offsets[topic].items():
+        base_end = base.end_offsets[topic].get(partition)
+        if base_end is None and partition >= base_partition_count:
+            base_end = 0  # The partition was added since.
+        if base_end is not None and head_end != base_end:
+            return True
+    return base.has_commits and not head.commits[topic] <= base.commits[topic]
 
 
 def _explicit(configs: Mapping[str, Config] | None, source: str = "") -> _Values | None:
+    """Return the redacted settings from `source`, or else from any source but the defaults."""
     if configs is None:
         return None
-    return {
-        key: HIDDEN if config.sensitive or is_secret(key, config.value) else config.value
-        for key, config in configs.items()
-        if (config.source == source if source else config.source != DEFAULT)
-    }
+    values = {}
+    for key, config in configs.items():
+        is_explicit = config.source == source if source else config.source != DEFAULT
+        if is_explicit:
+            is_hidden = config.sensitive or is_secret(key, config.value)
+            values[key] = HIDDEN if is_hidden else config.value
+    return values
 
 
 def _changed(

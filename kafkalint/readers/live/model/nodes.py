@@ -33,13 +33,13 @@ from kafkalint.readers.live.snapshot import (
     listener_protocols,
 )
 
-_TWINS = ("node.id", "broker.id")
+_ID_KEYS = ("node.id", "broker.id")
 ON_LOOPBACK = phrase("live.loopback")
 
 # Our choice, about 5% of the settings: authorizers and vendors' builds add their own.
 _MAX_MISMATCHES = 15
 # Our margin over the second-best release, so that one or two such settings cannot decide.
-_LEAST_LEAD = 3
+_MIN_LEAD = 3
 _OLDEST_CANDIDATE = "2.0"
 
 
@@ -51,8 +51,8 @@ def nodes(snapshot: Snapshot, liveness: Liveness, partial: Reason = NO_REASON) -
     brokers = {
         broker.id: _broker(broker, snapshot, liveness, partial) for broker in snapshot.brokers or ()
     }
-    for number in sorted(replica_broker_ids(snapshot) - brokers.keys()):
-        brokers[number] = _lost_broker(number, snapshot)
+    for broker_id in sorted(replica_broker_ids(snapshot) - brokers.keys()):
+        brokers[broker_id] = _lost_broker(broker_id, snapshot)
     for member in _known_voters(snapshot):
         if member.id not in brokers:
             brokers[member.id] = _controller(member, snapshot)
@@ -69,18 +69,18 @@ def _known_voters(snapshot: Snapshot) -> Sequence[QuorumMember]:
 def _broker(broker: Broker, snapshot: Snapshot, liveness: Liveness, partial: Reason) -> Node:
     name = f"broker {broker.id}"
     anchor = logical_origin(name)
-    is_registered = not broker.fenced or _came_back(broker.id, snapshot)
-    up = Value(is_registered and broker.id not in liveness.unfenced_down, (anchor,))
+    is_registered = not broker.fenced or _has_rejoined(broker.id, snapshot)
+    is_up = Value(is_registered and broker.id not in liveness.unfenced_down, (anchor,))
     settings = {"broker.rack": _rack(broker), "node.id": Value(str(broker.id), (anchor,))}
     if snapshot.quorum is None:
         settings["broker.id"] = settings["node.id"]
     if broker.configs is None or partial:
         settings = live_settings.values(name, broker.configs or {}) | settings
-        return _broker_without_configs(broker, snapshot, settings, up, partial)
-    node = _configured_node(name, broker.configs, snapshot, _host(broker, snapshot), up)
+        return _broker_without_configs(broker, snapshot, settings, is_up, partial)
+    node = _configured_node(name, broker.configs, snapshot, _host(broker, snapshot), is_up)
     if "broker.rack" not in broker.configs and broker.rack:
         node.settings["broker.rack"] = settings["broker.rack"]
-    if not any(key in broker.configs for key in _TWINS):
+    if not any(key in broker.configs for key in _ID_KEYS):
         node.settings["node.id"] = settings["node.id"]
     return _with_directories(node, broker)
 
@@ -89,9 +89,9 @@ def _configured_node(
     name: str, configs: dict[str, Config], snapshot: Snapshot, host: Value[str], is_up: Value[bool]
 ) -> Node:
     """Build a broker or controller from the settings that it reports."""
-    configs = _without_twin(configs)
+    configs = _without_redundant_id(configs)
     version = inferred_release(name, configs, _newest_level(snapshot))
-    speaker = kafka_release(version.data) if version.is_known else "Kafka"
+    release_name = kafka_release(version.data) if version.is_known else "Kafka"
     return Node(
         name,
         logical_origin(name),
@@ -99,7 +99,7 @@ def _configured_node(
         version=version,
         host=host,
         is_up=is_up,
-        defaults=live_settings.Defaults(name, speaker, configs),
+        defaults=live_settings.Defaults(name, release_name, configs),
         overridden_settings=live_settings.overridden_settings(name, configs),
         changed=live_settings.changed(configs),
     )
@@ -111,79 +111,82 @@ def _newest_level(snapshot: Snapshot) -> int:
     return feature.supported[1] if feature and feature.supported else 0
 
 
-def _without_twin(configs: dict[str, Config]) -> dict[str, Config]:
+def _without_redundant_id(configs: dict[str, Config]) -> dict[str, Config]:
     """Drop the redundant one of node.id and broker.id, which Kafka fills in itself."""
-    first, second = (configs.get(key) for key in _TWINS)
-    if first is None or second is None or first.value != second.value:
+    node_id = configs.get("node.id")
+    broker_id = configs.get("broker.id")
+    if node_id is None or broker_id is None or node_id.value != broker_id.value:
         return configs
     roles = configs.get("process.roles")
-    surplus = "broker.id" if roles is not None and roles.value else "node.id"
-    return {key: config for key, config in configs.items() if key != surplus}
+    redundant_key = "broker.id" if roles is not None and roles.value else "node.id"
+    return {key: config for key, config in configs.items() if key != redundant_key}
 
 
 def _broker_without_configs(
     broker: Broker,
     snapshot: Snapshot,
     settings: dict[str, Value[str]],
-    up: Value[bool],
-    why: Reason,
+    is_up: Value[bool],
+    reason: Reason,
 ) -> Node:
     """Build a node from metadata alone, for a broker whose settings are unavailable."""
     name = f"broker {broker.id}"
-    unconnected = running_state.unreachable_brokers(snapshot).get(broker.id, "")
-    if unconnected:
-        why = phrase("request.not-connected", error=unconnected)
-    why = why or running_state.refusal(snapshot, "DescribeConfigs", name)
-    why = why or phrase("live.settings")
+    connection_error = running_state.unreachable_brokers(snapshot).get(broker.id, "")
+    if connection_error:
+        reason = phrase("request.not-connected", error=connection_error)
+    reason = reason or running_state.refusal(snapshot, "DescribeConfigs", name)
+    reason = reason or phrase("live.settings")
     if broker.fenced:
-        why = phrase("live.not-serving")
+        reason = phrase("live.not-serving")
     node = Node(
         name,
         logical_origin(name),
-        partial=why,
+        partial=reason,
         host=_host(broker, snapshot),
-        is_up=up,
+        is_up=is_up,
         defaults=settings,
     )
     identity = {"node.id": settings["node.id"], **_roles(broker.id, snapshot)}
     node.settings.update(identity)
-    heard = () if unconnected else (connected_listener(node, broker, snapshot, why),)
-    node = replace(
-        node, explicit_listeners=(*heard, _listener("(unknown)", node, why)) if up.data else ()
-    )
+    listeners = []
+    if is_up.is_true:
+        if not connection_error:
+            listeners.append(connected_listener(node, broker, snapshot, reason))
+        listeners.append(_listener("(unknown)", node, reason))
+    node = replace(node, explicit_listeners=tuple(listeners))
     return _with_directories(node, broker)
 
 
-def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
+def _roles(broker_id: int, snapshot: Snapshot) -> dict[str, Value[str]]:
     """Infer process.roles from the quorum's voters."""
     voters = voter_ids(snapshot)
     if not voters:
         return {}
-    text = "broker,controller" if number in voters else "broker"
-    return {"process.roles": Value(text, (logical_origin(f"broker {number}"),))}
+    roles = "broker,controller" if broker_id in voters else "broker"
+    return {"process.roles": Value(roles, (logical_origin(f"broker {broker_id}"),))}
 
 
-def _listener(name: str, node: Node, why: Reason, **known_fields: Any) -> Listener:
-    """Build a listener whose other fields are unknown for the reason `why`."""
+def _listener(name: str, node: Node, reason: Reason, **known_fields: object) -> Listener:
+    """Build a listener whose other fields are unknown for `reason`."""
     fields = ("protocol", "host", "port", "advertised_host", "advertised_port")
     roles = ("is_controller", "is_inter_broker", "is_client")
-    values: dict[str, Value[Any]] = dict.fromkeys((*fields, *roles), unknown(why, node.anchor))
+    values: dict[str, Value[Any]] = dict.fromkeys((*fields, *roles), unknown(reason, node.anchor))
     values |= {field: known(data, node.anchor) for field, data in known_fields.items()}
     return Listener(name, node.anchor, node=node, **values)
 
 
-def connected_listener(node: Node, broker: Broker, snapshot: Snapshot, why: Reason) -> Listener:
-    """Return the listener that the audit used; `why` explains its unknown fields."""
-    spoken = snapshot.security_protocol
+def connected_listener(node: Node, broker: Broker, snapshot: Snapshot, reason: Reason) -> Listener:
+    """Return the listener that the audit used; `reason` explains its unknown fields."""
+    protocol = snapshot.security_protocol
     return _listener(
-        f"{broker.host}:{broker.port}",  # what the broker calls it is not known
+        f"{broker.host}:{broker.port}",  # The listener's name is unknown.
         node,
-        why,
+        reason,
         advertised_host=broker.host,
         advertised_port=broker.port,
         is_controller=False,
         is_client=True,
-        **({"protocol": spoken} if spoken else {}),
+        **({"protocol": protocol} if protocol else {}),
     )
 
 
@@ -199,22 +202,22 @@ def _host(broker: Broker, snapshot: Snapshot) -> Value[str]:
     no two brokers share it.
     """
     origin = logical_origin(f"broker {broker.id}", "advertised.listeners")
-    internal = _inter_broker_host(broker)
-    shared = Counter(other.host for other in snapshot.brokers or ())
-    host = internal or broker.host
+    inter_broker_host = _inter_broker_host(broker)
+    brokers_per_host = Counter(other.host for other in snapshot.brokers or ())
+    host = inter_broker_host or broker.host
     if is_loopback(host):
         return unknown(ON_LOOPBACK, origin)
-    if not internal and shared[host] > 1:
+    if not inter_broker_host and brokers_per_host[host] > 1:
         return unknown(phrase("live.shared-address"), origin)
     return known(host, origin) if host else unknown(phrase("live.address"), origin)
 
 
 def _inter_broker_host(broker: Broker) -> str:
     """Return the advertised host of the inter-broker listener, or ""."""
-    wanted = broker_setting(broker, "inter.broker.listener.name")
-    wanted = wanted or broker_setting(broker, "security.inter.broker.protocol")
+    listener_name = broker_setting(broker, "inter.broker.listener.name")
+    listener_name = listener_name or broker_setting(broker, "security.inter.broker.protocol")
     for name, host, _ in advertised_listeners(broker):
-        if name == wanted.upper():
+        if name == listener_name.upper():
             return "" if host in ("", "0.0.0.0", "[::]") else host
     return ""
 
@@ -223,62 +226,66 @@ def _with_directories(node: Node, broker: Broker) -> Node:
     if broker.log_dirs is None:
         return node
     return replace(
-        node, explicit_directories=tuple(_directory(node, seen) for seen in broker.log_dirs)
+        node, explicit_directories=tuple(_directory(node, log_dir) for log_dir in broker.log_dirs)
     )
 
 
-def _directory(node: Node, seen: LogDir) -> Directory:
-    origin = logical_origin(node.name, seen.path)
+def _directory(node: Node, log_dir: LogDir) -> Directory:
+    origin = logical_origin(node.name, log_dir.path)
     return Directory(
-        seen.path,
+        log_dir.path,
         origin,
         node=node,
-        path=Value(seen.path, (origin,)),
-        is_offline=Value(bool(seen.error), (origin,)),
-        total=_size(seen.total, seen.path, node),
-        usable=_size(seen.usable, seen.path, node),
-        sizes=seen.sizes,
-        mean_unlisted_size=_mean_unlisted_size(seen),
+        path=Value(log_dir.path, (origin,)),
+        is_offline=Value(bool(log_dir.error), (origin,)),
+        total=_size(log_dir.total, log_dir.path, node),
+        usable=_size(log_dir.usable, log_dir.path, node),
+        sizes=log_dir.sizes,
+        mean_unlisted_size=_mean_unlisted_size(log_dir),
     )
 
 
-def _mean_unlisted_size(seen: LogDir) -> int | None:
-    if seen.size is None or seen.replicas is None:
+def _mean_unlisted_size(log_dir: LogDir) -> int | None:
+    if log_dir.size is None or log_dir.replicas is None:
         return None
-    return max(0, seen.size - sum(seen.sizes.values())) // max(1, seen.replicas - len(seen.sizes))
+    return max(0, log_dir.size - sum(log_dir.sizes.values())) // max(
+        1, log_dir.replicas - len(log_dir.sizes)
+    )
 
 
-def _size(number: int | None, path: str, node: Node) -> Value[int]:
+def _size(size: int | None, path: str, node: Node) -> Value[int]:
     origin = logical_origin(node.name, path)
-    if number is None or number < 0:
+    if size is None or size < 0:
         return unknown(phrase("live.disk-size"), origin)
-    return Value(number, (origin,))
+    return Value(size, (origin,))
 
 
-def _lost_broker(number: int, snapshot: Snapshot) -> Node:
+def _lost_broker(broker_id: int, snapshot: Snapshot) -> Node:
     """Build the node of a broker that appears only in replica lists: down or decommissioned."""
-    name = f"broker {number}"
+    name = f"broker {broker_id}"
     anchor = logical_origin(name)
-    up: Value[bool] = Value(_came_back(number, snapshot), (anchor,))
+    is_up: Value[bool] = Value(_has_rejoined(broker_id, snapshot), (anchor,))
     if snapshot.brokers is None:
-        up = unknown(phrase("unknown.brokers"), anchor)
-    why = phrase("live.down") if up.or_else(True) is False else phrase("live.settings")
-    node = Node(name, anchor, partial=why, is_up=up)
-    node.settings["node.id"] = Value(str(number), (anchor,))
+        is_up = unknown(phrase("unknown.brokers"), anchor)
+    reason = phrase("live.down") if is_up.is_false else phrase("live.settings")
+    node = Node(name, anchor, partial=reason, is_up=is_up)
+    node.settings["node.id"] = Value(str(broker_id), (anchor,))
     node.settings["process.roles"] = Value("broker", (anchor,))
-    node.settings.update(_roles(number, snapshot))
-    if up.or_else(True) is False:
+    node.settings.update(_roles(broker_id, snapshot))
+    if is_up.is_false:
         node = replace(node, explicit_listeners=())  # nothing listens there
     return node
 
 
-def _came_back(number: int, snapshot: Snapshot) -> bool:
+def _has_rejoined(broker_id: int, snapshot: Snapshot) -> bool:
     """Return whether the broker had rejoined an ISR at the health recheck."""
-    look = snapshot.second_look
-    if look is None:
+    recheck = snapshot.second_look
+    if recheck is None:
         return False
     # Without a leader, the last in-sync replica stays in the ISR although it is gone.
-    return any(number in seen.isr and seen.leader != -1 for seen in look.partitions)
+    return any(
+        broker_id in partition.isr and partition.leader != -1 for partition in recheck.partitions
+    )
 
 
 def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
@@ -331,35 +338,42 @@ def _controller_listeners(
             is_client=False,
             **({"port": address[1]} if address else {}),
         )
-        nowhere = absent(node.anchor)
+        not_advertised = absent(node.anchor)
         origin = logical_origin(f"broker {broker.id}", "listener.security.protocol.map")
         mapped = listener_protocols(broker).get(name)
         protocol: Value[str] = unknown(phrase("live.controller-protocol"), origin)
         if mapped:
             protocol = Value(mapped, (origin,), Provenance.DERIVED)
-        yield replace(listener, protocol=protocol, advertised_host=nowhere, advertised_port=nowhere)
+        yield replace(
+            listener,
+            protocol=protocol,
+            advertised_host=not_advertised,
+            advertised_port=not_advertised,
+        )
         return
 
 
 def inferred_release(owner: str, configs: Mapping[str, Config], level: int = 0) -> Value[str]:
     """Infer the minor Kafka version from the setting names; unknown if ambiguous.
 
-    DescribeConfigs lists every setting of the broker's ConfigDef, and each release has brought some
-    or dropped some. Settings that only plug-ins or vendors know are left aside.
+    DescribeConfigs lists every setting of the broker's ConfigDef, and each release adds or removes
+    some. Settings of plugins and vendors are ignored.
 
-    `level` is the newest metadata.version that the cluster supports, 0 where that is not known:
-    it decides between releases that differ by hardly any setting.
+    `level` is the newest metadata.version that the cluster supports, or 0 if unknown. It decides
+    between releases that have nearly the same settings.
     """
     origin = logical_origin(owner)
     keys = {key for key, config in configs.items() if key in _lifetimes()}
     ranked = sorted(
         (len(keys ^ defined), version) for version, defined in _keys_by_version().items()
     )
-    best, version = ranked[0]
-    close = [name for mismatches, name in ranked if mismatches < best + _LEAST_LEAD]
-    if len(close) > 1:
-        version = next((name for name in close if level and METADATA_LEVELS.get(name) == level), "")
-    if best > _MAX_MISMATCHES or not version:
+    fewest_mismatches, version = ranked[0]
+    candidates = [name for mismatches, name in ranked if mismatches < fewest_mismatches + _MIN_LEAD]
+    if len(candidates) > 1:
+        version = next(
+            (name for name in candidates if level and METADATA_LEVELS.get(name) == level), ""
+        )
+    if fewest_mismatches > _MAX_MISMATCHES or not version:
         return unknown(phrase("live.version"), origin)
     return known(version, origin)
 
@@ -379,14 +393,19 @@ def _lifetimes() -> dict[str, tuple[str, str]]:
 
 @cache
 def _keys_by_version() -> dict[str, frozenset[str]]:
-    life = _lifetimes().items()
-    return {
-        version: frozenset(key for key, (born, gone) in life if _lives(version, born, gone))
-        for version in versions.known_from(_OLDEST_CANDIDATE)
-    }
+    return {version: _keys_in(version) for version in versions.known_from(_OLDEST_CANDIDATE)}
 
 
-def _lives(version: str, born: str, gone: str) -> bool:
-    now = versions.parts(version) or versions.FIRST
-    ended = versions.parts(gone) if gone else None
-    return (versions.parts(born) or versions.FIRST) <= now and (ended is None or now < ended)
+def _keys_in(version: str) -> frozenset[str]:
+    return frozenset(
+        key
+        for key, (added_in, removed_in) in _lifetimes().items()
+        if _is_defined_in(version, added_in, removed_in)
+    )
+
+
+def _is_defined_in(version: str, added_in: str, removed_in: str) -> bool:
+    release = versions.parts(version) or versions.FIRST
+    addition = versions.parts(added_in) or versions.FIRST
+    removal = versions.parts(removed_in) if removed_in else None
+    return addition <= release and (removal is None or release < removal)

@@ -41,13 +41,13 @@ def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> Reason:
     """Describe why `call` failed for `scope`; NO_REASON if no failure is recorded."""
     for refused in snapshot.refusals:
         if refused.call == call and (
-            refused.scope in (scope, "cluster") or _counts(refused, scope)
+            refused.scope in (scope, "cluster") or _is_group_of(refused, scope)
         ):
             return joined(" ", (refused.call, refused.outcome))
     return NO_REASON
 
 
-def _counts(refused: Refusal, scope: str) -> bool:
+def _is_group_of(refused: Refusal, scope: str) -> bool:
     """Return whether a grouped scope ("3 brokers") has the kind of `scope` ("broker 1")."""
     kind = scope.partition(" ")[0]
     return refused.scope.endswith(f"{kind}s")
@@ -65,7 +65,7 @@ def unreachable_brokers(snapshot: Snapshot) -> dict[int, str]:
 def _unresponsive(snapshot: Snapshot) -> dict[int, BrokerStatus]:
     """Classify silent brokers. Only one that accepts connections is known to hang."""
     statuses: dict[int, BrokerStatus] = dict.fromkeys(unreachable_brokers(snapshot), "unreachable")
-    responding = {b.id for b in snapshot.brokers or () if b.configs or b.log_dirs}
+    responding = {node.id for node in snapshot.brokers or () if node.configs or node.log_dirs}
     for refused in snapshot.refusals:
         if refused.kind != "timeout" or not (broker := _BROKER.fullmatch(refused.scope)):
             continue
@@ -81,48 +81,39 @@ def _unknown_groups_reason(snapshot: Snapshot) -> Reason:
     for refused in snapshot.refusals:
         if refused.call == "ListGroups":
             return joined(" ", (refused.call, refused.outcome))
-    if unreachable_brokers(snapshot).keys() - {b.id for b in snapshot.brokers or () if b.fenced}:
+    fenced = {broker.id for broker in snapshot.brokers or () if broker.fenced}
+    if unreachable_brokers(snapshot).keys() - fenced:
         return phrase("unknown.some-brokers")  # each lists only the groups that it coordinates
     return phrase("unknown.groups") if snapshot.groups is None else NO_REASON
 
 
-def _has_controller(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Value[bool]:
+def _has_controller(snapshot: Snapshot, liveness: Liveness, origin: Origin) -> Value[bool]:
     if liveness.is_quorum_lost:
-        return known(False, here)
+        return known(False, origin)
     if snapshot.quorum is not None or snapshot.reassignments is not None:
-        return known(True, here)
-    return _reported(snapshot, None, "DescribeQuorum", here)
+        return known(True, origin)
+    return _reported(snapshot, None, "DescribeQuorum", origin)
 
 
-def running(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Running:
-    """Build the runtime state of a cluster, with `here` as the origin of its values."""
-    quorum_error = refusal(snapshot, "DescribeQuorum") or refusal(snapshot, "Connect", "quorum")
-    if not (snapshot.quorum or snapshot.complete):
-        quorum_error = quorum_error or phrase("unknown.cluster")
+def running(snapshot: Snapshot, liveness: Liveness, origin: Origin) -> Running:
+    """Build the runtime state of a cluster, with all its values located at `origin`."""
+    quorum_error = _quorum_error(snapshot)
     # KRaft brokers report a random broker as the controller.
     zookeeper_controller = None if quorum_error else snapshot.controller_id
     return Running(
         taken_at=timestamp(snapshot.taken_at),
-        authorizer=_authorizer(snapshot, here),
-        features={
-            name: Feature(feature.finalized, *(feature.supported or (None, None)))
-            for name, feature in (snapshot.features or {}).items()
-        },
+        authorizer=_authorizer(snapshot, origin),
+        features=_features(snapshot),
         has_quorum=snapshot.quorum is not None,
         quorum_error=quorum_error,
         has_asked_controllers=snapshot.controllers is not None,
         dynamic_defaults=dynamic_defaults(snapshot),
         active_controller=snapshot.quorum.leader if snapshot.quorum else zookeeper_controller,
         unreachable=frozenset(unreachable_brokers(snapshot)),
-        has_controller=_has_controller(snapshot, liveness, here),
+        has_controller=_has_controller(snapshot, liveness, origin),
         unfenced_down=liveness.unfenced_down,
         is_metadata_stale=liveness.is_metadata_stale,
-        moving=_reported(
-            snapshot,
-            None if snapshot.reassignments is None else len(snapshot.reassignments),
-            "ListPartitionReassignments",
-            here,
-        ),
+        moving=_reassignment_count(snapshot, origin),
         unresponsive=_unresponsive(snapshot),
         unknown_groups_reason=_unknown_groups_reason(snapshot),
         has_hidden_topics=bool(hidden_topics_reason(snapshot)),
@@ -135,77 +126,106 @@ def running(snapshot: Snapshot, liveness: Liveness, here: Origin) -> Running:
         protocol=snapshot.security_protocol,
         bootstrap=snapshot.bootstrap,
         command_config="" if snapshot.config_file.endswith(SNAPSHOTS) else snapshot.config_file,
-        operations=unknown(phrase("live.permissions"), here)
-        if snapshot.authorized_operations is None
-        else known(tuple(name.lower() for name in snapshot.authorized_operations), here),
+        operations=_authorized_operations(snapshot, origin),
     )
+
+
+def _quorum_error(snapshot: Snapshot) -> Reason:
+    error = refusal(snapshot, "DescribeQuorum") or refusal(snapshot, "Connect", "quorum")
+    if error or snapshot.quorum or snapshot.complete:
+        return error
+    return phrase("unknown.cluster")
+
+
+def _features(snapshot: Snapshot) -> dict[str, Feature]:
+    features = {}
+    for name, feature in (snapshot.features or {}).items():
+        lowest, highest = feature.supported or (None, None)
+        features[name] = Feature(feature.finalized, lowest, highest)
+    return features
+
+
+def _reassignment_count(snapshot: Snapshot, origin: Origin) -> Value[int]:
+    reassignments = _reported(
+        snapshot, snapshot.reassignments, "ListPartitionReassignments", origin
+    )
+    return reassignments.map(len)
+
+
+def _authorized_operations(snapshot: Snapshot, origin: Origin) -> Value[tuple[str, ...]]:
+    if snapshot.authorized_operations is None:
+        return unknown(phrase("live.permissions"), origin)
+    return known(tuple(name.lower() for name in snapshot.authorized_operations), origin)
 
 
 def quotas(snapshot: Snapshot) -> Iterator[tuple[str, Value[float]]]:
     """Yield the label and limit of each client byte-rate quota, in bytes per second."""
     for quota in snapshot.quotas or ():
-        whose = ", ".join(f"{part.type} {part.name or '<default>'}" for part in quota.entity)
+        entity = ", ".join(f"{part.type} {part.name or '<default>'}" for part in quota.entity)
         for key, limit in quota.values.items():
             if key.endswith("_byte_rate"):
-                yield f"{key} of {whose}", known(limit, logical_origin(f"quota {whose} · {key}"))
+                yield f"{key} of {entity}", known(limit, logical_origin(f"quota {entity} · {key}"))
 
 
 def _canary(snapshot: Snapshot) -> Canary | None:
     if snapshot.canary is None:
         return None
     records = snapshot.canary.records
+    broker_ids = {record.broker for record in records}
+    broker_ids.update(broker.id for broker in snapshot.brokers or ())
     brokers = []
-    for node in sorted({r.broker for r in records} | {b.id for b in snapshot.brokers or ()}):
-        led = [record for record in records if record.broker == node]
-        latency = max((r.latency_ms for r in led if r.latency_ms is not None), default=None)
-        errors: dict[str, str] = {r.cause: visible(r.error) for r in led if r.cause}
-        brokers.append(CanaryBroker(node, len(led), sum(r.read for r in led), latency, errors))
+    for broker_id in sorted(broker_ids):
+        sent = [record for record in records if record.broker == broker_id]
+        read_count = sum(record.read for record in sent)
+        latencies = [record.latency_ms for record in sent if record.latency_ms is not None]
+        errors: dict[str, str] = {
+            record.cause: visible(record.error) for record in sent if record.cause
+        }
+        slowest = max(latencies, default=None)
+        brokers.append(CanaryBroker(broker_id, len(sent), read_count, slowest, errors))
     return Canary(snapshot.canary.topic, tuple(brokers))
 
 
-def _authorizer(snapshot: Snapshot, here: Origin) -> Value[bool]:
+def _authorizer(snapshot: Snapshot, origin: Origin) -> Value[bool]:
     if snapshot.acls is not None and snapshot.authorizer is None:
-        return known(True, here)
-    return _reported(snapshot, snapshot.authorizer, "DescribeAcls", here)
+        return known(True, origin)
+    return _reported(snapshot, snapshot.authorizer, "DescribeAcls", origin)
 
 
-def _reported(snapshot: Snapshot, data: T | None, call: str, here: Origin) -> Value[T]:
+def _reported(snapshot: Snapshot, data: T | None, call: str, origin: Origin) -> Value[T]:
     if data is None:
-        return unknown(refusal(snapshot, call) or phrase("request.not-sent", call=call), here)
-    return known(data, here)
+        return unknown(refusal(snapshot, call) or phrase("request.not-sent", call=call), origin)
+    return known(data, origin)
 
 
 def _members(snapshot: Snapshot) -> tuple[Member, ...]:
     quorum = snapshot.quorum
     if quorum is None:
         return ()
-    now = _leaders_clock(snapshot)
-    voters = [_member(voter, snapshot, now, votes=True) for voter in quorum.voters]
-    observers = [_member(observer, snapshot, now, votes=False) for observer in quorum.observers]
+    now = _leader_clock(snapshot)
+    voters = [_member(voter, snapshot, now, is_voter=True) for voter in quorum.voters]
+    observers = [_member(observer, snapshot, now, is_voter=False) for observer in quorum.observers]
     return (*voters, *observers)
 
 
-def _member(seen: QuorumMember, snapshot: Snapshot, now: int, *, votes: bool) -> Member:
+def _member(member: QuorumMember, snapshot: Snapshot, now: int, *, is_voter: bool) -> Member:
     """Convert a quorum member; `now` is the leader's clock in milliseconds, or 0."""
-    leads = votes and snapshot.quorum is not None and seen.id == snapshot.quorum.leader
-    anchor = logical_origin(f"{'voter' if votes else 'observer'} {seen.id}")
-    listens_at = address(seen, snapshot)
+    is_leader = is_voter and snapshot.quorum is not None and member.id == snapshot.quorum.leader
+    anchor = logical_origin(f"{'voter' if is_voter else 'observer'} {member.id}")
+    endpoint = address(member, snapshot)
+    no_address = unknown(phrase("live.address"), anchor)
     return Member(
-        str(seen.id),
+        str(member.id),
         anchor,
-        id=seen.id,
-        directory_id=_directory_id(seen),
-        is_voter=votes,
-        is_leader=leads,
-        lag=_records_behind(seen, snapshot, anchor),
-        silent=_seconds_since(seen.last_fetch_ms, now, leads, anchor),
-        behind=_seconds_since(seen.last_caught_up_ms, now, leads, anchor),
-        host=known(listens_at[0], anchor)
-        if listens_at
-        else unknown(phrase("live.address"), anchor),
-        port=known(listens_at[1], anchor)
-        if listens_at
-        else unknown(phrase("live.address"), anchor),
+        id=member.id,
+        directory_id=_directory_id(member),
+        is_voter=is_voter,
+        is_leader=is_leader,
+        lag=_records_behind(member, snapshot, anchor),
+        silent=_seconds_since(member.last_fetch_ms, now, is_leader, anchor),
+        behind=_seconds_since(member.last_caught_up_ms, now, is_leader, anchor),
+        host=known(endpoint[0], anchor) if endpoint else no_address,
+        port=known(endpoint[1], anchor) if endpoint else no_address,
     )
 
 
@@ -232,29 +252,31 @@ def _records_behind(member: QuorumMember, snapshot: Snapshot, anchor: Origin) ->
 def is_up(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[bool]:
     """Return whether a voter's node fetched recently; unknown if Kafka does not report it."""
     quorum = snapshot.quorum
-    leads = quorum is not None and member.id == quorum.leader
+    is_leader = quorum is not None and member.id == quorum.leader
     last_fetch_ms = last_fetch_times(quorum)[member.id] if quorum else 0
-    silent = _seconds_since(last_fetch_ms, _leaders_clock(snapshot), leads, anchor)
+    silent = _seconds_since(last_fetch_ms, _leader_clock(snapshot), is_leader, anchor)
     if silent.is_absent:
         return known(False, anchor)
     return silent.map(lambda seconds: seconds <= SILENT_SECONDS)
 
 
-def _leaders_clock(snapshot: Snapshot) -> int:
+def _leader_clock(snapshot: Snapshot) -> int:
     """Return the latest fetch time in epoch milliseconds, or 0 if none is reported."""
     quorum = snapshot.quorum
-    seen = (*quorum.voters, *quorum.observers) if quorum else ()
-    return max((member.last_fetch_ms or 0 for member in seen), default=0)
+    members = (*quorum.voters, *quorum.observers) if quorum else ()
+    return max((member.last_fetch_ms or 0 for member in members), default=0)
 
 
-def _seconds_since(then: int | None, now: int, leads: bool, anchor: Origin) -> Value[float]:
-    if leads:
+def _seconds_since(
+    time_ms: int | None, now_ms: int, is_leader: bool, anchor: Origin
+) -> Value[float]:
+    if is_leader:
         return known(0.0, anchor)
-    if not now:
+    if not now_ms:
         return unknown(phrase("live.last-fetch"), anchor)
-    if not then or then < 0:
+    if not time_ms or time_ms < 0:
         return absent(anchor)
-    return known(max(0.0, (now - then) / 1000), anchor)
+    return known(max(0.0, (now_ms - time_ms) / 1000), anchor)
 
 
 def address(member: QuorumMember, snapshot: Snapshot) -> tuple[str, int] | None:
@@ -295,14 +317,14 @@ def _endpoint(probe: Probe) -> Endpoint:
     )
 
 
-def _certificate(seen: SeenCertificate) -> Certificate:
+def _certificate(certificate: SeenCertificate) -> Certificate:
     return Certificate(
-        seen.subject,
-        seen.issuer,
-        seen.names,
-        timestamp(seen.not_before),
-        timestamp(seen.not_after),
-        seen.self_signed,
+        certificate.subject,
+        certificate.issuer,
+        certificate.names,
+        timestamp(certificate.not_before),
+        timestamp(certificate.not_after),
+        certificate.self_signed,
     )
 
 
@@ -314,8 +336,8 @@ def timestamp(text: str) -> float | None:
         return None
 
 
-def _port(seen: SeenPort) -> OpenPort:
-    name = f"{seen.host}:{seen.port}"
+def _port(port: SeenPort) -> OpenPort:
+    name = f"{port.host}:{port.port}"
     anchor = logical_origin(name)
-    answers = absent(anchor) if seen.answers is None else Value(seen.answers, (anchor,))
-    return OpenPort(name, anchor, service=seen.service, answers=answers, detail=seen.detail)
+    answers = absent(anchor) if port.answers is None else Value(port.answers, (anchor,))
+    return OpenPort(name, anchor, service=port.service, answers=answers, detail=port.detail)

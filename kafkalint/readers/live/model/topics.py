@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from functools import partial
-from typing import Never, TypeVar
+from typing import NamedTuple, Never, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
@@ -25,85 +25,104 @@ T = TypeVar("T")
 
 INTERNAL = frozenset({"__consumer_offsets", "__transaction_state", "__share_group_state"})
 TOPIC_CALLS = ("DescribeTopicPartitions", "Metadata")
-Key = tuple[str, int]
+_PartitionKey = tuple[str, int]
+
+
+class _PartitionChanges(NamedTuple):
+    """The reassignments and the results of the health recheck, by topic and partition."""
+
+    reassignments: dict[_PartitionKey, Reassignment]
+    rechecks: dict[_PartitionKey, PartitionHealth]
+    was_rechecked: bool
 
 
 def topics(snapshot: Snapshot, liveness: Liveness) -> tuple[Topic, ...]:
     """Build the topics, using the latest sample of their partition health."""
-    moves = {(move.topic, move.partition): move for move in snapshot.reassignments or ()}
-    second = snapshot.second_look
-    again = {(seen.topic, seen.partition): seen for seen in second.partitions} if second else {}
-    looked_twice = second is not None
-    newest = _newest(snapshot)
-    gone = liveness.unfenced_down if liveness.is_quorum_lost else frozenset()
+    changes = _partition_changes(snapshot)
+    newest = _newest_timestamps(snapshot)
+    offline = liveness.unfenced_down if liveness.is_quorum_lost else frozenset()
     result = []
     for seen in snapshot.topics or ():
-        topic = _topic(seen, snapshot, moves, again, looked_twice)
+        topic = _topic(seen, snapshot, changes)
         if topic.name in newest:
             topic = replace(topic, newest=known(newest[topic.name], topic.anchor))
-        if gone:
-            topic = replace(topic, placement=topic.placement.map(partial(_without, gone)))
+        if offline:
+            placement = topic.placement.map(partial(_with_offline_brokers, offline))
+            topic = replace(topic, placement=placement)
         result.append(topic)
     return tuple(result)
 
 
-def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partition, ...]:
-    """Return the partitions with the brokers in `gone` marked offline."""
-    return tuple(
-        part._replace(
-            leader=-1 if part.leader in gone else part.leader,
-            in_sync=tuple(n for n in part.in_sync if n not in gone),
-            offline=tuple(n for n in part.replicas if n in gone or n in part.offline),
-            is_stuck=not gone.isdisjoint(part.in_sync),
+def _partition_changes(snapshot: Snapshot) -> _PartitionChanges:
+    reassignments = {(move.topic, move.partition): move for move in snapshot.reassignments or ()}
+    recheck = snapshot.second_look
+    if recheck is None:
+        return _PartitionChanges(reassignments, {}, was_rechecked=False)
+    rechecks = {(health.topic, health.partition): health for health in recheck.partitions}
+    return _PartitionChanges(reassignments, rechecks, was_rechecked=True)
+
+
+def _with_offline_brokers(
+    offline: frozenset[int], partitions: tuple[Partition, ...]
+) -> tuple[Partition, ...]:
+    result = []
+    for partition in partitions:
+        offline_replicas = offline.union(partition.offline)
+        updated = partition._replace(
+            leader=-1 if partition.leader in offline else partition.leader,
+            in_sync=tuple(broker for broker in partition.in_sync if broker not in offline),
+            offline=tuple(broker for broker in partition.replicas if broker in offline_replicas),
+            is_stuck=not offline.isdisjoint(partition.in_sync),
         )
-        for part in parts
-    )
+        result.append(updated)
+    return tuple(result)
 
 
 def unknown_topics_reason(snapshot: Snapshot) -> Reason:
     """Return why the topic list may be incomplete, or NO_REASON."""
-    refusals = (running_state.refusal(snapshot, call, "topics") for call in TOPIC_CALLS)
-    if (reason := next(filter(None, refusals), NO_REASON)) or snapshot.topics is not None:
-        return reason or hidden_topics_reason(snapshot)
-    return phrase("unknown.topics")
+    if reason := _first_refusal(snapshot, TOPIC_CALLS, "topics"):
+        return reason
+    if snapshot.topics is None:
+        return phrase("unknown.topics")
+    return hidden_topics_reason(snapshot)
 
 
-def _topic(
-    seen: SeenTopic,
-    snapshot: Snapshot,
-    moves: dict[Key, Reassignment],
-    again: dict[Key, PartitionHealth],
-    looked_twice: bool,
-) -> Topic:
+def _first_refusal(snapshot: Snapshot, calls: Iterable[str], scope: str) -> Reason:
+    for call in calls:
+        if reason := running_state.refusal(snapshot, call, scope):
+            return reason
+    return NO_REASON
+
+
+def _topic(seen: SeenTopic, snapshot: Snapshot, changes: _PartitionChanges) -> Topic:
     owner = f"topic {seen.name}"
     anchor = logical_origin(owner)
-    parts = tuple(
-        [
-            _partition(
-                part, moves.get((seen.name, part.id)), again.get((seen.name, part.id)), looked_twice
-            )
-            for part in seen.partitions
-        ]
-    )
+    partitions = tuple([_partition(seen.name, partition, changes) for partition in seen.partitions])
     configs = seen.configs
     return Topic(
         seen.name,
         anchor,
-        partitions=known(len(parts), anchor) if parts else _unseen(snapshot, owner),
-        replicas=_replication_factor(owner, parts) if parts else _unseen(snapshot, owner),
+        partitions=known(len(partitions), anchor)
+        if partitions
+        else _unknown_partitions(snapshot, owner),
+        replicas=_replication_factor(owner, partitions)
+        if partitions
+        else _unknown_partitions(snapshot, owner),
         settings=live_settings.values(owner, live_settings.topic_overrides(configs or {})),
         kind="internal" if seen.name in INTERNAL else "declared",
-        placement=Value(parts, (anchor,)) if parts else _unseen(snapshot, owner),
+        placement=Value(partitions, (anchor,))
+        if partitions
+        else _unknown_partitions(snapshot, owner),
         defaults=live_settings.Defaults(owner, "Kafka", configs) if configs is not None else None,
         partial=_unread_settings_reason(snapshot, owner) if configs is None else NO_REASON,
     )
 
 
-def _replication_factor(owner: str, parts: Sequence[Partition]) -> Value[int]:
+def _replication_factor(owner: str, partitions: Sequence[Partition]) -> Value[int]:
     """Return the lowest replication factor, at the partitions that have it if others have more."""
-    lowest = min([part.replication_factor for part in parts])
-    weakest = [part.id for part in parts if part.replication_factor == lowest]
-    if len(weakest) == len(parts):
+    lowest = min([partition.replication_factor for partition in partitions])
+    weakest = [partition.id for partition in partitions if partition.replication_factor == lowest]
+    if len(weakest) == len(partitions):
         return known(lowest, logical_origin(owner))
     origin = logical_origin(owner, f"partition {weakest[0]}")
     topic = owner.removeprefix("topic ")
@@ -116,61 +135,68 @@ def _replication_factor(owner: str, parts: Sequence[Partition]) -> Value[int]:
 
 def _unread_settings_reason(snapshot: Snapshot, owner: str) -> Reason:
     calls = ("DescribeConfigs", "topic settings")  # the request, and the task if time ran out
-    return next(
-        filter(None, (running_state.refusal(snapshot, call, owner) for call in calls)), NO_REASON
-    )
+    return _first_refusal(snapshot, calls, owner)
 
 
-def _unseen(snapshot: Snapshot, owner: str) -> Value[Never]:
-    refusals = (running_state.refusal(snapshot, call, owner) for call in TOPIC_CALLS)
-    reason = next(filter(None, refusals), phrase("live.partitions"))
+def _unknown_partitions(snapshot: Snapshot, owner: str) -> Value[Never]:
+    reason = _first_refusal(snapshot, TOPIC_CALLS, owner) or phrase("live.partitions")
     return unknown(reason, logical_origin(owner))
 
 
-def _partition(
-    seen: SeenPartition,
-    move: Reassignment | None,
-    later: PartitionHealth | None,
-    looked_twice: bool,
-) -> Partition:
+def _partition(topic: str, seen: SeenPartition, changes: _PartitionChanges) -> Partition:
     """Build a partition, marking it settled if both health samples agree."""
-    if not (move or later) and seen.leader != -1 and {*seen.isr}.issuperset(seen.replicas):
+    move = changes.reassignments.get((topic, seen.id))
+    recheck = changes.rechecks.get((topic, seen.id))
+    if not (move or recheck) and seen.leader != -1 and {*seen.isr}.issuperset(seen.replicas):
         return Partition(
             seen.id, seen.leader, seen.replicas, seen.isr, seen.elr or (), seen.offline
         )
+
     adding = move.adding if move else ()
-    awaited = {*seen.replicas}.difference(adding)
-    unwell = (seen.leader == -1, not awaited.issubset(seen.isr))
-    leader, isr = (later.leader, later.isr) if later else (seen.leader, seen.isr)
-    then = (leader == -1, not awaited.issubset(isr)) if later else (False, False)
+    expected_isr = {*seen.replicas}.difference(adding)
+    first_symptoms = _symptoms(seen, expected_isr)
+    second_symptoms = _symptoms(recheck, expected_isr) if recheck else _HEALTHY
+    latest = recheck or seen
     return Partition(
         seen.id,
-        leader,
+        latest.leader,
         seen.replicas,
-        isr,
+        latest.isr,
         eligible=seen.elr or (),
         offline=seen.offline,
         reassigning=move is not None,
-        settled=unwell == then or not looked_twice,
+        settled=first_symptoms == second_symptoms or not changes.was_rechecked,
         adding=adding,
         removing=move.removing if move else (),
     )
 
 
+class _Symptoms(NamedTuple):
+    is_leaderless: bool
+    is_under_replicated: bool
+
+
+_HEALTHY = _Symptoms(is_leaderless=False, is_under_replicated=False)
+
+
+def _symptoms(sample: SeenPartition | PartitionHealth, expected_isr: set[int]) -> _Symptoms:
+    return _Symptoms(sample.leader == -1, not expected_isr.issubset(sample.isr))
+
+
 def groups(snapshot: Snapshot) -> tuple[ConsumerGroup, ...]:
     """Build the consumer groups, excluding other groups such as Connect workers."""
-    return tuple(_group(group) for group in snapshot.groups or () if _reads(group))
+    return tuple(_group(group) for group in snapshot.groups or () if _is_consumer_group(group))
 
 
-def _reads(group: Group) -> bool:
+def _is_consumer_group(group: Group) -> bool:
     return group.protocol_type in ("", "consumer", "share", "streams") or bool(group.offsets)
 
 
 def _group(group: Group) -> ConsumerGroup:
     anchor = logical_origin(f"group {group.id}")
 
-    def or_unknown(data: T | None, what: str) -> Value[T]:
-        return unknown(f"{what} not read", anchor) if data is None else known(data, anchor)
+    def or_unknown(data: T | None, subject: str) -> Value[T]:
+        return unknown(f"{subject} not read", anchor) if data is None else known(data, anchor)
 
     offsets = group.offsets or ()
     return ConsumerGroup(
@@ -181,10 +207,11 @@ def _group(group: Group) -> ConsumerGroup:
         members=or_unknown(
             None if group.members is None else len(group.members), "its members were"
         ),
-        lag=_sums(anchor, [(o.topic, o.lag) for o in offsets]),
-        written=_sums(anchor, [(o.topic, o.end) for o in offsets]),
-        near_start=_sums(
-            anchor, [(o.topic, _retained_lag(o)) for o in offsets if _is_near_start(o)]
+        lag=_sums_by_topic(anchor, [(offset.topic, offset.lag) for offset in offsets]),
+        written=_sums_by_topic(anchor, [(offset.topic, offset.end) for offset in offsets]),
+        near_start=_sums_by_topic(
+            anchor,
+            [(offset.topic, _retained_lag(offset)) for offset in offsets if _is_near_start(offset)],
         ),
         partial=phrase("unknown.committed-offsets") if group.offsets is None else NO_REASON,
     )
@@ -201,7 +228,7 @@ def _is_near_start(offset: Offset) -> bool:
     return (offset.committed - offset.start) * 4 < offset.end - offset.start
 
 
-def _newest(snapshot: Snapshot) -> dict[str, float]:
+def _newest_timestamps(snapshot: Snapshot) -> dict[str, float]:
     """Return the latest timestamps in the topics that groups read."""
     newest: dict[str, float] = {}
     for group in snapshot.groups or ():
@@ -212,14 +239,24 @@ def _newest(snapshot: Snapshot) -> dict[str, float]:
     return newest
 
 
-def _sums(anchor: Origin, numbers: Iterable[tuple[str, int | None]]) -> dict[str, Value[int]]:
+def _sums_by_topic(
+    anchor: Origin, counts: Iterable[tuple[str, int | None]]
+) -> dict[str, Value[int]]:
     """Sum record counts by topic; a missing count makes the sum unknown."""
-    sums: dict[str, int | None] = {}
-    for topic, number in numbers:
-        before = sums.get(topic, 0)
-        sums[topic] = None if number is None or before is None else before + max(number, 0)
-    unread = unknown(phrase("unknown.end-offset"), anchor)
-    return {name: unread if n is None else known(n, anchor) for name, n in sorted(sums.items())}
+    totals: dict[str, int] = {}
+    incomplete_topics = set()
+    for topic, count in counts:
+        totals[topic] = totals.get(topic, 0) + max(count or 0, 0)
+        if count is None:
+            incomplete_topics.add(topic)
+
+    sums: dict[str, Value[int]] = {}
+    for topic, total in sorted(totals.items()):
+        if topic in incomplete_topics:
+            sums[topic] = unknown(phrase("unknown.end-offset"), anchor)
+        else:
+            sums[topic] = known(total, anchor)
+    return sums
 
 
 def acls(snapshot: Snapshot) -> tuple[Acl, ...]:
@@ -227,24 +264,24 @@ def acls(snapshot: Snapshot) -> tuple[Acl, ...]:
     return tuple(_acl(seen) for seen in snapshot.acls or ())
 
 
-def _acl(seen: SeenAcl) -> Acl:
-    words = {
-        "principal": seen.principal,
-        "permission": seen.permission.lower(),
-        "operation": seen.operation.lower(),
-        "resource_type": seen.resource_type.lower(),
-        "resource_name": seen.resource_name,
-        "pattern": seen.pattern_type.lower(),
-        "host": seen.host,
+def _acl(acl: SeenAcl) -> Acl:
+    fields = {
+        "principal": acl.principal,
+        "permission": acl.permission.lower(),
+        "operation": acl.operation.lower(),
+        "resource_type": acl.resource_type.lower(),
+        "resource_name": acl.resource_name,
+        "pattern": acl.pattern_type.lower(),
+        "host": acl.host,
     }
-    prefix = "prefix " if words["pattern"] == "prefixed" else ""
+    prefix = "prefix " if fields["pattern"] == "prefixed" else ""
     name = (
-        f"{words['permission']} {seen.principal} {words['operation']} "
-        f"{words['resource_type']} {prefix}{seen.resource_name}"
+        f"{fields['permission']} {acl.principal} {fields['operation']} "
+        f"{fields['resource_type']} {prefix}{acl.resource_name}"
     )
-    if seen.host != "*":
-        name += f" from {seen.host}"
+    if acl.host != "*":
+        name += f" from {acl.host}"
     anchor = logical_origin(f"ACL {name}")
     return Acl(
-        name, anchor, provisioned=None, **{key: known(text, anchor) for key, text in words.items()}
+        name, anchor, provisioned=None, **{key: known(text, anchor) for key, text in fields.items()}
     )
