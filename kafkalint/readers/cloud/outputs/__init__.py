@@ -88,13 +88,20 @@ def _is_other_format(document: Mapping[str, object]) -> bool:
     steps = document.get("steps")  # pulumi preview
     if isinstance(steps, list) and all(isinstance(step, dict) for step in steps):
         return True
-    services = document.get("services")
-    for service in services.values() if isinstance(services, dict) else ():
-        if _has_keys(service, "image") or _has_keys(service, "build"):
-            return True
+    if _is_compose_file(document):
+        return True
     if _has_keys(document.get("config", document), "connector.class"):
         return True
     return _has_keys(document, "apiVersion", "kind") or _holds_manifests(document)
+
+
+def _is_compose_file(document: Mapping[str, object]) -> bool:
+    services = document.get("services")
+    if not isinstance(services, dict):
+        return False
+    return any(
+        _has_keys(service, "image") or _has_keys(service, "build") for service in services.values()
+    )
 
 
 def _holds_manifests(data: object) -> bool:

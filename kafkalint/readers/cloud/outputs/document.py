@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from kafkalint.core.values import HIDDEN, Origin, Value
 from kafkalint.readers.cloud.outputs.vocabulary import Form, is_printable, term_of
 from kafkalint.readers.cloud.resource import snake
 from kafkalint.syntax import json, scalar
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 KeyPath = tuple[str | int, ...]
 """The name of an output, followed by keys and indexes. The top level has the empty path."""
@@ -25,7 +25,7 @@ def parse(text: Text, has_envelopes: bool) -> Document:
     """Parse outputs, unwrapping those of Terraform. Raises InputError."""
     root = json.read(text)
     outputs: Members = {}
-    for output in root if isinstance(root, Mapping) else ():
+    for output in _entries(root):
         entry = output
         is_sensitive = False
         if has_envelopes and isinstance(output.value, Mapping):
@@ -61,6 +61,10 @@ def is_map_of_data(key: str) -> bool:
     return term is not None and term.form in (Form.HOSTS, Form.ZONES)
 
 
+def _entries(node: Node | None) -> Iterable[Entry]:
+    return node if isinstance(node, Mapping) else ()
+
+
 def _convert(node: Node, origin: Origin, is_sensitive: bool, is_data: bool) -> Value[object]:
     """Convert a node. `is_data` means that its keys are the names of hosts or zones."""
     if isinstance(node, Scalar):
@@ -68,15 +72,18 @@ def _convert(node: Node, origin: Origin, is_sensitive: bool, is_data: bool) -> V
     if isinstance(node, Sequence):
         items = []
         for index, item in enumerate(node):
-            inner = Origin(item.path, item.span, f"{origin.logical}[{index}]")
-            items.append(_convert(item, inner, is_sensitive, is_data))
+            member_origin = Origin(item.path, item.span, f"{origin.logical}[{index}]")
+            items.append(_convert(item, member_origin, is_sensitive, is_data))
         return Value(tuple(items), (origin,))
     entries = {}
-    for entry in node if isinstance(node, Mapping) else ():
+    for entry in _entries(node):
         key = entry.key.text
         is_hidden = is_sensitive and (is_data or not is_printable(key))
-        inner = entry.origin._replace(logical=f"{origin.logical}.{HIDDEN if is_hidden else key}")
-        entries[key] = _convert(entry.value, inner, is_sensitive, is_data or is_map_of_data(key))
+        shown_key = HIDDEN if is_hidden else key
+        member_origin = entry.origin._replace(logical=f"{origin.logical}.{shown_key}")
+        entries[key] = _convert(
+            entry.value, member_origin, is_sensitive, is_data or is_map_of_data(key)
+        )
     return Value(entries, (origin,))
 
 

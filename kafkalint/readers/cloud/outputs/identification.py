@@ -160,8 +160,8 @@ def clusters_in(path: KeyPath, clusters: Sequence[Identified]) -> list[Identifie
     """Return the clusters that the value at `path` identifies at any depth."""
     inside = [cluster for cluster in clusters if path in cluster.enclosing]
     # The tags of a whole resource can mention another cluster.
-    own = [cluster for cluster in inside if (*path, "arn") in cluster.enclosing]
-    return own if path and own else inside
+    by_arn = [cluster for cluster in inside if (*path, "arn") in cluster.enclosing]
+    return by_arn if path and by_arn else inside
 
 
 def may_have_name(cluster: Identified, name: str) -> bool:
@@ -176,25 +176,29 @@ def matches_in_other_files(cluster: Identified, others: Sequence[Identified]) ->
 
     Those with an ARN must be among `others` before one without is looked up.
     """
-    possible = []
+    candidates = []
     for other in others:
         if not _differ(cluster, other, Kind.ARN) and not _differ(cluster, other, *HOSTS):
-            possible.append(other)
+            candidates.append(other)
+    return _matches_by_address(cluster, candidates) or _matches_by_name(cluster.first, candidates)
+
+
+def _matches_by_address(cluster: Identified, candidates: Sequence[Identified]) -> list[Identified]:
     arns = _ids(cluster, Kind.ARN)
-    same = [
-        other
-        for other in possible
-        if _has_same_hosts(cluster, other) or arns & _ids(other, Kind.ARN)
+    return [
+        candidate
+        for candidate in candidates
+        if _has_same_hosts(cluster, candidate) or arns & _ids(candidate, Kind.ARN)
     ]
-    mention = cluster.first
-    if same:
-        return same
+
+
+def _matches_by_name(mention: Mention, candidates: Sequence[Identified]) -> list[Identified]:
     if mention.kind is Kind.MSK_HOST:
-        with_arn = [other for other in possible if other.first.kind is Kind.ARN]
-        in_region = [other for other in with_arn if other.first.region == mention.region]
+        with_arn = [cluster for cluster in candidates if cluster.first.kind is Kind.ARN]
+        in_region = [cluster for cluster in with_arn if cluster.first.region == mention.region]
         return _arns_with_label(mention.name, in_region)
     if mention.kind is Kind.BROKER_COUNT and mention.name:
-        return [other for other in possible if _has_name(other, mention.name)]
+        return [cluster for cluster in candidates if _has_name(cluster, mention.name)]
     return []
 
 
@@ -310,9 +314,9 @@ def _ids(cluster: Identified, *kinds: Kind) -> set[tuple[str, str]]:
 
 def _differ(one: Identified, other: Identified, *kinds: Kind) -> bool:
     """Return whether both have mentions of these kinds, and none is the same."""
-    own_ids = _ids(one, *kinds)
+    ids = _ids(one, *kinds)
     other_ids = _ids(other, *kinds)
-    return bool(own_ids and other_ids) and own_ids.isdisjoint(other_ids)
+    return bool(ids and other_ids) and ids.isdisjoint(other_ids)
 
 
 def _objects(cluster: Identified) -> set[KeyPath]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from typing import Literal
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
@@ -14,6 +15,10 @@ from kafkalint.model.facts.listeners.resolution import PROTOCOLS
 from kafkalint.readers.cloud.outputs import properties, vocabulary
 from kafkalint.readers.cloud.outputs.document import WITHHELD, Document, KeyPath, is_map_of_data
 from kafkalint.readers.cloud.outputs.vocabulary import Form, Meaning, Term
+
+_SingleValueForm = Literal[
+    Form.NUMBER, Form.ADDRESSES, Form.ZONES, Form.BOOLEAN, Form.SWITCH, Form.PROTOCOL
+]
 
 _COUNT = regex(r"(?a)\s*(\d{1,4})(?:\.0)?\s*")
 _HOST = regex(r"(?a)\[?[\da-zA-Z:][\w.:\]-]*")
@@ -129,32 +134,39 @@ def _holds_data(key: str | int) -> bool:
 
 
 def _parse(term: Term, path: KeyPath, value: Value[object]) -> Name | None:
-    """Return the name with its value, or None if the value says nothing."""
+    """Return the name with its value, or None if the value does not have the term's form."""
     data: int | bool | str | None
     hosts: frozenset[str] = frozenset()
     settings: properties.Settings = {}
-    match term.form:
-        case Form.NUMBER:
-            data = _count(value.data)
-        case Form.HOSTS:
-            hosts = _hosts(value)
-            data = len(hosts) or None
-        case Form.ADDRESSES:
-            data = _address_count(value.data)
-        case Form.ZONES:
-            data = _count(value.data) or _zone_count(value)
-        case Form.BOOLEAN | Form.SWITCH:
-            data = _BOOLEANS.get(_scalar_text(value.data).lower())
-        case Form.PROTOCOL:
-            protocol = _scalar_text(value.data).upper()
-            data = protocol if protocol in PROTOCOLS else None
-        case Form.PROPERTIES:
-            settings = properties.broker_settings(value)
-            data = "" if settings else None
+    if term.form is Form.HOSTS:
+        hosts = _hosts(value)
+        data = len(hosts) or None
+    elif term.form is Form.PROPERTIES:
+        settings = properties.broker_settings(value)
+        data = "" if settings else None
+    else:
+        data = _stated_data(term.form, value)
+
     if data is None or (term.meaning is Meaning.ZONES and int(data) > _MAX_ZONES):
         return None
     is_uneven = term.form is Form.ZONES and _is_uneven(value)
     return Name(term.meaning, term.form, path, value.origins[0], data, hosts, settings, is_uneven)
+
+
+def _stated_data(form: _SingleValueForm, value: Value[object]) -> int | bool | str | None:
+    """Return the count, the state of the switch or the protocol that a value states."""
+    match form:
+        case Form.NUMBER:
+            return _count(value.data)
+        case Form.ADDRESSES:
+            return _address_count(value.data)
+        case Form.ZONES:
+            return _count(value.data) or _zone_count(value)
+        case Form.BOOLEAN | Form.SWITCH:
+            return _BOOLEANS.get(_scalar_text(value.data).lower())
+        case Form.PROTOCOL:
+            protocol = _scalar_text(value.data).upper()
+            return protocol if protocol in PROTOCOLS else None
 
 
 def _is_uneven(zones: Value[object]) -> bool:
@@ -228,7 +240,7 @@ def _concatenated(members: Iterable[Value[object]]) -> Iterator[object]:
 
 
 def _is_malformed(term: Term, path: KeyPath, value: Value[object]) -> bool:
-    """Return whether a value that says nothing looks like an attempt to say something."""
+    """Return whether a value that could not be parsed was probably meant to have the form."""
     data = value.data
     if not data or data in (*WITHHELD, "0"):
         return False

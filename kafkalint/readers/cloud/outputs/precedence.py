@@ -44,7 +44,7 @@ _OUTRANKED = phrase("outputs.outranked")
 
 @dataclass(frozen=True)
 class Evidence:
-    """What outranks the names of a cluster.
+    """The facts that outrank the names of a cluster.
 
     Attributes:
         cluster: The model without the names, except for properties.
@@ -117,27 +117,40 @@ def stated_protocol(names: Names) -> str:
 
 def doubt_about_switches(names: Names, evidence: Evidence, is_for_tls: bool) -> Reason:
     """Return why a switch that is on would not show that every listener is secure."""
-    protocols = {address.protocol for address in evidence.addresses} | {stated_protocol(names)}
-    ports = {address.port for address in evidence.addresses}
-    broker_ports = {address.port for address in evidence.addresses if address.is_certain}
-    for listener in listeners(evidence.broker):
-        if listener.is_controller.is_true:
-            continue
-        protocols.add(listener.protocol.or_else(""))
-        if not evidence.is_msk and listener.port.is_known and not listener.protocol.is_known:
-            ports.add(listener.port.data)
-            broker_ports.add(listener.port.data)
-
+    broker_listeners = [
+        listener for listener in listeners(evidence.broker) if not listener.is_controller.is_true
+    ]
+    listener_ports = set() if evidence.is_msk else _ports_without_protocol(broker_listeners)
+    ports = listener_ports | {address.port for address in evidence.addresses}
     if PLAINTEXT_PORT in ports:
         return phrase("outputs.beside-port", port=PLAINTEXT_PORT)
-    if any(protocol.endswith("PLAINTEXT") for protocol in protocols):
+    if _has_plaintext_protocol(names, evidence.addresses, broker_listeners):
         return phrase("outputs.beside-plaintext")
-    if len(broker_ports) > 1 and not evidence.is_msk:
+
+    certain_ports = {address.port for address in evidence.addresses if address.is_certain}
+    if len(listener_ports | certain_ports) > 1 and not evidence.is_msk:
         return phrase("outputs.beside-two-ports")
     certificate_ports = evidence.msk_ports & _MSK_CERTIFICATE_PORTS
     if certificate_ports and not is_for_tls:
         return phrase("outputs.beside-port", port=min(certificate_ports))
     return NO_REASON
+
+
+def _ports_without_protocol(broker_listeners: Iterable[Listener]) -> set[int]:
+    ports = set()
+    for listener in broker_listeners:
+        if listener.port.is_known and not listener.protocol.is_known:
+            ports.add(listener.port.data)
+    return ports
+
+
+def _has_plaintext_protocol(
+    names: Names, addresses: Iterable[BrokerAddress], broker_listeners: Iterable[Listener]
+) -> bool:
+    protocols = {stated_protocol(names)}
+    protocols.update(address.protocol for address in addresses)
+    protocols.update(listener.protocol.or_else("") for listener in broker_listeners)
+    return any(protocol.endswith("PLAINTEXT") for protocol in protocols)
 
 
 def _without_fixed(names: Names, evidence: Evidence) -> Names:
@@ -299,8 +312,8 @@ def _select_security_off(names: Names, evidence: Evidence) -> Names:
 
 
 def _all_true(conditions: Iterable[Value[bool]]) -> bool:
-    listed = list(conditions)
-    return bool(listed) and all_of(listed).is_true
+    results = list(conditions)
+    return bool(results) and all_of(results).is_true
 
 
 def _select_security_on(names: Names, evidence: Evidence) -> Names:

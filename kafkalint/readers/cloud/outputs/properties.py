@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from typing import Literal
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
@@ -21,6 +22,7 @@ from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.syntax.placeholders import placeholder, split_list
 
 Settings = Mapping[str, Value[str]]
+_AliasKind = Literal["directory", "host", "key", "listener", "principal"]
 
 LISTENER_KEYS = ("listeners", "advertised.listeners")
 
@@ -98,13 +100,13 @@ class _Aliases:
     """
 
     def __init__(self) -> None:
-        self._numbers: dict[str, dict[str, int]] = {}
+        self._numbers: dict[_AliasKind, dict[str, int]] = {}
 
     def applied_to(self, settings: Settings) -> dict[str, Value[str]]:
         """Return the settings that can be rewritten. The others become unknown by omission."""
         rewritten = {}
-        for written_key, value in settings.items():
-            key = self._key(written_key)
+        for raw_key, value in settings.items():
+            key = self._key(raw_key)
             if not key or not value.is_known or placeholder(value.data):
                 continue
             text = self._text(key, value.data.strip())
@@ -199,6 +201,6 @@ class _Aliases:
             return authorization.ANONYMOUS
         return f"User:hidden-{self._number('principal', principal)}"
 
-    def _number(self, kind: str, text: str) -> int:
+    def _number(self, kind: _AliasKind, text: str) -> int:
         numbers = self._numbers.setdefault(kind, {})
         return numbers.setdefault(text, len(numbers) + 1)

@@ -172,9 +172,9 @@ def _type(cluster: Identified, arguments: Members) -> str:
     return "aws_msk_cluster"
 
 
-def _resource(kind: str, anchor: Origin, arguments: Members) -> Resource:
+def _resource(resource_type: str, anchor: Origin, arguments: Members) -> Resource:
     guards: dict[Guard, Value[bool]] = {"prevent_destroy": unknown(OMITTED, anchor)}
-    return Resource(kind, anchor.logical, anchor, arguments, OMITTED, guards=guards)
+    return Resource(resource_type, anchor.logical, anchor, arguments, OMITTED, guards=guards)
 
 
 def _endpoints(cluster: Identified) -> Endpoints:
@@ -186,13 +186,13 @@ def _endpoints(cluster: Identified) -> Endpoints:
 
 def _topic(described: Value[object]) -> Resource | None:
     names = members(described).keys()
-    for partitions, kind in _TOPIC_TYPES.items():
+    for partitions, resource_type in _TOPIC_TYPES.items():
         if partitions in names and names & {"cluster_arn", "kafka_cluster"}:
             arguments = _arguments(described)
             for key in arguments.keys() & _TOPIC_NAMES:
                 if arguments[key].sensitive:
                     del arguments[key]  # Reports then use the name of its output.
-            return _resource(kind, described.origins[0], arguments)
+            return _resource(resource_type, described.origins[0], arguments)
     return None
 
 
@@ -257,8 +257,10 @@ def _merge(arguments: Members, more: Members) -> None:
 
 
 def _arguments(described: Value[object]) -> Members:
+    if not isinstance(described.data, dict):
+        return {}
     arguments = {}
-    for key, value in described.data.items() if isinstance(described.data, dict) else ():
+    for key, value in described.data.items():
         name = _SINGULAR.get(snake(key), snake(key))
         if name != "credentials":
             arguments[name] = _recognised(name, value)

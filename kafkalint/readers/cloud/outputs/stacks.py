@@ -65,7 +65,8 @@ def _clusters(files: Sequence[OutputsFile], workspace: Workspace) -> Reading:
     for description in descriptions.join(separate):
         if description.identified is None:
             cluster, names = self_managed.build(description)
-            reading.clusters.extend([cluster] if cluster else [])
+            if cluster:
+                reading.clusters.append(cluster)
         else:
             configurations = list(_configurations(description, files))
             built = managed.build(description, description.identified, configurations)
@@ -79,12 +80,15 @@ def _clusters(files: Sequence[OutputsFile], workspace: Workspace) -> Reading:
     for cluster in reading.clusters:
         reading.consumed.update(cluster.files)
     for file in files:
-        # The stack of another product gets no answer, unless the user asked about this file.
-        is_asked_for = is_piped(file.path) or file.path in workspace.named_files
-        if file.is_about_kafka or is_asked_for:
+        if _gets_notices(file, workspace):
             reading.notices.extend(_notices(file.path, ignored))
         _log_other_outputs(file)
     return reading
+
+
+def _gets_notices(file: OutputsFile, workspace: Workspace) -> bool:
+    """Return False for the stack of another product, unless the user requested this file."""
+    return file.is_about_kafka or is_piped(file.path) or file.path in workspace.named_files
 
 
 def _configurations(
@@ -110,7 +114,9 @@ def _notices(path: str, ignored: Iterable[Ignored]) -> list[Notice]:
     """Return one notice with the ignored names of a file, or none if it has no such names."""
     in_file = [name for name in ignored if name.origin.path == path]
     in_file.sort(key=lambda name: name.origin.span or ())
-    entries = (phrase("outputs.ignored", name=x.origin.logical, reason=x.reason) for x in in_file)
+    entries = (
+        phrase("outputs.ignored", name=name.origin.logical, reason=name.reason) for name in in_file
+    )
     listed = list(dict.fromkeys(entries))
     if not listed:
         return []
@@ -124,13 +130,7 @@ def _log_other_outputs(file: OutputsFile) -> None:
     """Log the outputs that have no known name and identify no cluster."""
     if not log.is_enabled():
         return
-    paths = [name.path for description in file.descriptions for name in description.names.used]
-    for description in file.descriptions:
-        paths += [address.path for address in description.addresses]
-        if description.identified is not None:
-            paths += [mention.path for mention in description.identified.mentions]
-    recognised = {path[0] for path in paths if path}
-
+    recognised = _recognised_outputs(file)
     others = []
     for path, value in file.document.items():
         if len(path) != 1 or path[0] in recognised or value in file.configurations:
@@ -140,3 +140,14 @@ def _log_other_outputs(file: OutputsFile) -> None:
             others.append(str(path[0]))
     if others:
         _logger.debug("%s: other outputs: %s", file.path, ", ".join(others))
+
+
+def _recognised_outputs(file: OutputsFile) -> set[str | int]:
+    """Return the outputs that hold a known name, an address or a mention of a cluster."""
+    paths = []
+    for description in file.descriptions:
+        paths += [name.path for name in description.names.used]
+        paths += [address.path for address in description.addresses]
+        if description.identified is not None:
+            paths += [mention.path for mention in description.identified.mentions]
+    return {path[0] for path in paths if path}

@@ -86,8 +86,10 @@ class Subjects:
     def _find_owners(self, path: KeyPath) -> dict[OwnerKind, str]:
         """Return the first member of an object that shows each kind of owner."""
         members = self._document[path].data
+        if not isinstance(members, dict):
+            return {}
         owners: dict[OwnerKind, str] = {}
-        for key, member in members.items() if isinstance(members, dict) else ():
+        for key, member in members.items():
             kinds = list(vocabulary.owners_in_key(key))
             for text in _texts(member):
                 kinds += vocabulary.owners_in_text(text)
@@ -136,10 +138,12 @@ def _other_platforms(document: Document) -> dict[KeyPath, str]:
     """Return the unsupported Kafka service that each object mentions at any depth."""
     platforms: dict[KeyPath, str] = {}
     for path, value in document.items():
+        if not path:
+            continue
         text = value.data if isinstance(value.data, str) else ""
-        title = vocabulary.other_platform(str(path[-1]), text) if path else ""
-        for enclosing in (path, *_parents(path)) if title else ():
-            platforms.setdefault(enclosing, title)
+        if title := vocabulary.other_platform(str(path[-1]), text):
+            for enclosing in (path, *_parents(path)):
+                platforms.setdefault(enclosing, title)
     return platforms
 
 
