@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Iterable, Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.sentences import defaults_to
@@ -16,6 +16,7 @@ from kafkalint.core.values import Provenance, Value, absent, any_of, known, unkn
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Listener, Node
+from kafkalint.readers.cloud.assembled_text import format_scalar
 from kafkalint.readers.cloud.platforms import _kafka
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
 from kafkalint.readers.cloud.typed_arguments import (
@@ -28,24 +29,30 @@ from kafkalint.readers.cloud.typed_arguments import (
     text,
 )
 
+T = TypeVar("T")
+
 # Public ports are 100 above the private ones ("Port information" in the MSK Developer Guide).
 _PUBLIC_SHIFT = 100
 _MECHANISMS = {"client_sasl_scram": "SCRAM-SHA-512", "client_iam": "AWS_MSK_IAM"}
 
 
 class Configuration(NamedTuple):
-    """The effective broker settings of an MSK cluster.
+    """The broker settings of an MSK cluster.
 
-    `own` is whether the cluster has a custom configuration, and `resource` defines it.
-    `written` holds its settings, even those that MSK ignores. `pinned_revision` is the revision
-    number if it is hard-coded.
+    Attributes:
+        settings: The effective settings, including MSK's defaults.
+        partial: The reason why there may be more settings.
+        is_custom: Whether the cluster has a custom configuration.
+        resource: The custom configuration, if the stack defines it.
+        custom_settings: The settings in `resource`, even those that MSK ignores.
+        pinned_revision: The revision number, if it is hard-coded.
     """
 
     settings: dict[str, Value[str]]
     partial: Reason
-    own: Value[bool]
+    is_custom: Value[bool]
     resource: Resource | None = None
-    written: dict[str, Value[str]] = {}  # noqa: RUF012
+    custom_settings: dict[str, Value[str]] = {}  # noqa: RUF012
     pinned_revision: Value[int] = absent()
 
 
@@ -58,32 +65,54 @@ def read_configuration(
 ) -> Configuration:
     """Return the settings of the brokers of `cluster`, including MSK's defaults."""
     blocks = cluster.value("configuration_info")
-    arn = cluster.value("configuration_info", "arn")
     if blocks.is_absent or (blocks.is_known and blocks.data == ()):
         defaults = platforms.settings(platform, zones, is_tiered, *cluster.places)
         return Configuration(defaults, NO_REASON, known(False, *cluster.places))
-    own = known(True, *blocks.origins) if blocks.is_known else blocks
+
+    is_custom = known(True, *blocks.origins) if blocks.is_known else blocks.propagate()
+    arn = cluster.value("configuration_info", "arn")
     resource = stack.find(arn, "aws_msk_configuration")
     if resource is None:
-        reason = phrase("msk.configuration-missing")
-        if arn.is_unknown and arn.reason:
-            reason = phrase("msk.configuration-unknown", reason=arn.reason)
         fixed = platforms.fixed_settings(platform, *arn.origins[:1])
-        return Configuration(fixed, reason, own)
-    text = resource.value("server_properties")
-    written, partial = _parse_properties(text)
-    places = dict.fromkeys((*(text.origins[:1] or (resource.anchor,)), *resource.related))
-    settings = {
-        key: value
-        for key, value in platforms.settings(platform, zones, is_tiered, *places).items()
-        if not partial or key in platform.fixed
-    }
-    settings |= {key: value for key, value in written.items() if key not in platform.fixed}
+        return Configuration(fixed, _missing_configuration_reason(arn), is_custom)
+
+    properties = resource.value("server_properties")
+    custom = _parse_properties(properties)
+    anchor = properties.origins[0] if properties.origins else resource.anchor
+    origins = dict.fromkeys((anchor, *resource.related))
+    defaults = platforms.settings(platform, zones, is_tiered, *origins)
+    return Configuration(
+        _effective_settings(platform, defaults, custom),
+        custom.partial,
+        is_custom,
+        resource,
+        custom.settings,
+        _pinned_revision(cluster, arn),
+    )
+
+
+def _missing_configuration_reason(arn: Value[object]) -> Reason:
+    if arn.is_unknown and arn.reason:
+        return phrase("msk.configuration-unknown", reason=arn.reason)
+    return phrase("msk.configuration-missing")
+
+
+def _effective_settings(
+    platform: Platform, defaults: dict[str, Value[str]], custom: Settings
+) -> dict[str, Value[str]]:
+    if custom.partial:
+        # The unknown part may override any default that is not fixed.
+        defaults = {key: value for key, value in defaults.items() if key in platform.fixed}
+    overrides = {key: value for key, value in custom.settings.items() if key not in platform.fixed}
+    return defaults | overrides
+
+
+def _pinned_revision(cluster: Resource, arn: Value[object]) -> Value[int]:
     revision = integer(cluster.value("configuration_info", "revision"))
     # A deployed cluster always has a revision number, but an ARN instead of a reference.
-    is_pinned = revision.is_known and isinstance(arn.data, Reference)
-    pinned = revision if is_pinned else absent()
-    return Configuration(settings, partial, own, resource, written, pinned)
+    if revision.is_known and isinstance(arn.known_part, Reference):
+        return revision
+    return absent()
 
 
 def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator[Node]:
@@ -106,7 +135,7 @@ def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator
             )
 
 
-def _parse_properties(text: Value[str]) -> Settings:
+def _parse_properties(text: Value[object]) -> Settings:
     """Parse server properties; Base64, which MSK rejects, gives only `platforms.ENCODED`."""
     if text.is_known and _is_base64(str(text.data)):
         origins = tuple(origin._replace(logical=platforms.ENCODED) for origin in text.origins)
@@ -125,12 +154,12 @@ def _is_base64(text: str) -> bool:
 
 
 class Access(NamedTuple):
-    """Settings for client access; `kinds` is as in `Managed.authentication`."""
+    """Settings for client access; `methods` is as in `Managed.authentication`."""
 
     client_broker: Value[str]
     plaintext: Value[bool]
     in_cluster: Value[bool]
-    kinds: dict[str, Value[bool]]
+    methods: dict[str, Value[bool]]
     public: Value[bool]
 
 
@@ -153,85 +182,88 @@ def client_access(cluster: Resource) -> Access:
     )
 
 
-def or_default(value: Value[Any], data: Any, cluster: Resource, key: str = "") -> Value[Any]:
-    """Return the value, or the MSK default `data` if unset; `key` appears in the reason."""
+def or_default(value: Value[T], default: T, cluster: Resource, key: str = "") -> Value[T]:
+    """Return the value, or MSK's `default` if it is absent; `key` appears in the reason."""
     if not value.is_absent:
         return value
-    shown = (f"{key}=" if key else "") + (
-        str(data).lower() if isinstance(data, bool) else str(data)
-    )
-    return _kafka.by_platform(
-        data,
-        defaults_to("MSK", shown),
-        *(value.origins or cluster.places),
-    )
+    shown = format_scalar(default)
+    if key:
+        shown = f"{key}={shown}"
+    origins = value.origins or cluster.places
+    return _kafka.by_platform(default, defaults_to("MSK", shown), *origins)
 
 
 def _authentication_methods(cluster: Resource) -> dict[str, Value[bool]]:
     """Return which authentication methods are enabled; with none, MSK accepts all clients."""
     path = ("client_authentication", "sasl")
-    kinds = {kind: switch(cluster.value(*path, kind)) for kind in ("iam", "scram")}
+    methods = {method: switch(cluster.value(*path, method)) for method in ("iam", "scram")}
     certificates = boolean(cluster.value("client_authentication", "tls", "enabled"))
     if certificates.is_absent:
         authorities = cluster.value("client_authentication", "tls", "certificate_authority_arns")
-        listed = items(authorities)
-        certificates = known(bool(listed), *authorities.origins)
-        if listed is None:
+        authority_arns = items(authorities)
+        certificates = known(bool(authority_arns), *authorities.origins)
+        if authority_arns is None:
             certificates = unknown(authorities.reason, *authorities.origins)
-    kinds["mtls"] = certificates
+    methods["mtls"] = certificates
     anonymous = boolean(cluster.value("client_authentication", "unauthenticated"))
-    others = any_of(list(kinds.values()))
+    has_authentication = any_of(list(methods.values()))
     if anonymous.is_absent:
-        anonymous = others.map(lambda _: False)
-        if others.is_known and not others.data:
-            place = cluster.value("client_authentication").origins or cluster.places
+        anonymous = has_authentication.map(lambda _: False)
+        if has_authentication.is_known and not has_authentication.data:
+            origins = cluster.value("client_authentication").origins or cluster.places
             reason = defaults_to("MSK", "unauthenticated=true")
-            anonymous = _kafka.by_platform(True, reason, *place)
-    elif not anonymous.or_else(True) and not others.or_else(True):
+            anonymous = _kafka.by_platform(True, reason, *origins)
+    elif not anonymous.or_else(True) and not has_authentication.or_else(True):
         reason = phrase("msk.no-access")
         anonymous = unknown(reason, *anonymous.origins)
-    return {**kinds, "unauthenticated": anonymous}
+    return {**methods, "unauthenticated": anonymous}
 
 
-def broker_listeners(node: Node, allowed: Access) -> Iterator[Listener]:
+def broker_listeners(node: Node, access: Access) -> Iterator[Listener]:
     """Yield the client listeners of a broker, and its inter-broker listener."""
-    secure = allowed.client_broker.map(lambda kind: kind != "PLAINTEXT")
-    yield from _listener(node, "CLIENT", 9092, "PLAINTEXT", allowed.plaintext)
-    certificates = any_of([allowed.kinds["mtls"], allowed.kinds["unauthenticated"]])
-    has_sasl = any_of([allowed.kinds["iam"], allowed.kinds["scram"]]).or_else(False)
-    rejects_anonymous = not allowed.kinds["unauthenticated"].or_else(True)
+    secure = access.client_broker.map(lambda encryption: encryption != "PLAINTEXT")
+    yield from _listener(node, "CLIENT", 9092, "PLAINTEXT", access.plaintext)
+    certificates = any_of([access.methods["mtls"], access.methods["unauthenticated"]])
+    has_sasl = any_of([access.methods["iam"], access.methods["scram"]]).or_else(False)
+    rejects_anonymous = not access.methods["unauthenticated"].or_else(True)
     if certificates.is_unknown and has_sasl and rejects_anonymous:
         # If this listener exists, it authenticates. As with SASL, only a known one is listed.
         certificates = known(False)
-    shifts = {"": 0, "_PUBLIC": _PUBLIC_SHIFT} if allowed.public.or_else(False) else {"": 0}
+    shifts = {"": 0, "_PUBLIC": _PUBLIC_SHIFT} if access.public.or_else(False) else {"": 0}
     for suffix, shift in shifts.items():
         if secure.or_else(True):
             yield from _listener(node, f"CLIENT_SECURE{suffix}", 9094 + shift, "SSL", certificates)
-        for kind, name, port in (("scram", "CLIENT_SASL_SCRAM", 9096), ("iam", "CLIENT_IAM", 9098)):
-            on = allowed.kinds[kind]
-            if on.or_else(False):
-                yield from _listener(node, f"{name}{suffix}", port + shift, "SASL_SSL", on)
-    protocol = allowed.in_cluster.map(lambda on: "SSL" if on else "PLAINTEXT")
-    name = "REPLICATION_SECURE" if allowed.in_cluster.or_else(True) else "REPLICATION"
+        for method, name, port in (
+            ("scram", "CLIENT_SASL_SCRAM", 9096),
+            ("iam", "CLIENT_IAM", 9098),
+        ):
+            enabled = access.methods[method]
+            if enabled.or_else(False):
+                yield from _listener(node, f"{name}{suffix}", port + shift, "SASL_SSL", enabled)
+    protocol = access.in_cluster.map(lambda enabled: "SSL" if enabled else "PLAINTEXT")
+    name = "REPLICATION_SECURE" if access.in_cluster.or_else(True) else "REPLICATION"
     yield _kafka.listener(node, name, absent(node.anchor), protocol, is_client=False)
 
 
 def _listener(
-    node: Node, name: str, port: int, protocol: str, on: Value[bool]
+    node: Node, name: str, port: int, protocol: str, enabled: Value[bool]
 ) -> Iterator[Listener]:
-    """Yield the listener, unless `on` is known to be false."""
-    if on.or_else(True):
-        value = on.propagate() if on.is_unknown else on.with_data(protocol)
-        if (
-            on.is_unknown and protocol == "SSL"
-        ):  # no traffic is unencrypted, whether or not it is on
-            value = known(protocol, *on.origins)
-        yield _kafka.listener(node, name, known(port, *on.origins), value)
+    """Yield the listener, unless it is known to be disabled."""
+    if not enabled.or_else(True):
+        return
+    if not enabled.is_unknown:
+        protocol_value = enabled.with_data(protocol)
+    elif protocol == "SSL":
+        # No traffic is unencrypted, whether or not the listener exists.
+        protocol_value = known(protocol, *enabled.origins)
+    else:
+        protocol_value = enabled.propagate()
+    yield _kafka.listener(node, name, known(port, *enabled.origins), protocol_value)
 
 
-def listener_settings(allowed: Access) -> dict[str, Value[str]]:
+def listener_settings(access: Access) -> dict[str, Value[str]]:
     """Return the listeners' settings under Kafka's own keys."""
-    client_auth = _client_auth(allowed)
+    client_auth = _client_auth(access)
     result = {}
     for suffix in ("", "_public"):
         result[f"listener.name.client_secure{suffix}.ssl.client.auth"] = client_auth
@@ -244,13 +276,13 @@ def listener_settings(allowed: Access) -> dict[str, Value[str]]:
     return result
 
 
-def _client_auth(allowed: Access) -> Value[str]:
-    mutual = allowed.kinds["mtls"]
-    anonymous = allowed.kinds["unauthenticated"]
+def _client_auth(access: Access) -> Value[str]:
+    mutual = access.methods["mtls"]
+    anonymous = access.methods["unauthenticated"]
     for method in (anonymous, mutual):
         if method.is_unknown:
             return unknown(method.reason, *method.origins)
-        if method.data:
+        if method.or_else(False):
             word = "none" if method is anonymous else "required"
             return Value(word, method.origins, Provenance.PLATFORM, method.reason)
     return Value("none", mutual.origins, Provenance.PLATFORM)

@@ -1,9 +1,9 @@
-"""Network of an MSK cluster: subnets, zones, security groups."""
+"""Network of an MSK cluster: subnets, zones, security groups and bootstrap addresses."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.phrases import phrase
@@ -12,15 +12,36 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.model.inputs import Caveat
 from kafkalint.model.managed import Ingress
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, walk_values
+from kafkalint.readers.cloud.resource import (
+    Reference,
+    Resource,
+    Stack,
+    referenced_name,
+    walk_values,
+)
 from kafkalint.readers.cloud.typed_arguments import integer, items, refers_to, text, visible_items
 
 _RULES = ("aws_security_group_rule", "aws_vpc_security_group_ingress_rule")
 _RANGES = ("cidr_blocks", "ipv6_cidr_blocks", "cidr_ipv4", "cidr_ipv6")
 # Masked IDs such as "subnet-xxxx" may be equal without meaning the same subnet.
-_BLANK = regex(r"[xX]{3}|[<>]|\.\.|\?\?")
-_PORTS = ("from_port", "to_port")
-_ANY = known(0), known(65535)
+_MASKED_ID = regex(r"[xX]{3}|[<>]|\.\.|\?\?")
+_MIN_PORT = 0
+_MAX_PORT = 65535
+_BOOTSTRAP_PREFIX = ".bootstrap_brokers"
+
+_Arguments = Mapping[str, Value[object]]
+
+
+class OpenPorts(NamedTuple):
+    """The first and last port of each range that a cluster's security groups open.
+
+    Attributes:
+        combined: All ranges; unknown if any is.
+        by_rule: The range of each rule.
+    """
+
+    combined: Value[tuple[tuple[int, int], ...]]
+    by_rule: tuple[Value[tuple[int, int]], ...]
 
 
 def zones(
@@ -30,12 +51,12 @@ def zones(
 
     MSK needs one subnet per zone, so a subnet with an unknown zone counts as a zone of its own.
     """
-    listed = cluster.value(*path)
-    has_length = listed.is_known and not isinstance(listed.data, Reference)
-    if not has_length or listed.data == ():  # an empty default is meant to be overridden
-        return _from_broker_count(brokers, listed)
-    subnets = enumerate(items(listed) or (), 1)
-    return known(tuple(_zone(stack, item, n) for n, item in subnets), *listed.origins)
+    subnet_ids = cluster.value(*path)
+    has_length = subnet_ids.is_known and not isinstance(subnet_ids.data, Reference)
+    if not has_length or subnet_ids.data == ():  # an empty default is meant to be overridden
+        return _from_broker_count(brokers, subnet_ids)
+    subnets = enumerate(items(subnet_ids) or (), 1)
+    return known(tuple(_zone(stack, item, number) for number, item in subnets), *subnet_ids.origins)
 
 
 def zone_caveats(subnets: Value[object]) -> Iterator[Caveat]:
@@ -48,18 +69,18 @@ def zone_caveats(subnets: Value[object]) -> Iterator[Caveat]:
                 yield Caveat(f"dependency.{missing.name}", (in_unit or origins)[0], ("zones",))
 
 
-def _from_broker_count(brokers: Value[int], listed: Value[Any]) -> Value[tuple[str, ...]]:
+def _from_broker_count(brokers: Value[int], subnet_ids: Value[object]) -> Value[tuple[str, ...]]:
     """Infer two or three zones from the broker count; unknown unless exactly one divides it."""
-    number = brokers.or_else(0)
-    counts = [count for count in (2, 3) if number and number % count == 0]
+    broker_count = brokers.or_else(0)
+    counts = [count for count in (2, 3) if broker_count and broker_count % count == 0]
     if len(counts) != 1:
-        return unknown(listed.reason or phrase("placement.subnets"), *listed.origins)
+        return unknown(subnet_ids.reason or phrase("placement.subnets"), *subnet_ids.origins)
     names = tuple(f"zone {index + 1}" for index in range(counts[0]))
-    reason = phrase("msk.zones-for-brokers", brokers=number, zones=counts[0])
+    reason = phrase("msk.zones-for-brokers", brokers=broker_count, zones=counts[0])
     return known(names, *brokers.origins, reason=reason)
 
 
-def _zone(stack: Stack, item: Value[Any], number: int) -> str:
+def _zone(stack: Stack, item: Value[object], number: int) -> str:
     subnet = stack.find(item, "aws_subnet")
     if subnet is not None:
         for argument in ("availability_zone", "availability_zone_id"):
@@ -69,8 +90,9 @@ def _zone(stack: Stack, item: Value[Any], number: int) -> str:
         return subnet.address
     if isinstance(item.known_part, Reference):
         return f"{item.known_part.address}.{item.known_part.attribute}".rstrip(".")
-    named = item.is_known and _BLANK.search(str(item.data)) is None  # else "subnet-xxxx", twice
-    return str(item.data) if named else f"the zone of subnet {number}"
+    if item.is_known and not _MASKED_ID.search(str(item.data)):
+        return str(item.data)
+    return f"the zone of subnet {number}"
 
 
 def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
@@ -86,43 +108,63 @@ def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
             if block.is_known:
                 name = f"ingress {number} of {group.address}"
                 yield from _ranges(name, block.data, block.origins, zookeeper)
-        for rule in _rules(stack, group):
+        for rule in _standalone_rules(stack, group):
             if not rule.uncertain:
                 yield from _ranges(rule.address, rule.arguments, (rule.anchor,), zookeeper)
 
 
-def port_fields(stack: Stack, cluster: Resource, *path: str) -> dict[str, Any]:
-    """Return the `Managed` fields for the ports that security groups open; unknown without rules.
-
-    If a group has inline `ingress` blocks, Terraform removes all its other rules.
-    """
-    ranges: list[Value[Any]] = []
+def open_ports(stack: Stack, cluster: Resource, *path: str) -> OpenPorts:
+    """Return the ports that the security groups at `path` open; unknown without rules."""
+    ranges: list[Value[tuple[int, int]]] = []
     origins: list[Origin] = []
-    listed = visible_items(cluster.value(*path))
-    for item in listed or (unknown("the security groups are not known"),):
-        group = stack.find(item, "aws_security_group")
-        blocks = group.blocks("ingress") if group is not None else ()
-        if group is not None and not blocks:
-            blocks = tuple(known(rule.arguments, rule.anchor) for rule in _rules(stack, group))
-        for block in blocks or (unknown("more ports may be open", *item.origins),):
-            rule = block.data if block.is_known else {}
-            first, last = (
-                integer(rule.get(key, unknown(phrase("unknown.not-set")))) for key in _PORTS
-            )
-            protocol = rule.get("protocol", rule.get("ip_protocol"))
-            is_open = protocol is not None and str(protocol.data) in ("-1", "all")
-            if not block.is_known or not (is_open or (first.is_known and last.is_known)):
-                ranges.append(unknown("a rule of its security group is not known", *block.origins))
-                continue
-            ports = (0, 65535) if is_open else (first.data, last.data)
-            ranges.append(known(ports, *first.origins, *last.origins))
-            origins += first.origins
-    every = known(tuple(value.known_part for value in ranges), *origins)
-    combined = next((value for value in ranges if value.is_unknown), every)
-    return {"open_ports": combined, "port_rules": tuple(ranges)}
+    for rule in _inbound_rules(stack, cluster.value(*path)):
+        ports = _port_range(rule)
+        ranges.append(ports)
+        if ports.is_known:
+            origins += _port(rule.data, "from_port").origins
+
+    for ports in ranges:
+        if ports.is_unknown:
+            return OpenPorts(ports.propagate(), tuple(ranges))
+    return OpenPorts(known(tuple(ports.data for ports in ranges), *origins), tuple(ranges))
 
 
-def _rules(stack: Stack, group: Resource) -> Iterator[Resource]:
+def _inbound_rules(stack: Stack, group_ids: Value[object]) -> Iterator[Value[_Arguments]]:
+    """Yield the arguments of each rule, and an unknown for each group without visible rules."""
+    for group_id in visible_items(group_ids) or (unknown("the security groups are not known"),):
+        group = stack.find(group_id, "aws_security_group")
+        rules = () if group is None else _effective_rules(stack, group)
+        yield from rules or (unknown("more ports may be open", *group_id.origins),)
+
+
+def _effective_rules(stack: Stack, group: Resource) -> tuple[Value[_Arguments], ...]:
+    # If a group has inline `ingress` blocks, Terraform removes all its other rules.
+    if blocks := group.blocks("ingress"):
+        return blocks
+    return tuple(known(rule.arguments, rule.anchor) for rule in _standalone_rules(stack, group))
+
+
+def _port_range(rule: Value[_Arguments]) -> Value[tuple[int, int]]:
+    if rule.is_known:
+        first = _port(rule.data, "from_port")
+        last = _port(rule.data, "to_port")
+        if _allows_all_protocols(rule.data):
+            return known((_MIN_PORT, _MAX_PORT), *first.origins, *last.origins)
+        if first.is_known and last.is_known:
+            return known((first.data, last.data), *first.origins, *last.origins)
+    return unknown("a rule of its security group is not known", *rule.origins)
+
+
+def _port(rule: _Arguments, name: str) -> Value[int]:
+    return integer(rule.get(name, absent()))
+
+
+def _allows_all_protocols(rule: _Arguments) -> bool:
+    protocol = rule.get("protocol", rule.get("ip_protocol"))
+    return protocol is not None and str(protocol.known_part) in ("-1", "all")
+
+
+def _standalone_rules(stack: Stack, group: Resource) -> Iterator[Resource]:
     """Yield the standalone inbound rule resources of a security group."""
     for rule in stack.of_type(*_RULES):
         is_inbound = rule.value("type").or_else("ingress") == "ingress"
@@ -142,28 +184,43 @@ def _has_zookeeper(cluster: Resource) -> Value[bool]:
 
 
 def _ranges(
-    name: str,
-    rule: dict[str, Value[Any]],
-    origins: tuple[Origin, ...],
-    zookeeper: Value[bool],
+    name: str, rule: _Arguments, rule_origins: tuple[Origin, ...], zookeeper: Value[bool]
 ) -> Iterator[Ingress]:
-    protocol = rule.get("protocol", rule.get("ip_protocol"))
-    first = rule.get("from_port")
-    last = rule.get("to_port")
-    everything = protocol is not None and str(protocol.data) in ("-1", "all")
-    low, high = _ANY
-    if not everything and first is not None and last is not None:
-        low = integer(first)
-        high = integer(last)
+    """Yield an ingress for each CIDR range of a rule."""
+    from_port = known(_MIN_PORT)
+    to_port = known(_MAX_PORT)
+    if not _allows_all_protocols(rule) and "from_port" in rule and "to_port" in rule:
+        from_port = _port(rule, "from_port")
+        to_port = _port(rule, "to_port")
     for argument in _RANGES:
         value = rule.get(argument, absent())
-        for item in [value] if value.is_unknown else items(value) or ():
-            place = item.origins or value.origins or origins
+        cidr_ranges = (value,) if value.is_unknown else items(value)
+        for cidr_range in cidr_ranges or ():
+            origins = cidr_range.origins or value.origins or rule_origins
             yield Ingress(
                 name,
-                place[0],
-                range=text(item).at(place),
-                from_port=low,
-                to_port=high,
+                origins[0],
+                range=text(cidr_range).at(origins),
+                from_port=from_port,
+                to_port=to_port,
                 zookeeper=zookeeper,
             )
+
+
+def bootstrap_references(stack: Stack, cluster: Resource) -> dict[str, tuple[Origin, ...]]:
+    """Return the locations that read each `bootstrap_brokers*` attribute of the cluster.
+
+    The key is "" where the whole resource is read.
+    """
+    references: dict[str, list[Origin]] = {}
+    for resource in (*stack.resources, *stack.outputs):
+        for value in walk_values(Value(resource.arguments, (resource.anchor,))):
+            referenced = referenced_name(value)
+            if not referenced.startswith(cluster.address):
+                continue
+            suffix = referenced.removeprefix(cluster.address)
+            if suffix and not suffix.startswith(_BOOTSTRAP_PREFIX):
+                continue
+            for attribute in suffix.removeprefix(".").split("|"):
+                references.setdefault(attribute, []).extend(value.origins or (resource.anchor,))
+    return {attribute: tuple(origins) for attribute, origins in references.items()}
