@@ -7,11 +7,11 @@ has the text as its partial data, so that the known parts can be checked.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from functools import reduce
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
 
-from kafkalint.core.phrases import NO_REASON, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value
 from kafkalint.readers.cloud.resource import Reference, map_values, supplied_to
@@ -71,15 +71,14 @@ def pieces(scalar: Scalar, text: str, logical: str = "") -> Iterable[Piece]:
     if len(lines) < 2:
         yield text, Origin(scalar.path, scalar.span, logical)
         return
-    place = (
-        scalar.embedded_text()
-        if scalar.text == text
-        else Text(scalar.path, text, within=scalar.span)
-    )
+    if scalar.text == text:
+        source = scalar.embedded_text()
+    else:
+        source = Text(scalar.path, text, within=scalar.span)
     for number, line in enumerate(lines, 1):
         first = len(line) - len(line.lstrip()) + 1
         last = len(line.rstrip()) + 1
-        span = place.span(number, min(first, last), number, last)
+        span = source.span(number, min(first, last), number, last)
         yield line, Origin(scalar.path, span, logical)
 
 
@@ -106,17 +105,19 @@ def interpolate(
         yield Value(line[begin:], (origin,)), ""
 
 
-def value_pieces(value: Value[Any], placeholder: str, origin: Origin) -> Iterable[Piece]:
+def value_pieces(value: Value[object], placeholder: str, origin: Origin) -> Iterable[Piece]:
     """Yield a value's text fragments with origins, or `placeholder` if it is unknown."""
     data = value.known_part
-    place = value.origins[0] if value.origins else origin
+    location = value.origins[0] if value.origins else origin
     if isinstance(data, LocatedText):
         for number, line in enumerate(_lines(data), 1):
-            yield line, data.line(number, place)
-    elif not isinstance(data, str):
-        yield (format_scalar(data) if value.is_known and is_scalar(data) else placeholder), place
+            yield line, data.line(number, location)
+    elif isinstance(data, str):
+        yield data, location
+    elif _is_known_scalar(value):
+        yield format_scalar(data), location
     else:
-        yield data, place
+        yield placeholder, location
 
 
 def concatenate(
@@ -124,33 +125,79 @@ def concatenate(
 ) -> Value[Any]:
     """Concatenate values into one string value, using placeholders for unknown parts.
 
-    `origins` precede the origins of the parts. A lone reference is returned as a reference.
+    Args:
+        parts: Each value with its placeholder, which is "" for literal text.
+        origins: The origins of the whole expression, which precede those of the parts.
+        at: The location of the parts that have no origin.
+
+    Returns:
+        The text, or the reference if that is the only part. If a part is unknown, the result is
+        unknown and has the text as its partial data, unless it is sensitive or too long.
     """
-    parts = [(value, placeholder) for value, placeholder in parts if value.known_part != ""]
-    if len(parts) == 1 and isinstance(parts[0][0].known_part, Reference):
-        return Value(parts[0][0].known_part, origins)
-    pieces_: list[Piece] = []
-    reason = NO_REASON
-    how = Provenance.EXPLICIT
-    where = [*origins]
-    for value, placeholder in parts:
-        pieces_.extend(value_pieces(value, placeholder, at))
-        if placeholder:
-            where += [origin for origin in value.origins if not _covers(origins, origin)]
-        if not value.is_known or not is_scalar(value.data):
-            reason = reason or value.reason or phrase("stack.after-creation", name=placeholder)
-        elif value.provenance is not Provenance.EXPLICIT:
-            how = value.provenance
-    hide = any(value.sensitive for value, _ in parts)
-    is_long = sum(len(text) for text, _ in pieces_) > MAX_LENGTH
-    text = None if is_long or (hide and reason) else _joined(pieces_)
-    reason = as_reason("the text is too long") if is_long else reason
-    how = Provenance.UNKNOWN if reason else how
-    if origins and text is not None and "\n" not in text:
-        where[0] = where[0]._replace(inputs=_inputs_of_line(pieces_))
+    operands = [
+        _Operand(value, placeholder) for value, placeholder in parts if value.known_part != ""
+    ]
+    if len(operands) == 1 and isinstance(operands[0].value.known_part, Reference):
+        return Value(operands[0].value.known_part, origins)
+
+    fragments: list[Piece] = []
+    for value, placeholder in operands:
+        fragments += value_pieces(value, placeholder, at)
+    is_too_long = sum(len(text) for text, _ in fragments) > MAX_LENGTH
+    is_sensitive = any(operand.value.sensitive for operand in operands)
+    reason = _unknown_reason(operands, is_too_long)
+    locations = _locations(operands, origins)
+
+    text = None
+    if not is_too_long and not (is_sensitive and reason):
+        text = _joined(fragments)
+        if origins and "\n" not in text:
+            locations[0] = locations[0]._replace(inputs=_inputs_of_line(fragments))
+    distinct_locations = tuple(dict.fromkeys(locations))
     if reason:
-        reason = reason.with_inputs(item for value, _ in parts for item in value.reason.inputs)
-    return Value(None, tuple(dict.fromkeys(where)), how, reason, hide).with_known_part(text)
+        return Value(None, distinct_locations, Provenance.UNKNOWN, reason, is_sensitive, text)
+    return Value(text, distinct_locations, _provenance(operands), sensitive=is_sensitive)
+
+
+class _Operand(NamedTuple):
+    value: Value[object]
+    placeholder: str
+
+
+def _is_known_scalar(value: Value[object]) -> bool:
+    return value.is_known and is_scalar(value.data)
+
+
+def _unknown_reason(operands: Sequence[_Operand], is_too_long: bool) -> Reason:
+    """Return why a concatenation is unknown, with the missing inputs of all operands."""
+    reason = as_reason("the text is too long") if is_too_long else _first_reason(operands)
+    if not reason:
+        return NO_REASON
+    return reason.with_inputs(item for value, _ in operands for item in value.reason.inputs)
+
+
+def _first_reason(operands: Sequence[_Operand]) -> Reason:
+    for value, placeholder in operands:
+        if not _is_known_scalar(value):
+            return value.reason or phrase("stack.after-creation", name=placeholder)
+    return NO_REASON
+
+
+def _locations(operands: Sequence[_Operand], origins: tuple[Origin, ...]) -> list[Origin]:
+    """Return `origins`, and the origins of the substituted values that lie outside them."""
+    locations = list(origins)
+    for value, placeholder in operands:
+        if placeholder:
+            locations += [origin for origin in value.origins if not _covers(origins, origin)]
+    return locations
+
+
+def _provenance(operands: Sequence[_Operand]) -> Provenance:
+    """Return the provenance of the last operand that is not explicit, if there is one."""
+    for value, _ in reversed(operands):
+        if value.provenance is not Provenance.EXPLICIT:
+            return value.provenance
+    return Provenance.EXPLICIT
 
 
 def is_key_or_blank(text: str) -> bool:
@@ -162,10 +209,9 @@ def map_locations(value: Value[Any], change: Callable[[Origin], Origin]) -> Valu
     """Apply `change` to the primary origin of a value, of all nested values and of their lines."""
 
     def changed(item: Value[Any]) -> Value[Any]:
-        if type(item.known_part) is LocatedText:
-            item = item.with_known_part(
-                LocatedText(item.known_part, tuple(map(change, item.known_part.lines)))
-            )
+        text = item.known_part
+        if type(text) is LocatedText:
+            item = item.with_known_part(LocatedText(text, tuple(map(change, text.lines))))
         if not item.origins:
             return item
         return item.at((change(item.origins[0]), *item.origins[1:]))
@@ -173,12 +219,12 @@ def map_locations(value: Value[Any], change: Callable[[Origin], Origin]) -> Valu
     return map_values(value, changed)
 
 
-def is_scalar(data: Any) -> bool:
+def is_scalar(data: object) -> bool:
     """Return whether `data` is a string, number or boolean."""
     return isinstance(data, (str, int, float))
 
 
-def format_scalar(data: Any) -> str:
+def format_scalar(data: object) -> str:
     """Format a scalar as text, with booleans in lower case."""
     return str(data).lower() if isinstance(data, bool) else str(data)
 

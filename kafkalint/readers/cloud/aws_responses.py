@@ -6,7 +6,7 @@ Responses are adjusted to match CloudFormation properties, then converted by `aw
 from __future__ import annotations
 
 import base64
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -17,25 +17,35 @@ from kafkalint.readers.cloud.resource import Resource
 Response = Mapping[str, Any]
 
 
-def cluster(answer: Response, origin: Origin, keys: Mapping[str, str] | None = None) -> Resource:
+def cluster(response: Response, origin: Origin, keys: Mapping[str, str] | None = None) -> Resource:
     """Convert a `ClusterInfo` from `DescribeClusterV2` or `ListClustersV2` to a resource.
 
     `keys` has the owner of each KMS key by ARN (`KeyManager`: "AWS" or "CUSTOMER"). Every MSK
     cluster has a key; if it is not in `keys`, its owner is unknown.
     """
-    name = str(answer.get("ClusterName", ""))
-    properties: dict[str, Any] = {"ClusterName": name, "Tags": answer.get("Tags") or {}}
-    if answer.get("ClusterType") == "SERVERLESS" or "Serverless" in answer:
-        serverless = dict(answer.get("Serverless") or {})
-        properties["ClientAuthentication"] = serverless.get("ClientAuthentication") or {}
-        properties["VpcConfigs"] = [
+    name = str(response.get("ClusterName", ""))
+    properties: dict[str, object] = {"ClusterName": name, "Tags": response.get("Tags") or {}}
+    if response.get("ClusterType") == "SERVERLESS" or "Serverless" in response:
+        properties |= _serverless_properties(response.get("Serverless") or {})
+        return _resource("AWS::MSK::ServerlessCluster", properties, name, response, origin)
+    properties |= _provisioned_properties(response.get("Provisioned") or {})
+    resource = _resource("AWS::MSK::Cluster", properties, name, response, origin)
+    return _with_key(resource, keys or {})
+
+
+def _serverless_properties(serverless: Response) -> Response:
+    return {
+        "ClientAuthentication": serverless.get("ClientAuthentication") or {},
+        "VpcConfigs": [
             {"SubnetIds": vpc.get("SubnetIds"), "SecurityGroups": vpc.get("SecurityGroupIds")}
             for vpc in serverless.get("VpcConfigs") or ()
-        ]
-        return _resource("AWS::MSK::ServerlessCluster", properties, name, answer, origin)
-    provisioned = dict(answer.get("Provisioned") or {})
-    software = provisioned.pop("CurrentBrokerSoftwareInfo", None) or {}
-    properties |= {key: value for key, value in provisioned.items() if key not in _NOT_CONFIGURED}
+        ],
+    }
+
+
+def _provisioned_properties(provisioned: Response) -> Response:
+    properties = {key: value for key, value in provisioned.items() if key not in _NOT_CONFIGURED}
+    software = properties.pop("CurrentBrokerSoftwareInfo", None) or {}
     properties["KafkaVersion"] = software.get("KafkaVersion")
     if software.get("ConfigurationArn"):
         properties["ConfigurationInfo"] = {
@@ -47,8 +57,7 @@ def cluster(answer: Response, origin: Origin, keys: Mapping[str, str] | None = N
     if str(group.get("InstanceType", "")).startswith("express."):
         properties.pop("StorageMode", None)  # filled in by AWS: Express brokers have none
     properties["BrokerNodeGroupInfo"] = group
-    resource = _resource("AWS::MSK::Cluster", properties, name, answer, origin)
-    return _with_key(resource, keys or {})
+    return properties
 
 
 def configuration(described: Response, revision: Response, origin: Origin) -> Resource:
@@ -71,39 +80,43 @@ def scram_secrets(cluster_arn: str, secret_arns: list[str], origin: Origin) -> R
     return _resource("AWS::MSK::BatchScramSecret", properties, cluster_arn, {}, origin)
 
 
-def cluster_policy(cluster_arn: str, answer: Response, origin: Origin) -> Resource:
+def cluster_policy(cluster_arn: str, response: Response, origin: Origin) -> Resource:
     """Convert a `GetClusterPolicy` response to a resource."""
-    properties = {"ClusterArn": cluster_arn, "Policy": answer.get("Policy")}
+    properties = {"ClusterArn": cluster_arn, "Policy": response.get("Policy")}
     return _resource("AWS::MSK::ClusterPolicy", properties, cluster_arn, {}, origin)
 
 
-def topic(cluster_arn: str, answer: Response, origin: Origin) -> Resource:
+def topic(cluster_arn: str, response: Response, origin: Origin) -> Resource:
     """Convert a topic from `ListTopics` or `DescribeTopic`, decoding its Base64 settings."""
     names = ("TopicName", "PartitionCount", "ReplicationFactor", "Configs")
-    properties = {name: answer.get(name) for name in names} | {"ClusterArn": cluster_arn}
+    properties = {name: response.get(name) for name in names} | {"ClusterArn": cluster_arn}
     with suppress(KeyError, ValueError):  # there are none, or they are text already
-        properties["Configs"] = base64.b64decode(str(answer["Configs"]), validate=True).decode()
+        properties["Configs"] = base64.b64decode(str(response["Configs"]), validate=True).decode()
     return _resource(
-        "AWS::MSK::Topic", properties, str(answer.get("TopicName", "")), answer, origin
+        "AWS::MSK::Topic", properties, str(response.get("TopicName", "")), response, origin
     )
 
 
-def security_group(answer: Response, origin: Origin) -> Resource:
+def security_group(response: Response, origin: Origin) -> Resource:
     """Convert a `DescribeSecurityGroups` item to a resource with one rule per source."""
     properties = {
-        "GroupName": answer.get("GroupName"),
-        "SecurityGroupIngress": _rules(answer.get("IpPermissions") or ()),
+        "GroupName": response.get("GroupName"),
+        "SecurityGroupIngress": _rules(response.get("IpPermissions") or ()),
     }
-    name = str(answer.get("GroupId") or "")
-    return _resource("AWS::EC2::SecurityGroup", properties, name, answer, origin)
+    name = str(response.get("GroupId") or "")
+    return _resource("AWS::EC2::SecurityGroup", properties, name, response, origin)
 
 
-def _converter(kind: str, named_by: str, names: str) -> Callable[[Response, Origin], Resource]:
+def _converter(
+    cloudformation_type: str, named_by: str, names: str
+) -> Callable[[Response, Origin], Resource]:
     """Return a converter that copies the space-separated response fields in `names`."""
 
-    def convert(answer: Response, origin: Origin) -> Resource:
-        properties = {name: answer.get(name) for name in names.split()}
-        return _resource(kind, properties, str(answer.get(named_by) or ""), answer, origin)
+    def convert(response: Response, origin: Origin) -> Resource:
+        properties = {name: response.get(name) for name in names.split()}
+        return _resource(
+            cloudformation_type, properties, str(response.get(named_by) or ""), response, origin
+        )
 
     return convert
 
@@ -140,20 +153,20 @@ _IDS = ("SubnetId", "GroupId", "Name", "ClusterName", "TopicName")
 
 
 def _resource(
-    kind: str, properties: Response, name: str, answer: Response, origin: Origin
+    cloudformation_type: str, properties: Response, name: str, response: Response, origin: Origin
 ) -> Resource:
-    type_ = aws_shapes.terraform_type(kind)
-    names = [str(answer[key]) for key in (*_ARNS, *_IDS) if answer.get(key)]
+    type_ = aws_shapes.terraform_type(cloudformation_type)
+    names = [str(response[key]) for key in (*_ARNS, *_IDS) if response.get(key)]
     return Resource(
         type=type_,
         address=f"{type_}.{name}" if name else type_,
         anchor=origin,
-        arguments=aws_shapes.arguments(kind, _wrapped(properties, origin)),
+        arguments=aws_shapes.arguments(cloudformation_type, _wrapped(properties, origin)),
         identities=tuple(dict.fromkeys((*names, name) if name else names)),
     )
 
 
-def _wrapped(data: Any, origin: Origin) -> Value[Any]:
+def _wrapped(data: object, origin: Origin) -> Value[object]:
     """Convert plain data to nested Values with logical paths, dropping null members."""
     if isinstance(data, Mapping):
         members = {}
@@ -170,11 +183,13 @@ def _wrapped(data: Any, origin: Origin) -> Value[Any]:
 def _with_key(resource: Resource, keys: Mapping[str, str]) -> Resource:
     """Return the resource with its encryption key only if that is customer managed."""
     for block in resource.blocks("encryption_info"):
-        value = block.data.get(_KEY) if isinstance(block.data, dict) else None
-        manager = keys.get(value.data) if value is not None else "CUSTOMER"
-        if value is not None and manager == "AWS":
+        if not block.is_known or _KEY not in block.data:
+            continue
+        value = block.data[_KEY]
+        manager = keys.get(value.or_else(""))
+        if manager == "AWS":
             block.data[_KEY] = absent(*value.origins)
-        elif value is not None and manager != "CUSTOMER":
+        elif manager != "CUSTOMER":
             reason = "the owner of the encryption key is not known"
             block.data[_KEY] = unknown(reason, *value.origins)
     return resource
@@ -183,15 +198,21 @@ def _with_key(resource: Resource, keys: Mapping[str, str]) -> Resource:
 _KEY = "encryption_at_rest_kms_key_arn"
 
 
-def _rules(permissions: Any) -> list[dict[str, Any]]:
+def _rules(permissions: Iterable[Response]) -> list[dict[str, Any]]:
     rules: list[dict[str, Any]] = []
     for permission in permissions:
-        base = {name: permission.get(name) for name in ("IpProtocol", "FromPort", "ToPort")}
-        for listed, inner, name in (
+        base = {
+            property_name: permission.get(property_name)
+            for property_name in ("IpProtocol", "FromPort", "ToPort")
+        }
+        for list_name, source_field, property_name in (
             ("IpRanges", "CidrIp", "CidrIp"),
             ("Ipv6Ranges", "CidrIpv6", "CidrIpv6"),
             ("PrefixListIds", "PrefixListId", "SourcePrefixListId"),
             ("UserIdGroupPairs", "GroupId", "SourceSecurityGroupId"),
         ):
-            rules += [{**base, name: source.get(inner)} for source in permission.get(listed) or ()]
+            rules += [
+                {**base, property_name: source.get(source_field)}
+                for source in permission.get(list_name) or ()
+            ]
     return rules

@@ -24,69 +24,88 @@ def shapes() -> dict[str, Table]:
     return json_table("cloud", "cloudformation.json")
 
 
-def terraform_type(kind: str) -> str:
+def terraform_type(cloudformation_type: str) -> str:
     """Return the Terraform type for a CloudFormation type, or "" if it is irrelevant."""
-    return str(shapes().get(kind, {}).get("type", ""))
+    return str(shapes().get(cloudformation_type, {}).get("type", ""))
 
 
-def arguments(kind: str, properties: Value[Any]) -> Arguments:
+def arguments(cloudformation_type: str, properties: Value[object]) -> Arguments:
     """Convert the properties of a CloudFormation resource to Terraform arguments."""
-    held = properties.data if properties.is_known and isinstance(properties.data, dict) else {}
-    return _members(held, "", shapes()[kind].get("properties", {}))
+    members = properties.or_else(None)
+    if not isinstance(members, dict):
+        members = {}
+    return _members(members, "", shapes()[cloudformation_type].get("properties", {}))
 
 
-def _members(held: Arguments, path: str, table: Table) -> Arguments:
-    into: Arguments = {}
-    for name, value in held.items():
-        _put(into, name, f"{path}{name}", value, table)
-    return into
+def _members(properties: Arguments, prefix: str, table: Table) -> Arguments:
+    converted: Arguments = {}
+    for name, value in properties.items():
+        converted |= _property_arguments(name, f"{prefix}{name}", value, table)
+    return converted
 
 
-def _put(into: Arguments, name: str, path: str, value: Value[Any], table: Table) -> None:
-    """Add the property at `path` to the arguments of the block that it is in."""
+def _property_arguments(name: str, path: str, value: Value[Any], table: Table) -> Arguments:
+    """Return the arguments that the property at `path` adds to the enclosing block."""
     conversion = table.get(path, snake(name))
-    data = value.data if value.is_known else None
     if isinstance(conversion, str):
-        into[conversion] = _converted(path, value, table)
-    elif "document" in conversion:  # its keys are data
-        into[conversion["document"]] = value
-    elif "list" in conversion:  # where Terraform has a list of them
-        into[conversion["list"]] = value if value.is_unknown else Value((value,), value.origins)
-    elif "map" in conversion:
-        into[conversion["map"]] = _pairs(value, conversion)
-    elif "inline" in conversion:  # its members are arguments of the block around it
-        into.update(_members(data or {}, f"{path}.", table))
-    elif not isinstance(data, dict):
-        name = conversion.get("name") or conversion["block"]
-        into[name] = value if value.is_unknown else unknown("no object", *value.origins)
-    elif "member" in conversion:  # the only one that matters
-        if conversion["member"] in data:
-            member = data[conversion["member"]]
-            into[conversion["name"]] = _converted(f"{path}.{conversion['member']}", member, table)
-    else:  # a block that exists only if a boolean in the original is true
-        rest = {key: item for key, item in data.items() if key != conversion["if"]}
-        is_on = boolean(data.get(conversion["if"], Value(True)))
-        if is_on.is_unknown:
-            into[conversion["block"]] = is_on
-        elif is_on.data:
-            into[conversion["block"]] = _converted(path, value.with_data(rest), table)
+        return {conversion: _converted(path, value, table)}
+    if "document" in conversion:  # Its keys are data.
+        return {conversion["document"]: value}
+    if "list" in conversion:  # Terraform has a list of them.
+        return {conversion["list"]: value if value.is_unknown else Value((value,), value.origins)}
+    if "map" in conversion:
+        return {conversion["map"]: _pairs(value, conversion)}
+    if "inline" in conversion:  # Its members are arguments of the enclosing block.
+        return _members(value.or_else(None) or {}, f"{path}.", table)
+
+    if not isinstance(value.or_else(None), dict):
+        argument = conversion.get("name") or conversion["block"]
+        return {argument: value if value.is_unknown else unknown("no object", *value.origins)}
+    if "member" in conversion:
+        return _single_member(path, value.data, conversion, table)
+    return _conditional_block(path, value, conversion, table)
 
 
-def _converted(path: str, value: Value[Any], table: Table) -> Value[Any]:
+def _single_member(path: str, members: Arguments, conversion: Table, table: Table) -> Arguments:
+    """Convert an object of which only one member matters."""
+    name = conversion["member"]
+    if name not in members:
+        return {}
+    return {conversion["name"]: _converted(f"{path}.{name}", members[name], table)}
+
+
+def _conditional_block(
+    path: str, value: Value[Arguments], conversion: Table, table: Table
+) -> Arguments:
+    """Convert an object to a block that exists only if one of the object's booleans is true."""
+    members = dict(value.data)
+    is_enabled = boolean(members.pop(conversion["if"], Value(True)))
+    if is_enabled.is_unknown:
+        return {conversion["block"]: is_enabled}
+    if is_enabled.is_true:
+        return {conversion["block"]: _converted(path, value.with_data(members), table)}
+    return {}
+
+
+def _converted(path: str, value: Value[object], table: Table) -> Value[object]:
     """Return a value with its nested blocks converted."""
-    data = value.known_part
-    if value.is_known and isinstance(data, dict):
-        return value.with_data((value.with_data(_members(data, f"{path}.", table)),))
-    if value.is_known and isinstance(data, tuple):
-        items = (_converted(path, item, table) for item in data)
-        pairs = zip(data, items, strict=True)
-        return value.with_data(
-            tuple(new.data[0] if isinstance(old.known_part, dict) else new for old, new in pairs)
-        )
+    data = value.or_else(None)
+    if isinstance(data, dict):
+        return value.with_data((_converted_item(path, value, table),))
+    if isinstance(data, tuple):
+        return value.with_data(tuple(_converted_item(path, item, table) for item in data))
     return value
 
 
-def _pairs(value: Value[Any], conversion: Table) -> Value[Any]:
+def _converted_item(path: str, item: Value[object], table: Table) -> Value[object]:
+    """Convert an item of a list, in which an object is one block and needs no tuple of its own."""
+    data = item.or_else(None)
+    if isinstance(data, dict):
+        return item.with_data(_members(data, f"{path}.", table))
+    return _converted(path, item, table)
+
+
+def _pairs(value: Value[object], conversion: Table) -> Value[object]:
     """Convert a list of name-value objects to a map; return other values unchanged."""
     if not isinstance(value.known_part, tuple):
         return value
@@ -95,7 +114,7 @@ def _pairs(value: Value[Any], conversion: Table) -> Value[Any]:
         if not isinstance(item.known_part, dict):
             return unknown(item.reason or "no name and value", *item.origins)
         key = item.known_part.get(conversion["key"])
-        if key is None or not isinstance(key.known_part, str) or not key.is_known:
+        if key is None or not key.is_known or not isinstance(key.data, str):
             return unknown("a name in it is not known", *item.origins)
-        members[key.data] = item.data.get(conversion["value"], Value(None, item.origins))
-    return value.with_data(members)
+        members[key.data] = item.known_part.get(conversion["value"], Value(None, item.origins))
+    return value.with_known_part(members)

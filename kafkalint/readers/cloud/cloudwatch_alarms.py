@@ -142,15 +142,11 @@ def _with_unknown_metric(alarm: Alert, reason: Reason) -> Alert:
 
 def _composite(stack: Stack, resource: Resource) -> str:
     """Return the address of a composite alarm that may notify for this alarm, or ""."""
-    alarm = text(resource.value("alarm_name"))
-    for other in stack.of_type("aws_cloudwatch_composite_alarm"):
-        rule = other.value("alarm_rule")
-        if (
-            not alarm.is_known
-            or not isinstance(rule.known_part, str)
-            or alarm.data in rule.known_part
-        ):
-            return other.address
+    alarm_name = text(resource.value("alarm_name"))
+    for composite in stack.of_type("aws_cloudwatch_composite_alarm"):
+        rule = composite.value("alarm_rule").known_part
+        if not alarm_name.is_known or not isinstance(rule, str) or alarm_name.data in rule:
+            return composite.address
     return ""
 
 
@@ -159,10 +155,10 @@ def _alarm_actions(value: Value[object]) -> Value[tuple[str, ...]]:
     members = items(value)
     if members is None:
         return unknown(value.reason, *value.origins)
-    names = (
-        member.known_part.address
-        if isinstance(member.known_part, Reference)
-        else str(member.known_part or "?")
-        for member in members
-    )
-    return known(tuple(names), *value.origins)
+    return known(tuple(_action_name(member) for member in members), *value.origins)
+
+
+def _action_name(action: Value[object]) -> str:
+    if isinstance(action.known_part, Reference):
+        return action.known_part.address
+    return str(action.known_part or "?")
