@@ -30,8 +30,8 @@ _WORDS = (("CloudWatch", "Cloudwatch"), ("cloudWatch", "cloudwatch"))
 @cache
 def snake(name: str) -> str:
     """Convert PascalCase or camelCase to snake_case, treating CloudWatch as one word."""
-    for word, spelt in _WORDS:
-        name = name.replace(word, spelt)
+    for word, spelling in _WORDS:
+        name = name.replace(word, spelling)
     return _BREAK.sub("_", name).lower()
 
 
@@ -84,40 +84,40 @@ class Resource(Record):
         """The origins of the resource and of related definitions."""
         return tuple(dict.fromkeys((self.anchor, *self.related)))
 
-    def value(self, *path: str) -> Value[Any]:
+    def value(self, *path: str) -> Value[object]:
         """Return the argument at `path`, following the first block of each name.
 
         A missing argument, or null, is absent; its origins are the closest existing block and the
         call of the module, where it could be set. Arguments below an unknown value are unknown.
         """
-        here: Value[Any] = Value(self.arguments, (self.anchor,))
+        current: Value[object] = Value(self.arguments, (self.anchor,))
         for name in path:
-            if not here.is_known:
-                return self._absent(here) if here.is_absent else here
-            member = _member(here.data, name)
+            if not current.is_known:
+                return self._absent(current) if current.is_absent else current
+            member = _member(current.data, name)
             if member is None:
-                is_unset = here.data is None or here.data == ()
+                is_unset = current.data is None or current.data == ()
                 if self.partial and not is_unset:
-                    return unknown(not_set_here(name, self.partial), *here.origins)
-                return self._absent(here)
-            here = member if member.origins else member.at(here.origins)
-        is_missing = here.is_absent or (here.is_known and here.data is None)
-        return self._absent(here) if is_missing else here
+                    return unknown(not_set_here(name, self.partial), *current.origins)
+                return self._absent(current)
+            current = member if member.origins else member.at(current.origins)
+        is_missing = current.is_absent or (current.is_known and current.data is None)
+        return self._absent(current) if is_missing else current
 
-    def _absent(self, at: Value[Any]) -> Value[Any]:
-        return absent(*dict.fromkeys((*at.origins, *self.related)))
+    def _absent(self, parent: Value[object]) -> Value[object]:
+        return absent(*dict.fromkeys((*parent.origins, *self.related)))
 
     def blocks(self, *path: str) -> tuple[Value[dict[str, Value[Any]]], ...]:
         """Return all blocks at `path`, with one unknown Value if they are not known.
 
         Values that are not blocks are unknown as well.
         """
-        held = self.value(*path)
-        if held.is_unknown:
-            return (held,)
-        if held.is_absent:
+        argument = self.value(*path)
+        if argument.is_unknown:
+            return (argument.propagate(),)
+        if argument.is_absent:
             return ()
-        blocks = held.data if isinstance(held.data, tuple) else (held,)
+        blocks = argument.data if isinstance(argument.data, tuple) else (argument,)
         return tuple(_as_block(block) for block in blocks)
 
     def has(self, *path: str) -> bool:
@@ -162,7 +162,7 @@ class Stack(Record):
         numbered = merge(*(self._by_type.get(type_, ()) for type_ in types))
         return (resource for _, resource in numbered)
 
-    def find(self, named: Value[Any], *types: str) -> Resource | None:
+    def find(self, named: Value[object], *types: str) -> Resource | None:
         """Return the resource of `types` that a reference, ARN, ID or name identifies."""
         name = named.data if named.is_known else None
         if isinstance(name, Reference):
@@ -175,14 +175,14 @@ class Stack(Record):
 
 def walk_values(value: Value[Any]) -> Iterator[Value[Any]]:
     """Yield the value and all nested values, depth first."""
-    waiting = [value]
-    while waiting:
-        here = waiting.pop()
-        yield here
-        if isinstance(here.known_part, dict):
-            waiting += reversed(here.known_part.values())
-        elif isinstance(here.known_part, tuple):
-            waiting += reversed(here.known_part)
+    pending = [value]
+    while pending:
+        current = pending.pop()
+        yield current
+        if isinstance(current.known_part, dict):
+            pending += reversed(current.known_part.values())
+        elif isinstance(current.known_part, tuple):
+            pending += reversed(current.known_part)
 
 
 def map_values(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Value[Any]:
@@ -205,21 +205,21 @@ def supplied_to(value: Value[Any], use: Origin, *others: Origin) -> Value[Any]:
     return used_at(value, use.supplied_by(value.origins), *others)
 
 
-def merge_alternatives(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
-    """Merge two alternatives: equal parts stay known, others get the unknown reason of `why`."""
+def merge_alternatives(one: Value[Any], other: Value[Any], cause: Value[Any]) -> Value[Any]:
+    """Merge two alternatives: equal parts stay known, others get the unknown reason of `cause`."""
     left = one.known_part
     right = other.known_part
     if one.is_known and other.is_known and isinstance(left, bool) == isinstance(right, bool):
         if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
             return one.with_data(
-                {key: merge_alternatives(left[key], right[key], why) for key in left}
+                {key: merge_alternatives(left[key], right[key], cause) for key in left}
             )
         if isinstance(left, tuple) and isinstance(right, tuple) and len(left) == len(right):
             pairs = zip(left, right, strict=True)
-            return one.with_data(type(left)(merge_alternatives(*pair, why) for pair in pairs))
+            return one.with_data(type(left)(merge_alternatives(*pair, cause) for pair in pairs))
         if left == right:
             return one
-    return unknown(why.reason, *why.origins)
+    return unknown(cause.reason, *cause.origins)
 
 
 def plain(value: Value[Any]) -> Any:
@@ -240,25 +240,26 @@ def wrap(data: Any, *origins: Origin, sensitive: bool = False) -> Value[Any]:
     if isinstance(data, dict):
         data = {str(key): wrap(item, *origins, sensitive=sensitive) for key, item in data.items()}
     elif isinstance(data, (list, tuple)):
-        kind = tuple if isinstance(data, list) else type(data)
-        data = kind(wrap(item, *origins, sensitive=sensitive) for item in data)
+        tuple_type = tuple if isinstance(data, list) else type(data)
+        data = tuple_type(wrap(item, *origins, sensitive=sensitive) for item in data)
     return Value(data, origins, sensitive=sensitive)
 
 
-def _as_block(value: Value[Any]) -> Value[dict[str, Value[Any]]]:
-    if value.is_known and not isinstance(value.data, dict):
+def _as_block(value: Value[object]) -> Value[dict[str, Value[Any]]]:
+    if not value.is_known:
+        return value.propagate()
+    if not isinstance(value.data, dict):
         return unknown("not a block", *value.origins)
-    return value
+    return value.with_data(value.data)
 
 
-def _member(data: Any, name: str) -> Value[Any] | None:
+def _member(data: object, name: str) -> Value[object] | None:
     if isinstance(data, Reference):
         return unknown(phrase("stack.after-creation", name=data.address))
-    if isinstance(data, tuple):
-        for first in data[:1]:
-            member = _member(first.data, name) if first.is_known else first
-            return member if member is None or member.origins else member.at(first.origins)
-        return None
+    if isinstance(data, tuple) and data:
+        first: Value[object] = data[0]
+        member = _member(first.data, name) if first.is_known else first
+        return member if member is None or member.origins else member.at(first.origins)
     return data.get(name) if isinstance(data, dict) else None
 
 

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, NamedTuple
+from contextlib import suppress
+from typing import Any, NamedTuple, Never
 
 from kafkalint.core.errors import KafkalintError
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, known, quotable, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
-from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
+from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText, format_scalar
 from kafkalint.readers.cloud.resource import Reference, Resource, walk_values
 from kafkalint.readers.properties.file import has_placeholder_in_key
 from kafkalint.syntax import json as positioned
@@ -25,67 +26,71 @@ _TRUE = frozenset({"true", "1", "yes"})
 _FALSE = frozenset({"false", "0", "no"})
 
 
-def integer(value: Value[Any]) -> Value[int]:
+def integer(value: Value[object]) -> Value[int]:
     """Convert a number or numeric string to an integer; unknown if invalid."""
+    if not value.is_known:
+        return value.propagate()
     data = value.data
-    if not value.is_known or (isinstance(data, int) and not isinstance(data, bool)):
-        return value
+    if isinstance(data, int) and not isinstance(data, bool):
+        return value.with_data(data)
     if isinstance(data, float) and data.is_integer():
-        return value.map(int)
+        return value.with_data(int(data))
     if isinstance(data, str) and whole_number(data.strip()) is not None:
-        return value.map(int)
+        return value.with_data(int(data))
     return _unusable(value, "not a whole number")
 
 
-def decimal(value: Value[Any]) -> Value[float]:
+def decimal(value: Value[object]) -> Value[float]:
     """Convert a number or numeric string to a float; unknown if invalid."""
-    data = value.data
     if not value.is_known:
-        return value
+        return value.propagate()
+    data = value.data
     if isinstance(data, (int, float, str)) and not isinstance(data, bool):
-        try:
-            return value.map(float)
-        except (ValueError, OverflowError):
-            pass
+        with suppress(ValueError, OverflowError):
+            return value.with_data(float(data))
     return _unusable(value, "not a number")
 
 
-def boolean(value: Value[Any]) -> Value[bool]:
+def boolean(value: Value[object]) -> Value[bool]:
     """Convert a boolean or a string such as "true" to a boolean; unknown if invalid."""
-    if not value.is_known or isinstance(value.data, bool):
-        return value
-    text = str(value.data).strip().lower()
-    if isinstance(value.data, str) and text in _TRUE | _FALSE:
-        return value.map(lambda _: text in _TRUE)
+    if not value.is_known:
+        return value.propagate()
+    if isinstance(value.data, bool):
+        return value.with_data(value.data)
+    if isinstance(value.data, str):
+        word = value.data.strip().lower()
+        if word in _TRUE or word in _FALSE:
+            return value.with_data(word in _TRUE)
     return _unusable(value, "neither true nor false")
 
 
-def text(value: Value[Any]) -> Value[str]:
+def text(value: Value[object]) -> Value[str]:
     """Convert a scalar to a string, formatted as in a properties file."""
+    if not value.is_known:
+        return value.propagate()
     data = value.data
-    if not value.is_known or isinstance(data, str):
-        return value
-    if isinstance(data, bool):
-        return value.map(lambda known: "true" if known else "false")
+    if isinstance(data, str):
+        return value.with_data(data)
+    if isinstance(data, float) and data.is_integer():
+        return value.with_data(str(int(data)))
     if isinstance(data, (int, float)):
-        is_whole = isinstance(data, float) and data.is_integer()
-        return value.map(lambda known: str(int(known) if is_whole else known))
+        return value.with_data(format_scalar(data))
     return _unusable(value, "not text")
 
 
-def name(value: Value[Any]) -> Value[str]:
+def name(value: Value[object]) -> Value[str]:
     """Convert a scalar to a string, or a reference to its resource's address."""
     if value.is_known and isinstance(value.data, Reference):
         return value.with_data(value.data.address)
     return text(value)
 
 
-def switch(value: Value[Any]) -> Value[bool]:
+def switch(value: Value[object]) -> Value[bool]:
     """Convert a value to a boolean that defaults to false."""
     return known(False, *value.origins) if value.is_absent else boolean(value)
 
 
-def items(value: Value[Any]) -> tuple[Value[Any], ...] | None:
+def items(value: Value[object]) -> tuple[Value[object], ...] | None:
     """Return the members of a list, or a single value as a list; None if it is unknown."""
     if value.is_absent:
         return ()
@@ -102,7 +107,7 @@ def visible_items(value: Value[object]) -> tuple[Value[object], ...]:
     return (*members, unknown(value.reason, *value.origins))
 
 
-def refers_to(value: Value[Any], resource: Resource) -> bool:
+def refers_to(value: Value[object], resource: Resource) -> bool:
     """Return whether a value refers to `resource`, by reference, ARN, ID or name."""
     if not value.is_known:
         return False
@@ -111,10 +116,10 @@ def refers_to(value: Value[Any], resource: Resource) -> bool:
     return isinstance(value.data, str) and value.data in resource.identities
 
 
-def belongs_to(value: Value[Any], cluster: Resource, alone: bool) -> bool:
-    """Return whether a value identifies `cluster`; if `alone`, any non-reference does."""
+def belongs_to(value: Value[object], cluster: Resource, is_only_cluster: bool) -> bool:
+    """Return whether a value identifies `cluster`. For the only cluster, any non-reference does."""
     is_other = value.is_known and isinstance(value.data, Reference)
-    return refers_to(value, cluster) or (alone and not is_other)
+    return refers_to(value, cluster) or (is_only_cluster and not is_other)
 
 
 def paths(resources: Iterable[Resource]) -> tuple[str, ...]:
@@ -131,11 +136,11 @@ def paths(resources: Iterable[Resource]) -> tuple[str, ...]:
     return tuple(path for path in files if path)
 
 
-def _unusable(value: Value[Any], what: str) -> Value[Any]:
+def _unusable(value: Value[object], problem: str) -> Value[Never]:
     if isinstance(value.data, Reference):
         reason = phrase("stack.after-creation", name=value.data.address)
     else:
-        reason = as_reason(f"{quotable(repr(str(value.data)), 'this value')} is {what}")
+        reason = as_reason(f"{quotable(repr(str(value.data)), 'this value')} is {problem}")
     return unknown(value.reason or reason, *value.origins)
 
 
@@ -146,97 +151,101 @@ class Settings(NamedTuple):
     partial: Reason = NO_REASON
 
 
-def read_settings(value: Value[Any], what: str) -> Settings:
+def read_settings(value: Value[object], subject: str) -> Settings:
     """Return the settings in a property text, or in a map from keys to values.
 
-    A text that is known in part gives its known settings. `what` names the value in reasons.
+    A text that is known in part gives its known settings. `subject` names the value in reasons.
     """
     if value.is_absent:
         return Settings({})
     if isinstance(value.known_part, dict):
-        if not value.is_known:
-            return Settings(_settings_from_map(value), because(what, value.reason))
-        return Settings(_settings_from_map(value))
+        settings = _settings_from_map(value.known_part, value.origins)
+        return Settings(settings, NO_REASON if value.is_known else because(subject, value.reason))
     if not isinstance(value.known_part, str):
         reason = value.reason or phrase("unknown.defined-elsewhere")
-        return Settings({}, because(what, reason))
-    return _settings_from_text(value, what)
+        return Settings({}, because(subject, reason))
+    return _settings_from_text(value, subject)
 
 
-def _settings_from_map(value: Value[Any]) -> dict[str, Value[str]]:
+def _settings_from_map(
+    members: dict[str, Value[object]], map_origins: tuple[Origin, ...]
+) -> dict[str, Value[str]]:
     settings = {}
-    for key, item in (value.known_part or {}).items():
-        shown = text(item)
-        if not shown.is_absent:
-            origins = tuple(_of_key(o, key) for o in shown.origins or value.origins)
-            hide = shown.sensitive or is_secret(key, shown.known_part)
-            located = shown.at(origins)
-            settings[key] = located.as_secret() if hide else located
+    for key, item in members.items():
+        setting = text(item)
+        if not setting.is_absent:
+            origins = tuple(_of_key(origin, key) for origin in setting.origins or map_origins)
+            is_hidden = setting.sensitive or is_secret(key, setting.known_part)
+            located = setting.at(origins)
+            settings[key] = located.as_secret() if is_hidden else located
     return settings
 
 
-def _settings_from_text(value: Value[Any], what: str) -> Settings:
+def _settings_from_text(value: Value[object], subject: str) -> Settings:
     settings: dict[str, Value[str]] = {}
     partial = NO_REASON
     try:
         entries = properties.read(Text("", str(value.known_part)))
     except KafkalintError as error:
-        return Settings({}, as_reason(f"{what}: {error}"))
+        return Settings({}, as_reason(f"{subject}: {error}"))
     for entry in entries:
         if not value.is_known and has_placeholder_in_key(entry):
-            partial = partial or because(what, value.reason)
+            partial = partial or because(subject, value.reason)
         else:
             settings[entry.key] = _entry(entry, value)
     return Settings(settings, partial)
 
 
-def _entry(entry: Property, value: Value[Any]) -> Value[str]:
-    origin = _place(entry, value)
+def _entry(entry: Property, value: Value[object]) -> Value[str]:
+    origins = _entry_origins(entry, value)
     text = entry.value.strip()
     if not value.is_known and "${" in text:
         unresolved = placeholder(text)
         reason = phrase("unknown.value", name=unresolved) if unresolved else value.reason
         inputs = value.reason.inputs
         if "${local." not in text:  # A local value may depend on any of them.
-            inputs = tuple(x for x in inputs if f".{x.name}}}" in text or f"{{{x.name}}}" in text)
-        return unknown(because(entry.key, reason).with_inputs(inputs), *origin)
-    how = value.provenance if value.is_known else Provenance.EXPLICIT
-    return Value(text, origin, how, sensitive=is_secret(entry.key, text))
+            inputs = tuple(missing for missing in inputs if _has_placeholder(text, missing.name))
+        return unknown(because(entry.key, reason).with_inputs(inputs), *origins)
+    provenance = value.provenance if value.is_known else Provenance.EXPLICIT
+    return Value(text, origins, provenance, sensitive=is_secret(entry.key, text))
 
 
-def _place(entry: Property, value: Value[Any]) -> tuple[Origin, ...]:
+def _has_placeholder(text: str, name: str) -> bool:
+    return f".{name}}}" in text or f"{{{name}}}" in text
+
+
+def _entry_origins(entry: Property, value: Value[object]) -> tuple[Origin, ...]:
     """Return the position of the line, or of the whole value if its lines are not known."""
-    whole = value.origins[:1]
+    origins = value.origins[:1]
     if isinstance(value.known_part, LocatedText) and entry.line <= len(value.known_part.lines):
-        whole = (value.known_part.lines[entry.line - 1],)
-    return tuple(_of_key(origin, entry.key) for origin in whole)
+        origins = (value.known_part.lines[entry.line - 1],)
+    return tuple(_of_key(origin, entry.key) for origin in origins)
 
 
 def _of_key(origin: Origin, key: str) -> Origin:
     return origin._replace(logical=key, address=origin.logical if origin.is_generated else "")
 
 
-def read_json(value: Value[Any]) -> Value[Any]:
+def read_json(value: Value[object]) -> Value[Any]:
     """Parse a JSON string into nested Values with origins; return other data unchanged.
 
     If the whole text is unknown, parts with `${` are unknown and the others are known.
     """
-    if not isinstance(value.known_part, str):
+    source = value.known_part
+    if not isinstance(source, str):
         return value
-    if isinstance(value.known_part, Encoded) and isinstance(
-        value.known_part.value.known_part, dict
-    ):
-        return value.known_part.value
+    if isinstance(source, Encoded) and isinstance(source.value.known_part, dict):
+        return source.value
     try:
-        return document(positioned.read(Text("", str(value.known_part))), value)
+        return document(positioned.read(Text("", str(source))), value)
     except KafkalintError:
         return unknown(value.reason or "invalid JSON", *value.origins)
 
 
-def document(node: Node | None, text: Value[Any], line: int = 0) -> Value[Any]:
+def document(node: Node | None, text: Value[object], line: int = 0) -> Value[Any]:
     """Convert a node parsed from `text` to nested Values located at their source lines."""
-    places = text.known_part.lines if isinstance(text.known_part, LocatedText) else ()
-    origins = (places[line - 1],) if 0 < line <= len(places) else text.origins
+    line_origins = text.known_part.lines if isinstance(text.known_part, LocatedText) else ()
+    origins = (line_origins[line - 1],) if 0 < line <= len(line_origins) else text.origins
     data: Any = None
     if isinstance(node, Mapping):
         data = {entry.key.text: document(entry.value, text, entry.key.span.line) for entry in node}

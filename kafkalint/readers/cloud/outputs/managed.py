@@ -140,8 +140,9 @@ def _cluster_names(cluster: Identified, resource: Resource) -> list[Value[str]]:
     """Return the names that the outputs give to a cluster, the most exact first."""
     names = [mention.value.with_data(mention.name) for mention in cluster.mentions if mention.name]
     display_name = resource.value("display_name")
-    if cluster.first.kind is Kind.CONFLUENT_HOST and isinstance(display_name.known_part, str):
-        names.insert(0, display_name)
+    display_text = display_name.or_else(None)
+    if cluster.first.kind is Kind.CONFLUENT_HOST and isinstance(display_text, str):
+        names.insert(0, display_name.with_data(display_text))
     return names
 
 

@@ -94,8 +94,10 @@ def combine(one: Exported, other: Exported) -> tuple[Exported, list[tuple[Origin
     """
     differences: list[tuple[Origin, Origin]] = []
     arguments = _combine(one.arguments, other.arguments, differences)
-    names = {topic.value("name").data for topic in one.topics} - {None}
-    more_topics = (topic for topic in other.topics if topic.value("name").data not in names)
+    names = {topic.value("name").or_else(None) for topic in one.topics} - {None}
+    more_topics = (
+        topic for topic in other.topics if topic.value("name").or_else(None) not in names
+    )
     return Exported(arguments, (*one.topics, *more_topics)), differences
 
 

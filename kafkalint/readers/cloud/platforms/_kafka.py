@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
+from typing import Any, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
@@ -27,13 +27,15 @@ from kafkalint.readers.cloud.typed_arguments import (
     text,
 )
 
+T = TypeVar("T")
+
 ELSEWHERE = phrase("unknown.cluster-described-elsewhere")
 MORE_ACLS = phrase("unknown.more-acls")
 _RESOURCE_PLACEHOLDER = regex(
     r"[\w:.-]*\$\{(?!var\.|local\.|each\.|data\.|module\.)"
     r'\w+\.[\w-]+(?:\[(?:\d+|\*|"[^"]*")\])?\.\w+\}'
 )
-_UNSET: Value[Any] = absent()
+_UNSET: Value[object] = absent()
 _CAPITALS = regex(r"(?<=[a-z])(?=[A-Z])")
 
 _PATH = regex(r"[\w.]+")
@@ -42,14 +44,13 @@ _SERVICE_GUARDS = ("termination_protection", "deletion_protection")
 
 def topic(
     resource: Resource,
-    topic_name: Value[Any],
-    partitions: Value[Any],
-    replicas: Value[Any],
-    settings: Value[Any],
+    topic_name: Value[object],
+    partitions: Value[object],
+    replicas: Value[object],
+    settings: Value[object],
 ) -> Topic:
     """Build a topic from resource arguments; `settings` is a map or JSON text."""
-    held = settings if isinstance(settings.known_part, dict) else read_json(settings)
-    config = read_settings(held, "its settings")
+    config = read_settings(read_json(settings), "its settings")
     known_name = text(topic_name)
     return Topic(
         str(known_name.or_else(resource.address)),
@@ -67,36 +68,36 @@ def topic(
 
 def acl(
     resource: Resource,
-    principal: Value[Any],
-    permission: Value[Any],
-    operation: Value[Any],
-    resource_type: Value[Any],
-    resource_name: Value[Any],
-    pattern: Value[Any] = _UNSET,
-    host: Value[Any] = _UNSET,
+    principal: Value[object],
+    permission: Value[object],
+    operation: Value[object],
+    resource_type: Value[object],
+    resource_name: Value[object],
+    pattern: Value[object] = _UNSET,
+    host: Value[object] = _UNSET,
 ) -> Acl:
     """Build an ACL, normalizing its enum values to Kafka's names in lower case."""
-    who = _name_or_address(principal)
-    allows = _enum_name(permission)
-    what = _enum_name(operation)
-    kind = _enum_name(resource_type)
-    of = _name_or_address(resource_name)
-    parts = (allows, who, what, kind, of)
+    principal_name = _name_or_address(principal)
+    permission_name = _enum_name(permission)
+    operation_name = _enum_name(operation)
+    type_name = _enum_name(resource_type)
+    target_name = _name_or_address(resource_name)
+    parts = (permission_name, principal_name, operation_name, type_name, target_name)
     return Acl(
         " ".join(str(part.or_else("?")) for part in parts),
         resource.anchor,
         provisioned=provisioned(resource),
-        principal=who,
-        permission=allows,
-        operation=what,
-        resource_type=kind,
-        resource_name=of,
+        principal=principal_name,
+        permission=permission_name,
+        operation=operation_name,
+        resource_type=type_name,
+        resource_name=target_name,
         pattern=_enum_name(pattern) if not pattern.is_absent else known("literal", resource.anchor),
         host=text(host) if not host.is_absent else known("*", resource.anchor),
     )
 
 
-def _name_or_address(value: Value[Any]) -> Value[str]:
+def _name_or_address(value: Value[object]) -> Value[str]:
     """Return a name, or the address of the resource that defines it.
 
     A text with such an address ("User:${account.orders.id}") is known, since it is unique.
@@ -110,28 +111,28 @@ def _name_or_address(value: Value[Any]) -> Value[str]:
     return name(value)
 
 
-def _enum_name(value: Value[Any]) -> Value[str]:
+def _enum_name(value: Value[object]) -> Value[str]:
     """Convert "TRANSACTIONAL_ID" or "TransactionalID" to "transactional_id"."""
     return text(value).map(lambda word: _CAPITALS.sub("_", word).lower())
 
 
 def listener(
-    node: Node, named: str, port: Value[int], protocol: Value[str], is_client: bool = True
+    node: Node, listener_name: str, port: Value[int], protocol: Value[str], is_client: bool = True
 ) -> Listener:
     """Build a platform-provided client or inter-broker listener."""
-    where: Origin = protocol.origins[0] if protocol.origins else node.anchor
+    anchor: Origin = protocol.origins[0] if protocol.origins else node.anchor
     return Listener(
-        named,
-        where,
+        listener_name,
+        anchor,
         node=node,
         protocol=protocol,
         host=known("", node.anchor),
         port=port,
         advertised_host=absent(node.anchor),
         advertised_port=port,
-        is_controller=known(False, where),
-        is_inter_broker=known(not is_client, where),
-        is_client=known(is_client, where),
+        is_controller=known(False, anchor),
+        is_inter_broker=known(not is_client, anchor),
+        is_client=known(is_client, anchor),
     )
 
 
@@ -147,16 +148,16 @@ def all_brokers(anchor: Origin, settings: dict[str, Value[str]]) -> Node:
 
 
 def with_listener(
-    cluster: Cluster, protocol: str, port: int, reason: Reason | str, named: str = ""
+    cluster: Cluster, protocol: str, port: int, reason: Reason | str, listener_name: str = ""
 ) -> Cluster:
     """Return the cluster with the platform's only listener; `reason` explains its protocol."""
     (node,) = cluster.nodes
     value = by_platform(protocol, reason, node.anchor)
-    opened = listener(node, named or protocol, known(port, node.anchor), value)
-    return replace(cluster, nodes=(replace(node, explicit_listeners=(opened,)),))
+    only_listener = listener(node, listener_name or protocol, known(port, node.anchor), value)
+    return replace(cluster, nodes=(replace(node, explicit_listeners=(only_listener,)),))
 
 
-def by_platform(data: Any, reason: Reason | str, *origins: Origin) -> Value[Any]:
+def by_platform(data: T, reason: Reason | str, *origins: Origin) -> Value[T]:
     """Return a value marked as set by the platform."""
     return Value(data, origins, Provenance.PLATFORM, as_reason(reason))
 
@@ -180,21 +181,25 @@ def with_provider_credentials(
 
     Without clusters, yield a placeholder cluster if the provider has a known secret.
     """
-    logins = list(stack.of_type(f"provider.{provider}"))
-    holders = tuple(_provider_service(login, provider) for login in logins)
+    providers = list(stack.of_type(f"provider.{provider}"))
+    services = tuple(_provider_service(resource, provider) for resource in providers)
     described = [*clusters]
     if described:
         first, *others = described
-        files = tuple(dict.fromkeys((*first.files, *paths(logins))))
-        yield replace(first, related_services=(*first.related_services, *holders), files=files)
+        files = tuple(dict.fromkeys((*first.files, *paths(providers))))
+        yield replace(first, related_services=(*first.related_services, *services), files=files)
         yield from others
-    elif any(v.is_known and v.sensitive for holder in holders for v in holder.settings.values()):
+    elif any(
+        value.is_known and value.sensitive
+        for service in services
+        for value in service.settings.values()
+    ):
         yield Cluster(
             **external_cluster_fields(
-                stack, f"the cluster of {holders[0].name}", f"provider.{provider}", logins
+                stack, f"the cluster of {services[0].name}", f"provider.{provider}", providers
             ),
             platform=platform,
-            related_services=holders,
+            related_services=services,
             gaps=Gaps(unknown_nodes_reason=ELSEWHERE),
         )
 
@@ -212,8 +217,8 @@ def _provider_service(resource: Resource, provider: str) -> RelatedService:
             settings[key] = text(arguments[key])
     addresses = [text(item) for item in items(resource.value("bootstrap_servers")) or ()]
     if addresses and all(address.is_known for address in addresses):
-        listed = ",".join(address.data for address in addresses)
-        settings["bootstrap.servers"] = known(listed, *all_origins(addresses))
+        servers = ",".join(address.data for address in addresses)
+        settings["bootstrap.servers"] = known(servers, *all_origins(addresses))
     return RelatedService(f"provider {provider}", resource.anchor, settings=settings)
 
 
@@ -241,14 +246,14 @@ def provisioned(resource: Resource) -> Provisioned:
     )
 
 
-def comparable(value: Value[Any]) -> Value[tuple[str, ...]]:
+def comparable(value: Value[object]) -> Value[tuple[str, ...]]:
     """Return the sorted items of an argument, with `UNRESOLVED` for the unknown ones."""
     if value.known_part == "":
         return absent(*value.origins)
     return value.map(lambda _: tuple(sorted(map(_comparable_item, items(value) or ()))))
 
 
-def _comparable_item(value: Value[Any]) -> str:
+def _comparable_item(value: Value[object]) -> str:
     if isinstance(value.known_part, Reference) and "[*]" not in value.known_part.address:
         return REFERENCE + value.known_part.address
     return str(text(value).or_else(UNRESOLVED))
