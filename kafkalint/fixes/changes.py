@@ -24,7 +24,8 @@ Process = Node | RelatedService
 
 REPLICAS = "replication.factor"
 """The key by which rules refer to a topic's replica count."""
-
+_BROKER_DEFAULT = -1
+"""The replica count with which a topic asks for the brokers' default."""
 
 LISTS = ("volumes", "ports")
 """Attributes of a service that are lists: `new` may be several elements, a line each."""
@@ -90,25 +91,24 @@ def resolve_entries(
     finding: Finding, entries_for: Callable[[Environment], Iterable[Entry]]
 ) -> tuple[Change, ...]:
     """Return the distinct changes that the entries for a finding's subjects require."""
-    rule = finding.rule
-    subjects = (scope[rule.variable] for scope in finding.subjects)
-    # The brokers' defaults only change if they have the problem themselves.
-    on_topics = finding.source_cluster.running is None and all(
-        isinstance(subject, Topic) and subject.kind == "declared" for subject in subjects
-    )
-    inherited: set[Entry] = set()
-    result = [
-        change
-        for environment in finding.subjects
-        for entry in entries_for(environment)
-        for change in _entry_changes(
-            entry, environment[rule.variable], finding.source_cluster, on_topics, inherited
-        )
-    ]
+    cluster = finding.source_cluster
+    resolver = _EntryResolver(cluster, keeps_broker_defaults=_is_about_declared_topics(finding))
+    resolved: list[Change] = []
+    for environment in finding.subjects:
+        for entry in entries_for(environment):
+            resolved += resolver.resolve(entry, environment[finding.rule.variable])
+
     # Adding partitions moves keys and cannot be undone, so not even a custom rule may do it.
-    allowed = (change for change in result if change.key != "partitions")
-    unique = dict.fromkeys(change._replace(cluster=finding.source_cluster.id) for change in allowed)
+    allowed = (change for change in resolved if change.key != "partitions")
+    unique = dict.fromkeys(change._replace(cluster=cluster.id) for change in allowed)
     return tuple(_merge_list_additions(unique))
+
+
+def _is_about_declared_topics(finding: Finding) -> bool:
+    if finding.source_cluster.running is not None:
+        return False
+    subjects = (scope[finding.rule.variable] for scope in finding.subjects)
+    return all(isinstance(subject, Topic) and subject.kind == "declared" for subject in subjects)
 
 
 def _merge_list_additions(separate: Iterable[Change]) -> Iterator[Change]:
@@ -123,38 +123,82 @@ def _merge_list_additions(separate: Iterable[Change]) -> Iterator[Change]:
         yield change._replace(new="\n".join(elements))
 
 
-def _entry_changes(
-    entry: Entry, subject: Entity, cluster: Cluster, on_topics: bool, inherited: set[Entry]
-) -> Iterator[Change]:
-    process = _process(subject, cluster)
-    target = entry.target
-    if isinstance(subject, Listener) and f"{subject.prefix}{entry.key}" in subject.node.settings:
-        entry = entry._replace(key=f"{subject.prefix}{entry.key}")
-    if target == "alert":
-        yield from _alert_change(entry.key, cluster)
-        return
-    if target in ("argument", "service"):
-        owners: Iterable[Entity] = [process] if process is not None else cluster.nodes
-        if target == "argument" and (not isinstance(process, Node) or cluster.managed is not None):
-            owners = [cluster]  # a pool of Strimzi has arguments of its own
+class _EntryResolver:
+    """Finds the entities that the entries of one finding apply to.
+
+    Args:
+        keeps_broker_defaults: Whether topics override a setting that they inherit. The brokers'
+            defaults only change if they have the problem themselves.
+    """
+
+    def __init__(self, cluster: Cluster, *, keeps_broker_defaults: bool) -> None:
+        self._cluster = cluster
+        self._keeps_broker_defaults = keeps_broker_defaults
+        self._changed_defaults: set[Entry] = set()
+
+    def resolve(self, entry: Entry, subject: Entity) -> Iterable[Change]:
+        """Return the changes that an entry requires for one subject."""
+        if isinstance(subject, Listener):
+            listener_key = f"{subject.prefix}{entry.key}"
+            if listener_key in subject.node.settings:
+                entry = entry._replace(key=listener_key)
+
+        if entry.target == "alert":
+            return _alert_change(entry.key, self._cluster)
+        if entry.target == "argument":
+            return [self._argument_change(entry, subject)]
+        if entry.target == "service":
+            return self._service_changes(entry, subject)
+        if isinstance(subject, Topic):
+            return self._topic_changes(entry, subject)
+        return self._setting_changes(entry, subject)
+
+    def _argument_change(self, entry: Entry, subject: Entity) -> Change:
+        process = _process(subject, self._cluster)
+        owner: Entity = self._cluster
+        if isinstance(process, Node) and self._cluster.managed is None:
+            owner = process  # A Strimzi pool has its own arguments.
+        return Change("argument", owner.anchor, owner.name, entry.key, entry.new, entry.old)
+
+    def _service_changes(self, entry: Entry, subject: Entity) -> Iterator[Change]:
+        process = _process(subject, self._cluster)
+        owners: Iterable[Process] = self._cluster.nodes if process is None else [process]
         for owner in owners:
-            if target == "argument" or getattr(owner, "container", None) is not None:
-                yield Change(target, owner.anchor, owner.name, entry.key, entry.new, entry.old)
-        return
-    if isinstance(subject, Topic):
-        present = _explicit_topic_value(subject, entry.key)
-        if present is not None or target == "override" or on_topics:
-            can_add = entry.new is not None and not entry.key.startswith("log.")
-            can_add = can_add and (target == "override" or not _has_min_isr(subject, entry))
-            if can_add if present is None else present.or_else("") != entry.new:
-                yield Change("topic", subject.anchor, subject.name, entry.key, entry.new)
+            if owner.container is not None:
+                yield Change("service", owner.anchor, owner.name, entry.key, entry.new, entry.old)
+
+    def _topic_changes(self, entry: Entry, topic: Topic) -> Iterator[Change]:
+        """Yield the change of a topic's setting, or of the broker default that it inherits."""
+        explicit = _explicit_topic_value(topic, entry.key)
+        if explicit is not None:
+            is_needed = explicit.or_else("") != entry.new
+        elif entry.target == "override" or self._keeps_broker_defaults:
+            is_needed = _needs_override(topic, entry)
+        else:
+            yield from self._default_changes(entry, topic)
             return
-        if (entry := _inherited(subject, entry)) in inherited:
+        if is_needed:
+            yield Change("topic", topic.anchor, topic.name, entry.key, entry.new)
+
+    def _default_changes(self, entry: Entry, topic: Topic) -> Iterator[Change]:
+        broker_entry = _inherited(topic, entry)
+        if broker_entry in self._changed_defaults:
             return  # An earlier topic needs the same change on every broker.
-        inherited.add(entry)
-    members = [process] if process is not None else _nodes_using(cluster, entry.key)
-    for member in members:
-        yield from _setting_change(member, entry, cluster)
+        self._changed_defaults.add(broker_entry)
+        yield from self._setting_changes(broker_entry, topic)
+
+    def _setting_changes(self, entry: Entry, subject: Entity) -> Iterator[Change]:
+        process = _process(subject, self._cluster)
+        members = _nodes_using(self._cluster, entry.key) if process is None else [process]
+        for member in members:
+            yield from _setting_change(member, entry, self._cluster)
+
+
+def _needs_override(topic: Topic, entry: Entry) -> bool:
+    """Return whether an entry adds a setting to a topic that inherits it."""
+    if entry.new is None or entry.key.startswith("log."):
+        return False
+    return entry.target == "override" or not _has_min_isr(topic, entry)
 
 
 def _has_min_isr(topic: Topic, entry: Entry) -> bool:
@@ -184,8 +228,9 @@ def _explicit_topic_value(topic: Topic, key: str) -> Value[str] | None:
         return None
     if key in topic.settings:
         return topic.settings[key]
-    number = topic.replicas if key == REPLICAS else None
-    return number.map(str) if number is not None and number.or_else(-1) != -1 else None
+    if key == REPLICAS and topic.replicas.or_else(_BROKER_DEFAULT) != _BROKER_DEFAULT:
+        return topic.replicas.map(str)
+    return None
 
 
 def _inherited(topic: Topic, entry: Entry) -> Entry:
@@ -195,8 +240,8 @@ def _inherited(topic: Topic, entry: Entry) -> Entry:
     if entry.key == "min.insync.replicas":
         return entry._replace(key=topics.min_isr_key(topic))
     synonyms = kafka_settings.synonyms(entry.key)
-    written = (key for key in synonyms if topics.is_set_on_any_broker(topic.cluster, key))
-    key = next(written, next(iter(synonyms), entry.key))
+    explicit_keys = (key for key in synonyms if topics.is_set_on_any_broker(topic.cluster, key))
+    key = next(explicit_keys, next(iter(synonyms), entry.key))
     factor = kafka_settings.factor(entry.key, key)
     if factor == 1 or entry.new is None:
         return entry._replace(key=key)
@@ -210,7 +255,7 @@ def _nodes_using(cluster: Cluster, key: str) -> tuple[Node, ...]:
     """Return the brokers, plus the dedicated controllers if controllers use `key`."""
     if key not in CONTROLLER_KEYS:
         return brokers(cluster)
-    dedicated = [node for node in controllers(cluster) if is_broker(node).or_else(True) is False]
+    dedicated = [node for node in controllers(cluster) if is_broker(node).is_false]
     return (*brokers(cluster), *dedicated)
 
 
@@ -223,11 +268,12 @@ def _setting_change(process: Process, entry: Entry, cluster: Cluster) -> Iterato
     elif new is None:
         is_needed = is_set(process, key)
     else:
-        allowed = platform_of(cluster).keys
+        allowed_keys = platform_of(cluster).keys
         wanted = kafka_settings.parse(key, Value(new))
         present = effective(process, key)
-        is_own = is_set(process, key) or present.is_default  # not set by a legacy alias
+        has_current_key = is_set(process, key) or present.is_default  # not a legacy alias
+
         is_same = present.is_known and wanted.is_known and present.data == wanted.data
-        is_needed = (not allowed or key in allowed) and not (is_own and is_same)
+        is_needed = (not allowed_keys or key in allowed_keys) and not (has_current_key and is_same)
     if is_needed:
         yield Change("set", process.anchor, process.name, key, new)

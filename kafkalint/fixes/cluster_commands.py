@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
@@ -10,7 +11,7 @@ from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes.changes import REPLICAS, Change, changes
 from kafkalint.knowledge.config_commands import alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model import Cluster, Topic
+from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts import once_per_key
 from kafkalint.model.facts.health.partition_state import is_refusing
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
@@ -45,64 +46,101 @@ def solution(finding: Finding) -> Solution:
     cluster = finding.source_cluster
     if cluster.running is None:
         return Solution()
-    left = len(finding.subjects[MAX_SUBJECTS:])
+    omitted = len(finding.subjects[MAX_SUBJECTS:])
     finding = finding._replace(subjects=finding.subjects[:MAX_SUBJECTS])
     wanted = changes(finding)
-    commands = [*_rule_commands(finding)]
+    commands = list(_rule_commands(finding))
     if any(change.key.endswith(REPLICAS) for change in wanted):
         # Existing topics need the ordered steps of `kafkalint plan`, to which the rule refers.
-        wanted = tuple(c for c in wanted if c.target == "set" and REPLICAS in c.key)
-        left = 0
-    owners: dict[tuple[str, str], list[str]] = {}
+        wanted = tuple(filter(_is_default_replication, wanted))
+        omitted = 0
+
+    owners: dict[_ManualStep, list[str]] = {}
     for change in wanted:
-        is_early = _stops_writes(change, finding.cluster)
-        lines = [] if is_early else [*_command(change, finding.cluster, wanted)]
-        commands += lines
-        if not lines:
+        if _stops_writes(change, finding.cluster):
+            timing = ", once the replicas are in sync"
+        elif change_commands := list(_command(change, finding.cluster, wanted)):
+            commands += change_commands
+            continue
+        else:
             timing = ", with a restart" if change.target == "set" else ""
-            timing = ", once the replicas are in sync" if is_early else timing
-            owners.setdefault((change.assignment, timing), []).append(change.name)
-    manual = [f"{text} on {', '.join(names)}{timing}" for (text, timing), names in owners.items()]
-    return Solution(
-        commands=tuple(_connected(text, cluster) for text in dict.fromkeys(commands)),
-        manual=(*manual, *([f"the same for {left:,} others"] if left else ())),
-    )
+        owners.setdefault(_ManualStep(change.assignment, timing), []).append(change.name)
+
+    manual = [step.describe(names) for step, names in owners.items()]
+    if omitted:
+        manual.append(f"the same for {omitted:,} others")
+    connected = tuple(_connected(command, cluster) for command in dict.fromkeys(commands))
+    return Solution(commands=connected, manual=tuple(manual))
+
+
+class _ManualStep(NamedTuple):
+    assignment: str
+    timing: str
+
+    def describe(self, owners: Iterable[str]) -> str:
+        return f"{self.assignment} on {', '.join(owners)}{self.timing}"
+
+
+def _is_default_replication(change: Change) -> bool:
+    return change.target == "set" and REPLICAS in change.key
 
 
 def conflicting_commands(findings: Iterable[Finding]) -> set[str]:
     """Return the commands that would undo one for a more severe finding of the same cluster."""
-    values: dict[tuple[str, str, str], str] = {}
+    values: dict[_AlteredSetting, str] = {}
     conflicts = set()
     for finding in sorted(findings, key=lambda finding: -finding.severity):
-        for command in () if finding.fix_template.is_text else solution(finding).commands:
-            if match := _ALTERED.search(command):
-                new = {(match[1], match[2], key): to for key, to in _ASSIGNMENT.findall(match[3])}
-                if any(values.get(key, value) != value for key, value in new.items()):
-                    conflicts.add(command)
-                else:
-                    values |= new
+        if finding.fix_template.is_text:
+            continue
+        for command in solution(finding).commands:
+            altered = _altered_settings(command)
+            if any(values.get(setting, value) != value for setting, value in altered.items()):
+                conflicts.add(command)
+            else:
+                values |= altered
     return conflicts
 
 
+class _AlteredSetting(NamedTuple):
+    entity_type: str
+    entity_name: str | None  # None for the cluster default
+    key: str
+
+
+def _altered_settings(command: str) -> dict[_AlteredSetting, str]:
+    """Return the "=value" that a command assigns to each setting, or "" if it deletes it."""
+    match = _ALTERED.search(command)
+    if match is None:
+        return {}
+    entity_type, entity_name, assignments = match.groups()
+    return {
+        _AlteredSetting(entity_type, entity_name, key): value
+        for key, value in _ASSIGNMENT.findall(assignments)
+    }
+
+
 def _stops_writes(change: Change, cluster: Cluster) -> bool:
-    """Return whether it raises min.insync.replicas above the current ISR of a partition."""
-    if change.key != "min.insync.replicas" or not (least := whole_number(change.new or "")):
+    """Return whether a change raises min.insync.replicas above the current ISR of a partition."""
+    if change.key != "min.insync.replicas":
         return False
-    is_topic = change.target == "topic"
-    return any(
-        topic.name == change.name if is_topic else change.key not in topic.settings
-        for topic in _blocked_topics(cluster, least)
-    )
+    new_min_isr = whole_number(change.new or "")
+    if not new_min_isr:
+        return False
+    blocked = _blocked_topics(cluster, new_min_isr)
+    if change.target == "topic":
+        return any(topic.name == change.name for topic in blocked)
+    return any(change.key not in topic.settings for topic in blocked)
 
 
 @once_per_key
-def _blocked_topics(cluster: Cluster, least: int) -> list[Topic]:
-    return [
-        topic
-        for topic in cluster.declared_topics
-        if least > min_isr(topic).or_else(1)
-        and any(is_refusing(part, least) for part in topic.placement.or_else(()))
-    ]
+def _blocked_topics(cluster: Cluster, new_min_isr: int) -> list[Topic]:
+    blocked = []
+    for topic in cluster.declared_topics:
+        if new_min_isr <= min_isr(topic).or_else(1):
+            continue
+        if any(is_refusing(partition, new_min_isr) for partition in topic.placement.or_else(())):
+            blocked.append(topic)
+    return blocked
 
 
 def _rule_commands(finding: Finding) -> Iterator[str]:
@@ -161,27 +199,51 @@ def _broker_commands(
 ) -> Iterator[str]:
     """Yield kafka-configs.sh commands for the cluster default or a per-broker override."""
     node = next(node for node in cluster.nodes if node.anchor == change.anchor)
-    definition = kafka_settings.definition(change.key, node.version.or_else("") or "4.0")
-    if kafka_settings.is_read_once(change.key):
+    mode = _update_mode(change.key, node)
+    if mode not in ("cluster-wide", "per-broker"):
         return
-    mode = definition.update if definition else ""
     controllers_decide = change.key == "min.insync.replicas" and uses_eligible_replicas(cluster)
-    if change.new is None and (controllers_decide or change.key not in node.changed):
+    is_dynamic = change.key in node.changed
+    if change.new is None and (controllers_decide or not is_dynamic):
         return  # Kafka rejects the first deletion, and ignores that of a value from the file.
-    affects_all_brokers = {other.name for other in wanted if other.key == change.key} >= {
-        node.name for node in cluster.nodes if node.name.startswith("broker ")
-    }
-    present = node.settings.get(change.key)
-    place = present.origins[0].logical if present and present.origins else ""
-    has_override = change.key in node.changed and place.startswith(f"{node.name} ")
-    if change.new is None:  # A value can only be deleted where it is set.
-        affects_all_brokers = not has_override
-    if mode == "cluster-wide" and (affects_all_brokers or controllers_decide):
+
+    changes_default = controllers_decide or _applies_to_all_brokers(change, node, cluster, wanted)
+    if mode == "cluster-wide" and changes_default:
         yield f"kafka-configs.sh --entity-type brokers --entity-default {alter}"
-        if not has_override or controllers_decide:
+        if controllers_decide or not _has_override(node, change.key):
             return
-    if is_set(node, change.key) and change.key not in node.changed:
+    yield from _override_command(node, change.key, alter)
+
+
+def _update_mode(key: str, node: Node) -> str:
+    """Return the dynamic update mode of a setting, or "" if a change would have no effect."""
+    definition = kafka_settings.definition(key, node.version.or_else("") or "4.0")
+    if not definition or kafka_settings.is_read_once(key):
+        return ""
+    return definition.update
+
+
+def _applies_to_all_brokers(
+    change: Change, node: Node, cluster: Cluster, wanted: Sequence[Change]
+) -> bool:
+    if change.new is None:  # A value can only be deleted where it is set.
+        return not _has_override(node, change.key)
+    changed_nodes = {other.name for other in wanted if other.key == change.key}
+    all_brokers = {peer.name for peer in cluster.nodes if peer.name.startswith("broker ")}
+    return changed_nodes >= all_brokers
+
+
+def _has_override(node: Node, key: str) -> bool:
+    """Return whether a setting has a dynamic value for this broker alone."""
+    value = node.settings.get(key)
+    if key not in node.changed or value is None or not value.origins:
+        return False
+    return value.origins[0].logical.startswith(f"{node.name} ")
+
+
+def _override_command(node: Node, key: str, alter: str) -> Iterator[str]:
+    if is_set(node, key) and key not in node.changed:
         return  # The difference must be fixed in this broker's properties file.
-    if mode in ("cluster-wide", "per-broker") and node.name.startswith("broker "):
-        number = node.name.removeprefix("broker ")
-        yield f"kafka-configs.sh --entity-type brokers --entity-name {number} {alter}"
+    if node.name.startswith("broker "):
+        broker_id = node.name.removeprefix("broker ")
+        yield f"kafka-configs.sh --entity-type brokers --entity-name {broker_id} {alter}"

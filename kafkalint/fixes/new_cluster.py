@@ -27,7 +27,7 @@ class NewClusterScope:
     @classmethod
     def of(cls, report: Report) -> NewClusterScope:
         """Return the scope for the audit of the unedited files."""
-        findings = (own for shared in report.findings for own in shared.per_cluster())
+        findings = (finding for shared in report.findings for finding in shared.per_cluster())
         return cls(frozenset(map(_key, findings)))
 
     def includes(self, finding: Finding, selected: Container[str]) -> bool:

@@ -208,7 +208,9 @@ class Speller:
         return _Assignment(as_reason(f"{name}={new}"), field)
 
     def _variable_style(self, node: Node) -> WrittenEntry:
-        for variable in node.container.variables if node.container else ():
+        if node.container is None:
+            return _YAML_ENTRY
+        for variable in node.container.variables:
             for entry in self._entries(variable.value.origins[:1]).values():
                 if entry.name == variable.name:
                     return entry
@@ -221,25 +223,35 @@ class Speller:
         parent, _, name = (path or key).rpartition(".")
         shown = _reference_point(finding)
         for value in argument_edits.explicit_values(cluster):
-            entries = self._entries(value.origins)
-            if not any(_is_spelling_of(entry.name, name) for entry in entries.values()):
-                continue
-            use = value.origins[0]
-            argument = entries.get(use)
-            if use.inputs and argument is not None and _is_spelling_of(argument.name, name):
-                result = _literal_argument(argument, new)
-                return self._changed_input(use.source, str(value.data), new, result, shown)
-            literals = [origin for origin in entries if argument_edits.is_literal(entries[origin])]
-            if len(literals) != 1:
-                continue
-            origin = literals[0]
-            entry = entries[origin]
-            is_source = entry.value.lower() == str(value.data).lower()
-            if is_source or _is_spelling_of(entry.name, name):
-                return self._rewritten(entry, new, origin, shown)
+            if assignment := self._replaced_argument(name, value, new, shown):
+                return assignment
         if not cluster.module:
             return _added_argument(name, new, cluster)
         return _Assignment(_terraform_argument(name, new), parent) if path else None
+
+    def _replaced_argument(
+        self, name: str, present: Value[object], new: str, shown: Origin
+    ) -> _Assignment | None:
+        """Rewrite the entry that supplies a value, if that is the value of the argument `name`."""
+        entries = self._entries(present.origins)
+        if not any(_is_spelling_of(entry.name, name) for entry in entries.values()):
+            return None
+        present_text = str(present.data)
+        use = present.origins[0]
+        argument = entries.get(use)
+        if use.inputs and argument is not None and _is_spelling_of(argument.name, name):
+            result = _literal_argument(argument, new)
+            return self._changed_input(use.source, present_text, new, result, shown)
+
+        literals = [origin for origin in entries if argument_edits.is_literal(entries[origin])]
+        if len(literals) != 1:
+            return None
+        origin = literals[0]
+        entry = entries[origin]
+        is_source = entry.value.lower() == present_text.lower()
+        if is_source or _is_spelling_of(entry.name, name):
+            return self._rewritten(entry, new, origin, shown)
+        return None
 
     def _rewritten(
         self, entry: WrittenEntry, new: str, origin: Origin, shown: Origin
@@ -269,7 +281,9 @@ class Speller:
         """Return the one-line entries at the origins that show the name of their value."""
         entries = {}
         for origin in origins:
-            for text_range in () if origin.is_generated else text_ranges([origin], self._source):
+            if origin.is_generated:
+                continue
+            for text_range in text_ranges([origin], self._source):
                 entry = text_range.entry or _entry_of_value(text_range)
                 # A Kubernetes variable has its name on another line.
                 if entry is not None and entry.name != "value":
