@@ -2,19 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from typing import Literal, NamedTuple
 
 from kafkalint.core.record import Record
 from kafkalint.core.values import Origin, Provenance, Value
-from kafkalint.fixes.changes import REPLICAS, Change, Process
+from kafkalint.fixes.changes import REPLICAS, Change, ChangeTarget, Process
 from kafkalint.fixes.editing.service_edits import field_of
-from kafkalint.model import Cluster, DeclaredResource, Entity, FieldGroup, Node, RelatedService
+from kafkalint.model import (
+    Cluster,
+    DeclaredResource,
+    Entity,
+    FieldGroup,
+    Node,
+    RelatedService,
+)
 from kafkalint.model.facts.broker_differences import SHARED
 from kafkalint.model.facts.nodes import is_broker
 
 Path = tuple[str, ...]
 Facts = dict[Path, str]
+_EntityKind = Literal["alert", "argument", "topic", "process"]
 
 _IGNORED_FIELDS = frozenset(
     {"definition", "memo", "anchor", "origin", "cluster", "node", "supplied", "mirrors"}
@@ -30,38 +38,60 @@ _BY_IMAGE = ("version", "image defaults", "container/image", "container/volumes_
 """Paths below a node that may change with its image."""
 _BY_ARGUMENT = {"number_of_broker_nodes": ("nodes",), "cluster_name": ("name", "deployed_name")}
 """Paths below a cluster that change with an argument."""
+_KIND_BY_TARGET: Mapping[ChangeTarget, _EntityKind] = {
+    "set": "process",
+    "service": "process",
+    "topic": "topic",
+    "argument": "argument",
+    "alert": "alert",
+}
 
 
 def flatten_model(clusters: Sequence[Cluster]) -> Facts:
     """Flatten the clusters into a map from field path to text, without source locations."""
-    result: Facts = {}
-    pending: list[tuple[Path, Any]] = [(("clusters",), tuple(clusters))]
+    facts: Facts = {}
+    pending: list[tuple[Path, object]] = [(("clusters",), tuple(clusters))]
     while pending:
         path, part = pending.pop()
         if isinstance(part, Value):
-            part = part.provenance.value if not part.is_known else part.data
+            part = part.data if part.is_known else part.provenance.value
         if type(part) in _SCALAR_TYPES:
-            result[path] = str(part).rstrip("\n")
+            facts[path] = str(part).rstrip("\n")  # A file's last block may have no line break.
+        elif isinstance(part, Origin):
+            continue
         elif isinstance(part, DeclaredResource):
-            result[path] = part.name  # Its content is source text, which every edit changes.
-        elif isinstance(part, Process):
-            pending += _process_fields(path, part)
-        elif isinstance(part, Record):
-            pending += [
-                (path if isinstance(value, FieldGroup) else (*path, name), value)
-                for name, value in vars(part).items()
-                if name not in _IGNORED_FIELDS
-            ]
-        elif isinstance(part, dict):
-            pending += [((*path, str(key)), value) for key, value in part.items()]
-        elif isinstance(part, (tuple, list)) and not isinstance(part, Origin):
-            pending += [((*path, str(number)), value) for number, value in enumerate(part)]
-        elif not isinstance(part, Origin):
-            result[path] = str(part).rstrip("\n")  # the last block of a file may have no line break
-    return result
+            facts[path] = part.name  # Its content is source text, which every edit changes.
+        elif (members := _members(path, part)) is not None:
+            pending += members
+        else:
+            facts[path] = str(part).rstrip("\n")
+    return facts
 
 
-def _process_fields(path: Path, process: Process) -> Iterator[tuple[Path, Any]]:
+def _members(path: Path, part: object) -> Iterable[tuple[Path, object]] | None:
+    """Return the fields or items of a part with their paths, or None if it is not composite."""
+    if isinstance(part, Process):
+        return _process_fields(path, part)
+    if isinstance(part, Record):
+        return _record_fields(path, part)
+    if isinstance(part, dict):
+        return [((*path, str(key)), value) for key, value in part.items()]
+    if isinstance(part, (tuple, list)):
+        return [((*path, str(number)), value) for number, value in enumerate(part)]
+    return None
+
+
+def _record_fields(path: Path, record: Record) -> Iterator[tuple[Path, object]]:
+    for name, value in vars(record).items():
+        if name in _IGNORED_FIELDS:
+            continue
+        if isinstance(value, FieldGroup):
+            yield path, value
+        else:
+            yield (*path, name), value
+
+
+def _process_fields(path: Path, process: Process) -> Iterator[tuple[Path, object]]:
     """Yield a process's fields, with image defaults separate from explicit settings.
 
     Environment variables that define a setting are omitted.
@@ -70,14 +100,26 @@ def _process_fields(path: Path, process: Process) -> Iterator[tuple[Path, Any]]:
         if name not in (*_IGNORED_FIELDS, "settings", "container"):
             yield (*path, name), value
     for key, setting in process.settings.items():
-        kind = "image defaults" if setting.is_default else "settings"
-        yield (*path, kind, key), setting
-    places = {origin for setting in process.settings.values() for origin in setting.origins[:1]}
-    for name, value in vars(process.container).items() if process.container else ():
+        section = "image defaults" if setting.is_default else "settings"
+        yield (*path, section, key), setting
+    if process.container is None:
+        return
+    for name, value in vars(process.container).items():
         if name == "variables":
-            others = [var for var in value if not (var.key or places & {*var.value.origins})]
-            value = {var.name: var.value for var in others}
+            value = _non_setting_variables(process)
         yield (*path, "container", name), value
+
+
+def _non_setting_variables(process: Process) -> dict[str, Value[str]]:
+    setting_origins: set[Origin] = set()
+    for setting in process.settings.values():
+        setting_origins.update(setting.origins[:1])
+    variables = process.container.variables if process.container else ()
+    return {
+        variable.name: variable.value
+        for variable in variables
+        if not variable.key and setting_origins.isdisjoint(variable.value.origins)
+    }
 
 
 _BY_PLATFORM = ("version", "image defaults", "explicit_listeners", "explicit_directories")
@@ -85,7 +127,7 @@ _BY_PLATFORM = ("version", "image defaults", "explicit_listeners", "explicit_dir
 
 
 class IndexedEntity(NamedTuple):
-    """An entity with its path in `facts` and the id of its cluster."""
+    """An entity with its path in the flattened model and the id of its cluster."""
 
     path: Path
     entity: Entity
@@ -101,22 +143,22 @@ class EntityIndex:
     """An index of the entities that changes can target, by anchor."""
 
     def __init__(self, clusters: Sequence[Cluster]) -> None:
-        self._by_anchor: dict[tuple[str, Origin], list[IndexedEntity]] = {}
+        self._by_anchor: dict[tuple[_EntityKind, Origin], list[IndexedEntity]] = {}
         for number, cluster in enumerate(clusters):
             path = ("clusters", str(number))
             self._add("alert", path, cluster, cluster)
             if cluster.managed is not None:
                 self._add("argument", path, cluster, cluster)
             for field in ("nodes", "related_services", "declared_topics"):
-                kind = "topic" if field == "declared_topics" else "process"
+                kind: _EntityKind = "topic" if field == "declared_topics" else "process"
                 for index, entity in enumerate(getattr(cluster, field)):
                     self._add(kind, (*path, field, str(index)), entity, cluster)
                     if cluster.managed is None:
                         self._add("argument", (*path, field, str(index)), entity, cluster)
 
-    def _add(self, kind: str, path: Path, entity: Entity, cluster: Cluster) -> None:
-        place = IndexedEntity(path, entity, cluster.id)
-        self._by_anchor.setdefault((kind, entity.anchor), []).append(place)
+    def _add(self, kind: _EntityKind, path: Path, entity: Entity, cluster: Cluster) -> None:
+        indexed = IndexedEntity(path, entity, cluster.id)
+        self._by_anchor.setdefault((kind, entity.anchor), []).append(indexed)
 
     def of(self, change: Change) -> list[IndexedEntity]:
         """Return the entities that a change affects, those of its own cluster first.
@@ -124,9 +166,8 @@ class EntityIndex:
         One definition can belong to several clusters, such as a Compose file with alternative
         overrides.
         """
-        kind = change.target if change.target in ("topic", "argument", "alert") else "process"
-        places = self._by_anchor.get((kind, change.anchor), [])
-        return sorted(places, key=lambda place: place.cluster != change.cluster)
+        entities = self._by_anchor.get((_KIND_BY_TARGET[change.target], change.anchor), [])
+        return sorted(entities, key=lambda indexed: indexed.cluster != change.cluster)
 
 
 class Verdict(NamedTuple):
@@ -137,44 +178,97 @@ class Verdict(NamedTuple):
 
 
 def verdict(
-    changes: Collection[Change], places: EntityIndex, before: Facts, after: Facts
+    changes: Collection[Change], index: EntityIndex, before: Facts, after: Facts
 ) -> Verdict:
     """Verify that `after` differs from `before` only by `changes` and their consequences.
 
     Startup errors of images may disappear, but no new ones may appear.
     """
-    differing = {path for path, _ in before.items() ^ after.items()}
+    difference = _Difference(before, after)
     allowed: set[Path] = set()
     missing: set[Change] = set()
-    new_values: dict[Path, set[str]] = {}  # at and below each path
-    for path in differing:
-        for length in range(len(path) + 1):
-            new_values.setdefault(path[:length], set()).add(after.get(path, ""))
     for change in changes:
         if change.target == "alert":  # Every cluster near the rule file gets the alert.
+            allowed.update(difference.alert_paths())
             if not _has_alert(after, change.new):
                 missing.add(change)
-            allowed.update(path[:3] for path in differing if path[2] == "alerts")
             continue
-        affected = places.of(change)
+        affected = index.of(change)
         for path, entity, cluster in affected:
-            exact, following = _effects(change, path, entity)
-            allowed.update(following if exact is None else [exact, *following])
+            effects = _effects(change, path, entity)
+            allowed.update(effects.paths)
             allowed.update((*path, "settings", key) for key in _aliases(entity, change.key))
-            if cluster != affected[0].cluster:
-                continue
-            is_applied = (
-                after.get(exact) == change.new if exact else _has_changed(new_values, following)
-            )
-            if not is_applied or (
-                change.key == "volumes" and not _are_mounted(change, path, before, after)
-            ):
+            if cluster == affected[0].cluster and not difference.shows(change, path, effects):
                 missing.add(change)
-    stray = {path for path in differing if not _is_below(path, allowed) and "refusals" not in path}
-    stray.update(path for path, _ in _startup_errors(after) - _startup_errors(before))
-    around = {path[:length] for path in stray for length in range(len(path) + 1)}
-    suspects = missing or {x for x in changes if any(at.path in around for at in places.of(x))}
-    return Verdict(not missing and not stray, frozenset(suspects))
+
+    side_effects = difference.side_effects(allowed)
+    suspects = missing or _changes_near(side_effects, changes, index)
+    return Verdict(not missing and not side_effects, frozenset(suspects))
+
+
+class _Effects(NamedTuple):
+    """The paths that a change is expected to alter.
+
+    Attributes:
+        exact: The path that must have the new value, if the model has one.
+        derived: The paths that may change as a consequence.
+    """
+
+    exact: Path | None
+    derived: list[Path]
+
+    @property
+    def paths(self) -> list[Path]:
+        return self.derived if self.exact is None else [self.exact, *self.derived]
+
+
+class _Difference:
+    """The paths at which the models before and after an edit differ."""
+
+    def __init__(self, before: Facts, after: Facts) -> None:
+        self._before = before
+        self._after = after
+        self._paths = {path for path, _ in before.items() ^ after.items()}
+        self._new_values: dict[Path, set[str]] = {}  # at and below each path
+        for path in self._paths:
+            for prefix in _prefixes(path):
+                self._new_values.setdefault(prefix, set()).add(after.get(path, ""))
+
+    def alert_paths(self) -> set[Path]:
+        """Return the path of each cluster's alerts that changed."""
+        return {path[:3] for path in self._paths if path[2] == "alerts"}
+
+    def shows(self, change: Change, path: Path, effects: _Effects) -> bool:
+        """Return whether a change took effect on the entity at `path`."""
+        if effects.exact is None:
+            is_applied = _has_changed(self._new_values, effects.derived)
+        else:
+            is_applied = self._after.get(effects.exact) == change.new
+        if is_applied and change.key == "volumes":
+            return _are_mounted(change, path, self._before, self._after)
+        return is_applied
+
+    def side_effects(self, allowed: Collection[Path]) -> set[Path]:
+        """Return the changed paths outside `allowed`, and the nodes with new startup errors."""
+        paths = {path for path in self._paths if not _is_below(path, allowed)}
+        side_effects = {path for path in paths if "refusals" not in path}
+        new_errors = _startup_errors(self._after) - _startup_errors(self._before)
+        side_effects.update(path for path, _ in new_errors)
+        return side_effects
+
+
+def _changes_near(
+    side_effects: Iterable[Path], changes: Iterable[Change], index: EntityIndex
+) -> set[Change]:
+    """Return the changes of the entities that have side effects."""
+    ancestors: set[Path] = set()
+    for path in side_effects:
+        ancestors.update(_prefixes(path))
+    suspects = set()
+    for change in changes:
+        if any(indexed.path in ancestors for indexed in index.of(change)):
+            suspects.add(change)
+    return suspects
 
 
 def _aliases(entity: Entity, key: str) -> list[str]:
@@ -184,19 +278,17 @@ def _aliases(entity: Entity, key: str) -> list[str]:
     return [name for name, value in settings.items() if origins and value.origins == origins]
 
 
-def _has_alert(known_facts: Facts, expression: str | None) -> bool:
+def _has_alert(facts: Facts, expression: str | None) -> bool:
     return any(
         path[2] == "alerts" and path[-1] == "expression" and text == expression
-        for path, text in known_facts.items()
+        for path, text in facts.items()
     )
 
 
-def _startup_errors(known_facts: Facts) -> set[tuple[Path, str]]:
+def _startup_errors(facts: Facts) -> set[tuple[Path, str]]:
     """Return the startup errors of images, each with the path of its node."""
     return {
-        (path[: path.index("refusals")], text)
-        for path, text in known_facts.items()
-        if "refusals" in path
+        (path[: path.index("refusals")], text) for path, text in facts.items() if "refusals" in path
     }
 
 
@@ -211,66 +303,94 @@ def _has_changed(new_values: Mapping[Path, set[str]], paths: list[Path]) -> bool
 
 def _are_mounted(change: Change, path: Path, before: Facts, after: Facts) -> bool:
     """Return whether a node has its new volumes and kept its other mounts."""
-    old = _mounts(before, path)
-    new = _mounts(after, path)
-    old.pop(change.old, "")
+    old_mounts = _mounts(before, path)
+    new_mounts = _mounts(after, path)
+    old_mounts.pop(change.old, "")
     elements = [element.rpartition(":") for element in (change.new or "").splitlines()]
-    named = {target: source for source, _, target in elements if source}
-    return old.keys() <= new.keys() and all(
-        new.get(target, "").endswith(source) for target, source in named.items()
+    new_sources = {target: source for source, _, target in elements if source}
+    return old_mounts.keys() <= new_mounts.keys() and all(
+        new_mounts.get(target, "").endswith(source) for target, source in new_sources.items()
     )
 
 
-def _mounts(known_facts: Facts, path: Path) -> dict[str, str]:
+def _mounts(facts: Facts, path: Path) -> dict[str, str]:
     """Return a container's mount sources by target path."""
     mounts = (*path, "container", "mounts")
     return {
-        target: known_facts.get((*at[:-1], "source"), "")
-        for at, target in known_facts.items()
-        if at[-1] == "target" and at[: len(mounts)] == mounts
+        target: facts.get((*field[:-1], "source"), "")
+        for field, target in facts.items()
+        if field[-1] == "target" and field[: len(mounts)] == mounts
     }
 
 
-def _effects(change: Change, path: Path, entity: Entity) -> tuple[Path | None, list[Path]]:
-    """Return the path that must hold the new value, if any, and the paths that may change."""
-
-    def at(*fields: str) -> list[Path]:
-        return [(*path, *field.split("/")) for field in fields]
-
+def _effects(change: Change, path: Path, entity: Entity) -> _Effects:
+    """Return the expected effects of a change on the entity at `path`."""
     key = change.key
-    metadata_paths = [(*path[:2], "metadata")]
     if change.target == "topic":
-        return at("replicas" if key == REPLICAS else f"settings/{key}")[0], []
+        field = "replicas" if key == REPLICAS else f"settings/{key}"
+        return _Effects(_below(path, field), [])
     if change.target == "set":
-        supplied = at(f"image defaults/{key}")
-        if key == "advertised.listeners":  # from which images work out the others
-            supplied += at("image defaults/listeners")
-        nodes = entity.cluster.nodes if isinstance(entity, Node) and key in SHARED else ()
-        for number, node in enumerate(nodes):
-            if is_broker(node).or_else(True) is False:  # it may have it from the same place
-                supplied.append((*path[:2], "nodes", str(number), "settings", key))
-        if key == "process.roles":  # images give an ID to clusters with KRaft
-            supplied += metadata_paths
-        return at(f"settings/{key}")[0], supplied
+        return _setting_effects(key, path, entity)
     if change.target == "argument":
-        members = entity.nodes if isinstance(entity, Cluster) else ()
-        owners = [f"nodes/{number}/" for number in range(len(members))] or [""]
-        along = [f"{owner}{field}" for owner in owners for field in _BY_PLATFORM]
-        return None, at("managed", *along, *_BY_ARGUMENT.get(key, ()))
-    if key == "image":
-        return at("container/image/reference")[0], at(*_BY_IMAGE)
-    if key == "variables":  # A renamed variable can affect any setting.
-        return None, [path, *metadata_paths]
-    if key == "environment":
-        # some variables of ZooKeeper or a related service are settings of its program
+        return _argument_effects(key, path, entity)
+    return _service_effects(change, path, entity)
+
+
+def _setting_effects(key: str, path: Path, entity: Entity) -> _Effects:
+    derived = [_below(path, f"image defaults/{key}")]
+    if key == "advertised.listeners":  # Images derive `listeners` from it.
+        derived.append(_below(path, "image defaults/listeners"))
+    if isinstance(entity, Node) and key in SHARED:
+        for number, node in enumerate(entity.cluster.nodes):
+            if is_broker(node).is_false:  # A controller may share the edited line.
+                derived.append((*_cluster_path(path), "nodes", str(number), "settings", key))
+    if key == "process.roles":  # Images give an ID to clusters with KRaft.
+        derived.append(_metadata_path(path))
+    return _Effects(_below(path, f"settings/{key}"), derived)
+
+
+def _argument_effects(key: str, path: Path, entity: Entity) -> _Effects:
+    node_paths = [path]
+    if isinstance(entity, Cluster) and entity.nodes:
+        node_paths = [(*path, "nodes", str(number)) for number in range(len(entity.nodes))]
+    derived = [_below(path, "managed")]
+    for node_path in node_paths:
+        derived += [_below(node_path, field) for field in _BY_PLATFORM]
+    derived += [_below(path, field) for field in _BY_ARGUMENT.get(key, ())]
+    return _Effects(None, derived)
+
+
+def _service_effects(change: Change, path: Path, entity: Entity) -> _Effects:
+    if change.key == "image":
+        derived = [_below(path, field) for field in _BY_IMAGE]
+        return _Effects(_below(path, "container/image/reference"), derived)
+    if change.key == "variables":  # A renamed variable can affect any setting.
+        return _Effects(None, [path, _metadata_path(path)])
+    if change.key == "environment":
+        fields = [f"container/variables/{change.old}", "jvm_options"]
         is_kafka = isinstance(entity, Node) and entity.software == "kafka"
-        more = [] if is_kafka else ["settings"]
-        return None, [
-            *at(f"container/variables/{change.old}", "jvm_options", *more),
-            *metadata_paths,
-        ]
-    return None, at(f"container/{field_of(key)}")
+        if not is_kafka:  # Some variables of ZooKeeper or a related service are its settings.
+            fields.append("settings")
+        derived = [_below(path, field) for field in fields]
+        return _Effects(None, [*derived, _metadata_path(path)])
+    return _Effects(None, [_below(path, f"container/{field_of(change.key)}")])
+
+
+def _below(path: Path, relative: str) -> Path:
+    return (*path, *relative.split("/"))
+
+
+def _cluster_path(path: Path) -> Path:
+    return path[:2]
+
+
+def _metadata_path(path: Path) -> Path:
+    return (*_cluster_path(path), "metadata")
+
+
+def _prefixes(path: Path) -> Iterator[Path]:
+    return (path[:length] for length in range(len(path) + 1))
 
 
 def _is_below(path: Path, others: Collection[Path]) -> bool:
-    return any(path[:length] in others for length in range(len(path) + 1))
+    return any(prefix in others for prefix in _prefixes(path))

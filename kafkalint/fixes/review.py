@@ -53,17 +53,20 @@ class Reviewer:
         """
         if not base or len(base) != len(head):
             return Solution(objection=phrase("objection.unverified"))
+        thresholds = _Thresholds(threshold, fixed_rules)
         notices: list[Notice] = []
         changes: list[Finding] = []
         obstacles: list[Finding] = []
         with crashes.contained(notices, "reviewing an edit"):
-            for old, new in zip(base, head, strict=True):
+            for base_cluster, head_cluster in zip(base, head, strict=True):
                 if not self.is_new:
-                    transition = Transition.between(old, new, head)
+                    transition = Transition.between(base_cluster, head_cluster, head)
                     changes += effects.analyze(transition, _change_rules(), notices)
-                obstacles += self._new_findings(old, new, threshold, fixed_rules, notices)
+                obstacles += self._new_findings(base_cluster, head_cluster, thresholds, notices)
         if notices:
-            self.report.notices.extend(n for n in notices if n not in self.report.notices)
+            self.report.notices.extend(
+                notice for notice in notices if notice not in self.report.notices
+            )
             return Solution(objection=phrase("objection.crashed"))
         hide = self.report.hide_finding
         for change in changes:
@@ -78,50 +81,72 @@ class Reviewer:
         return Solution(effects=tuple(map(hide, changes)))
 
     def _new_findings(
-        self,
-        base: Cluster,
-        head: Cluster,
-        threshold: Severity,
-        fixed_rules: Container[str],
-        notices: list[Notice],
+        self, base: Cluster, head: Cluster, thresholds: _Thresholds, notices: list[Notice]
     ) -> list[Finding]:
-        def least(rule: Rule) -> Severity:
-            return Severity.MEDIUM if rule.id in fixed_rules else threshold
-
+        """Return the findings that edits cause, if their severity is an objection."""
         audited = next((other for other in self.report.clusters if other.id == base.id), None)
-        chosen = (
-            self.report.environment_of(audited) if audited else Environment("production", NO_REASON)
-        )
-        environment = chosen.name
-        rules = [
-            rule
-            for rule in self.load_rules()
-            if rule.has_variable_severity
-            or requirements.of_rule(rule.id)  # A violation has a minimum severity.
-            or (rule.severity.get(environment) or 0) >= least(rule)
-        ]
-        after = evaluation.evaluate(
-            [head], rules, environment, detected={head: chosen}, render_messages=False
-        )
+        environment = Environment("production", NO_REASON)
+        if audited is not None:
+            environment = self.report.environment_of(audited)
+
+        rules = [rule for rule in self.load_rules() if thresholds.may_reach(rule, environment)]
+        after = _evaluate(head, rules, environment)
         notices += after.notices
-        known = {_identity(f) for f in self.report.findings if f.cluster is audited}
-        serious = (f for f in after.findings if f.severity >= least(f.rule))
-        if not (suspects := [f for f in serious if _identity(f) not in known]):
+        serious = (finding for finding in after.findings if thresholds.is_reached_by(finding))
+        suspects = self._unreported(serious, audited)
+        if not suspects:
             return []
+
         # The report lacks the findings of deselected rules and those that yield to others.
-        rules = [*{finding.rule: None for finding in suspects}]
-        before = evaluation.evaluate(
-            [base], rules, environment, detected={base: chosen}, render_messages=False
-        )
-        old, new = (Report(environment, "", (cluster,)) for cluster in (base, head))
-        comparison = Comparison(old, new, "", {})
-        existed = FindingMatcher(comparison, (*before.findings, *before.implied)).matches
-        return [
-            evaluation.with_message(finding, notices)
-            for finding in suspects
-            if not existed(finding)
-            and (finding.severity >= Severity.HIGH or not _was_latent(finding, before, after))
-        ]
+        suspect_rules = list(dict.fromkeys(finding.rule for finding in suspects))
+        before = _evaluate(base, suspect_rules, environment)
+        base_report = Report(environment.name, "", (base,))
+        head_report = Report(environment.name, "", (head,))
+        comparison = Comparison(base_report, head_report, "", {})
+        matcher = FindingMatcher(comparison, (*before.findings, *before.implied))
+        new_findings = []
+        for finding in suspects:
+            if matcher.matches(finding):
+                continue
+            if finding.severity >= Severity.HIGH or not _was_latent(finding, before, after):
+                new_findings.append(evaluation.with_message(finding, notices))
+        return new_findings
+
+    def _unreported(self, findings: Iterable[Finding], cluster: Cluster | None) -> list[Finding]:
+        """Return the findings that the report does not have for a cluster."""
+        reported = {
+            _identity(finding) for finding in self.report.findings if finding.cluster is cluster
+        }
+        return [finding for finding in findings if _identity(finding) not in reported]
+
+
+@dataclass(frozen=True)
+class _Thresholds:
+    """The lowest severities at which a new finding is an objection to an edit."""
+
+    default: Severity
+    fixed_rules: Container[str]
+
+    def of(self, rule: Rule) -> Severity:
+        return Severity.MEDIUM if rule.id in self.fixed_rules else self.default
+
+    def is_reached_by(self, finding: Finding) -> bool:
+        return finding.severity >= self.of(finding.rule)
+
+    def may_reach(self, rule: Rule, environment: Environment) -> bool:
+        """Return whether a finding of the rule could be an objection."""
+        # The violation of a requirement has a minimum severity.
+        if rule.has_variable_severity or requirements.of_rule(rule.id):
+            return True
+        return (rule.severity.get(environment.name) or 0) >= self.of(rule)
+
+
+def _evaluate(
+    cluster: Cluster, rules: Sequence[Rule], environment: Environment
+) -> evaluation.Evaluation:
+    return evaluation.evaluate(
+        [cluster], rules, environment.name, detected={cluster: environment}, render_messages=False
+    )
 
 
 def _was_latent(
@@ -133,8 +158,10 @@ def _was_latent(
     """
 
     def count(results: evaluation.Evaluation) -> int:
-        same = (f for f in (*results.findings, *results.implied) if f.name == finding.name)
-        return sum(len(f.subjects) for f in same if f.severity >= finding.severity)
+        same = (
+            other for other in (*results.findings, *results.implied) if other.name == finding.name
+        )
+        return sum(len(other.subjects) for other in same if other.severity >= finding.severity)
 
     was_undecided = any(result.rule.id == finding.rule.id for result in before.undecided)
     return was_undecided or count(after) <= count(before)
@@ -146,8 +173,10 @@ def objection_threshold(fixed: Iterable[Finding]) -> Severity:
     A serious problem can hide lesser ones, since an invalid value or a node that does not start is
     not checked further. Those must not keep the serious problem in place.
     """
-    is_needed = any(f.severity >= Severity.HIGH or f.impact == "broken" for f in fixed)
-    return Severity.HIGH if is_needed else Severity.MEDIUM
+    is_serious = any(
+        finding.severity >= Severity.HIGH or finding.impact == "broken" for finding in fixed
+    )
+    return Severity.HIGH if is_serious else Severity.MEDIUM
 
 
 @cache

@@ -11,7 +11,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.changes import LISTS, Change, changes
 from kafkalint.fixes.new_cluster import NewClusterScope
 from kafkalint.fixes.review import objection_threshold
-from kafkalint.fixes.solver import Audit, EditProver, Solver, Sources, flatten_edits
+from kafkalint.fixes.solver import Audit, EditProver, Plan, Solver, Sources, flatten_edits
 
 Check = Callable[[Mapping[str, bytes]], Audit]
 """A function that audits the project with the given file contents substituted."""
@@ -93,13 +93,13 @@ def fix(check: Check, consent: Consent) -> Outcome:
     If two rules change the same key, the more severe finding is fixed first. The other is
     checked again in the next round, which does not undo the first edit.
     """
-    first = left = check({})
+    first = latest = check({})
     fixer = _Fixer(consent)
     for _ in range(MAX_ROUNDS):
-        if not fixer.run_round(left):
+        if not fixer.run_round(latest):
             break
-        left = check({**fixer.contents})
-    return Outcome(fixer.contents, first.report, left.report, left.sources, tuple(fixer.edited))
+        latest = check({**fixer.contents})
+    return Outcome(fixer.contents, first.report, latest.report, latest.sources, tuple(fixer.edited))
 
 
 class _Fixer:
@@ -109,7 +109,7 @@ class _Fixer:
         self.contents: dict[str, bytes] = {}
         self.edited: list[Edited] = []
         self._consent = consent
-        self._written: dict[_ChangeKey, Severity] = {}
+        self._edited_keys: dict[_ChangeKey, Severity] = {}
         self._original: Solver | None = None
 
     def run_round(self, audit: Audit) -> bool:
@@ -126,17 +126,21 @@ class _Fixer:
             plan = prover.plan_for(chosen)
             changed |= prover.contents(plan) or {}
             for finding in chosen:
-                if (ways := prover.edits_for(finding)).keys() <= plan.keys():
-                    paths = frozenset(part.path for part in flatten_edits(ways.values()))
-                    self.edited.append(Edited(finding, prover.review(finding), paths))
-                    # Only a serious finding may overwrite an earlier edit.
-                    severity = max(finding.severity, Severity.MEDIUM)
-                    self._written |= dict.fromkeys(map(_change_key, ways), severity)
+                edits = prover.edits_for(finding)
+                if edits.keys() <= plan.keys():
+                    self._record(finding, prover.review(finding), edits)
         self.contents |= changed
         return bool(changed)
 
+    def _record(self, finding: Finding, review: Solution, edits: Plan) -> None:
+        paths = frozenset(replacement.path for replacement in flatten_edits(edits.values()))
+        self.edited.append(Edited(finding, review, paths))
+        # Only a serious finding may overwrite an earlier edit.
+        severity = max(finding.severity, Severity.MEDIUM)
+        self._edited_keys |= dict.fromkeys(map(_change_key, edits), severity)
+
     def _is_due(self, finding: Finding) -> bool:
-        earlier = [self._written.get(_change_key(change), 0) for change in changes(finding)]
+        earlier = [self._edited_keys.get(_change_key(change), 0) for change in changes(finding)]
         return bool(earlier) and max(earlier) < finding.severity
 
     def _batches(self, prover: EditProver, group: list[Finding]) -> Iterator[list[Finding]]:
@@ -149,7 +153,10 @@ class _Fixer:
         renames = [batch for batch in batches.values() if changes(batch[0])[0].key == "variables"]
         owners: dict[_ChangeKey, str] = {}
         for batch in renames or batches.values():
-            keys = {(c.cluster, c.target, c.key): batch[0].rule.id for c in prover.plan_for(batch)}
+            keys = {
+                (change.cluster, change.target, change.key): batch[0].rule.id
+                for change in prover.plan_for(batch)
+            }
             if all(owners.get(key, rule) == rule for key, rule in keys.items()):
                 owners.update(keys.items())
                 yield batch
@@ -165,8 +172,10 @@ class _Fixer:
         findings = [*chosen, *(finding for batch in batches for finding in batch)]
         if not batches or self._is_deployable(original, prover, findings):
             return findings
+        if len(batches) == 1:
+            return chosen
         middle = len(batches) // 2
-        for half in (batches[:middle], batches[middle:]) if middle else ():
+        for half in (batches[:middle], batches[middle:]):
             chosen = self._combine(original, prover, half, chosen)
         return chosen
 
@@ -183,11 +192,16 @@ class _Fixer:
         is_allowed = self._consent.unsafe and not total.deletions.difference(*accepted)
         if total.objection or not (total.is_safe or is_allowed):
             return False
-        planned = [f for f in findings if prover.edits_for(f).keys() <= plan.keys()]
+        planned = [
+            finding for finding in findings if prover.edits_for(finding).keys() <= plan.keys()
+        ]
         return prover.resolves(planned, head)
 
 
 def _change_key(change: Change) -> _ChangeKey:
     """Identify a change by names, since line numbers move between rounds."""
-    element = change.new or "" if change.key in LISTS else ""
+    element = ""
+    if change.key in LISTS:
+        element = change.new or ""
+
     return change.target, change.cluster, change.name, change.key, change.old, element

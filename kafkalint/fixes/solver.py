@@ -118,8 +118,12 @@ class Solver:
         self, change: Change, index: proof.EntityIndex, protected: set[str]
     ) -> Iterator[CandidateEdit]:
         """Yield the unverified edits for a change that leave the `protected` files alone."""
-        ways = edits.possible_edits(change, index.of(change)[0].entity, self.source)
-        return (way for way in ways if protected.isdisjoint(group_by_path(flatten_edits([way]))))
+        candidates = edits.possible_edits(change, index.of(change)[0].entity, self.source)
+        return (
+            edit
+            for edit in candidates
+            if protected.isdisjoint(group_by_path(flatten_edits([edit])))
+        )
 
     def joint_edits(self, findings: Sequence[Finding]) -> tuple[Edit, ...]:
         """Return the edits for findings of one rule and cluster, verified together.
@@ -143,13 +147,13 @@ class Solver:
             return Solution()
         prover = self._prover_of(finding)
         plan = prover.edits_for(finding) if prover.offers(finding) else {}
-        left = [change for change in self.changes(finding) if change not in plan]
-        if left and self.is_spent:
-            path = shell_words.quote(left[0].anchor.path)
+        unedited = [change for change in self.changes(finding) if change not in plan]
+        if unedited and self.is_spent:
+            path = shell_words.quote(unedited[0].anchor.path)
             return Solution(manual=(f"`kafkalint fix {path}` shows the lines to change",))
         review = prover.review(finding)
         # After an objection, manual steps would do the same harm.
-        steps = [] if review.objection else manual_steps(finding, left)
+        steps = [] if review.objection else manual_steps(finding, unedited)
         return review._replace(edits=self._redacted_edits(plan), manual=self._redact("", steps))
 
     def _redacted_edits(self, plan: Plan) -> tuple[Edit, ...]:
@@ -185,11 +189,14 @@ class Solver:
         if path not in self._sources:
             self._sources[path] = None
             with suppress(InputError, OSError):
-                text = (
-                    SourceText(path, self._content(path)) if path and not is_piped(path) else None
-                )
-                self._sources[path] = None if text is None or text.is_generated else text
+                self._sources[path] = self._editable_text(path)
         return self._sources[path]
+
+    def _editable_text(self, path: str) -> SourceText | None:
+        if not path or is_piped(path):
+            return None
+        text = SourceText(path, self._content(path))
+        return None if text.is_generated else text
 
     def read(self, paths: Sequence[str], contents: Mapping[str, bytes]) -> Sequence[Cluster]:
         """Load the clusters with edited file contents; return none if loading fails."""
@@ -211,9 +218,9 @@ class Solver:
 
         Shared alert files are included but do not connect clusters.
         """
-        own, shared = _split_files(finding.cluster)
-        connected = next((self._connected[path] for path in own), ())
-        return (*connected, *sorted(shared))
+        own_files, alert_files = _split_files(finding.cluster)
+        connected = next((self._connected[path] for path in own_files), ())
+        return (*connected, *sorted(alert_files))
 
     @cached_property
     def _connected(self) -> Mapping[str, Sequence[str]]:
@@ -235,6 +242,10 @@ class _Task(NamedTuple):
     wanted: Sequence[Change]
     plans: Sequence[Plan]
 
+    @property
+    def is_argument(self) -> bool:
+        return self.wanted[0].target == "argument"
+
 
 @dataclass(frozen=True)
 class _Review:
@@ -245,7 +256,11 @@ class _Review:
 
 
 def _best_plan(tasks: Sequence[_Task]) -> Plan:
-    return {change: way for task in tasks for change, way in (*task.plans, {})[0].items()}
+    plan: dict[Change, CandidateEdit] = {}
+    for task in tasks:
+        if task.plans:
+            plan.update(task.plans[0])
+    return plan
 
 
 def _files_of_other_units(finding: Finding, clusters: Iterable[Cluster]) -> set[str]:
@@ -253,18 +268,23 @@ def _files_of_other_units(finding: Finding, clusters: Iterable[Cluster]) -> set[
     unit = finding.cluster.unit
     if unit is None:
         return set()
-    affected = {(x.configured.declaration, x.unit.path) for x in finding.clusters if x.unit}
-    others = (
-        x for x in clusters if x.unit and (x.configured.declaration, x.unit.path) not in affected
-    )
-    return {*unit.inherited, *(path for other in others for path in other.files)}
+    affected = {
+        (cluster.configured.declaration, cluster.unit.path)
+        for cluster in finding.clusters
+        if cluster.unit
+    }
+    paths = set(unit.inherited)
+    for cluster in clusters:
+        if cluster.unit and (cluster.configured.declaration, cluster.unit.path) not in affected:
+            paths.update(cluster.files)
+    return paths
 
 
 class EditProver:
     """A verifier of edits to one file group that batches them to minimize reloads."""
 
     def __init__(self, solver: Solver, paths: Sequence[str]) -> None:
-        self.ways: dict[Change, CandidateEdit] = {}
+        self._verified: dict[Change, CandidateEdit] = {}
         self._solver = solver
         self.paths = paths
         self.batches: dict[str, list[Finding]] = {}
@@ -272,38 +292,49 @@ class EditProver:
         self._reads = 0
         self._wasted_bytes = 0
         self._proven: list[Plan] = [{}]
-        self._suspects: frozenset[Change] = frozenset()  # at the last reading
+        self._suspects: frozenset[Change] = frozenset()  # of the last verification
 
     def prove(self, findings: Sequence[Finding]) -> None:
-        """Find verified edits for the findings' changes and store them in `ways`."""
-        wanted = dict.fromkeys(
-            change
-            for finding in findings
-            if not finding.fix_template.is_text
-            for change in self._solver.changes(finding)
-        )
+        """Find verified edits for the findings' changes, which `edits_for` then returns."""
+        wanted = self._distinct_changes(findings)
         if not wanted or self._solver.is_spent:
             return
-        clusters = self._base = self._solver.read(self.paths, {})
-        self._places = proof.EntityIndex(clusters)
+        self._load_base(findings)
+
+        tasks = [self._task(group) for group in self._same_assignments(wanted)]
+        self._try([task for task in tasks if not task.is_argument])
+        # The model has no path for an argument, so another edit's effect could pass for its own.
+        for task in tasks:
+            if task.is_argument:
+                self._try([task])
+        self._batch(finding for finding in findings if self.edits_for(finding))
+
+    def _distinct_changes(self, findings: Sequence[Finding]) -> list[Change]:
+        wanted: list[Change] = []
+        for finding in findings:
+            if not finding.fix_template.is_text:
+                wanted += self._solver.changes(finding)
+        return list(dict.fromkeys(wanted))
+
+    def _load_base(self, findings: Sequence[Finding]) -> None:
+        """Load the unedited clusters, with which each verification compares."""
+        self._base = self._solver.read(self.paths, {})
+        self._index = proof.EntityIndex(self._base)
         self._protected = {
-            change: _files_of_other_units(finding, clusters)
+            change: _files_of_other_units(finding, self._base)
             for finding in findings
             for change in self._solver.changes(finding)
         }
-        self._before = proof.flatten_model(clusters)
+        self._before = proof.flatten_model(self._base)
+
+    def _same_assignments(self, wanted: Sequence[Change]) -> Iterable[list[Change]]:
+        """Group the changes that differ only in their entity. Those without one are omitted."""
         groups: dict[tuple[object, ...], list[Change]] = {}
         for change in wanted:
-            if self._places.of(change):
-                what = (change.target, change.key, change.new, change.old)
-                groups.setdefault(what, []).append(change)
-        tasks = [self._task(group) for group in groups.values()]
-        self._try([task for task in tasks if task.wanted[0].target != "argument"])
-        # The model has no path for an argument, so another edit's effect could pass for its own.
-        for task in tasks:
-            if task.wanted[0].target == "argument":
-                self._try([task])
-        self._batch(finding for finding in findings if self.edits_for(finding))
+            if self._index.of(change):
+                assignment = (change.target, change.key, change.new, change.old)
+                groups.setdefault(assignment, []).append(change)
+        return groups.values()
 
     def _batch(self, findings: Iterable[Finding]) -> None:
         """Group the findings that are fixed together, such as one setting on all brokers."""
@@ -354,11 +385,11 @@ class EditProver:
         """Return the edits of findings, omitting those that need another value for a key."""
         plan: dict[Change, CandidateEdit] = {}
         values: dict[Change, str | None] = {}
-        for ways in map(self.edits_for, findings):
-            own = {change._replace(new=None): change.new for change in ways}
-            if all(values.get(key, new) == new for key, new in own.items()):
-                values |= own
-                plan |= ways
+        for finding_plan in map(self.edits_for, findings):
+            new_values = {change._replace(new=None): change.new for change in finding_plan}
+            if all(values.get(key, new) == new for key, new in new_values.items()):
+                values |= new_values
+                plan |= finding_plan
         return plan
 
     def resolves(self, findings: Sequence[Finding], head: Sequence[Cluster]) -> bool:
@@ -371,7 +402,7 @@ class EditProver:
     def _cluster_number(self, finding: Finding) -> int:
         """Return the position of a finding's cluster among those of the file group."""
         first_change = self._solver.changes(finding)[0]
-        return self._places.of(first_change)[0].cluster_number
+        return self._index.of(first_change)[0].cluster_number
 
     def _review_batch(self, findings: Sequence[Finding]) -> _Review:
         plan = self.plan_for(findings)
@@ -398,36 +429,41 @@ class EditProver:
         A partial fix is harmful: it could remove a setting without its replacement, move data
         without its volume, or change only some brokers.
         """
-        per_finding = map(self._solver.changes, findings)
-        whole = (wanted for wanted in per_finding if {*wanted} <= self.ways.keys())
-        return {change: self.ways[change] for wanted in whole for change in wanted}
+        plan: dict[Change, CandidateEdit] = {}
+        for finding in findings:
+            wanted = self._solver.changes(finding)
+            if self._verified.keys() >= set(wanted):
+                plan |= {change: self._verified[change] for change in wanted}
+        return plan
 
     def _task(self, wanted: Sequence[Change]) -> _Task:
         """Build the candidate plans: one shared edit first, then one edit per change."""
-        candidates = [self._ways_of(change) for change in wanted]
-        if not all(candidates):
+        candidates = {change: self._candidates_of(change) for change in wanted}
+        if not all(candidates.values()):
             return _Task(wanted, ())
-        shared = [
-            [way] * len(candidates)
-            for way in candidates[0]
-            if all(way in ways for ways in candidates)
-        ]
-        apart = [
-            [ways[min(number, len(ways) - 1)] for ways in candidates]
-            for number in range(max(map(len, candidates)))
-        ]
-        plans = [dict(zip(wanted, ways, strict=True)) for ways in (*shared, *apart)]
-        return _Task(wanted, [plan for n, plan in enumerate(plans) if plan not in plans[:n]])
 
-    def _ways_of(self, change: Change) -> list[CandidateEdit]:
-        own = self._solver.candidates(change, self._places, self._protected[change])
-        return list(dict.fromkeys(islice(own, _MAX_CANDIDATES)))
+        plans: list[Plan] = []
+        for edit in candidates[wanted[0]]:
+            if all(edit in alternatives for alternatives in candidates.values()):
+                plans.append(dict.fromkeys(wanted, edit))
+        for rank in range(max(map(len, candidates.values()))):
+            plan = {
+                change: alternatives[min(rank, len(alternatives) - 1)]
+                for change, alternatives in candidates.items()
+            }
+            if plan not in plans:
+                plans.append(plan)
+        return _Task(wanted, plans)
+
+    def _candidates_of(self, change: Change) -> list[CandidateEdit]:
+        candidates = self._solver.candidates(change, self._index, self._protected[change])
+        return list(dict.fromkeys(islice(candidates, _MAX_CANDIDATES)))
 
     def _try(self, tasks: Sequence[_Task]) -> None:
         """Verify all tasks at once, splitting them recursively on failure."""
         plan = _best_plan(tasks)
         if self.proves(plan):
-            self.ways |= plan
+            self._verified |= plan
         elif len(tasks) > 1:
             first = self._first_part(tasks)
             taken = {*map(id, first)}
@@ -447,20 +483,22 @@ class EditProver:
         return part if 0 < len(part) < len(tasks) else tasks[: len(tasks) // 2]
 
     def _non_conflicting(
-        self, tasks: Sequence[_Task], beside: Sequence[_Task] = ()
+        self, tasks: Sequence[_Task], accepted: Sequence[_Task] = ()
     ) -> Sequence[_Task]:
         """Return the tasks whose edits do not conflict with earlier ones, without reloading."""
-        if self.contents(_best_plan([*beside, *tasks])) is not None:
+        if self.contents(_best_plan([*accepted, *tasks])) is not None:
             return tasks
+        if len(tasks) <= 1:
+            return ()
         middle = len(tasks) // 2
-        first = self._non_conflicting(tasks[:middle], beside) if middle else ()
-        return [*first, *self._non_conflicting(tasks[middle:], [*beside, *first])] if middle else ()
+        first = self._non_conflicting(tasks[:middle], accepted)
+        second = self._non_conflicting(tasks[middle:], [*accepted, *first])
+        return [*first, *second]
 
     def proves(self, plan: Plan) -> bool:
         """Return whether the combined edits have exactly their intended effects."""
-        values = {(*change[:2], change.key, change.old): change.new for change in plan}
-        if any(values[*change[:2], change.key, change.old] != change.new for change in plan):
-            return False  # two values for one key
+        if _is_contradictory(plan):
+            return False
         if plan in self._proven:
             return True
         is_futile = self._wasted_bytes > MAX_WASTED_BYTES and not self._solver.is_unlimited
@@ -469,21 +507,32 @@ class EditProver:
         contents = self.contents(plan)
         if contents is None:
             return False
-        self._reads += bool(contents)
-        begun = self._solver.bytes_read
-        after = (
-            proof.flatten_model(self._solver.read(self.paths, contents))
-            if contents
-            else self._before
-        )
-        is_proven, self._suspects = proof.verdict(plan, self._places, self._before, after)
-        self._proven += [plan] if is_proven else []
-        self._wasted_bytes += 0 if is_proven else self._solver.bytes_read - begun
+
+        bytes_read_before = self._solver.bytes_read
+        after = self._before
+        if contents:
+            self._reads += 1
+            after = proof.flatten_model(self._solver.read(self.paths, contents))
+        is_proven, self._suspects = proof.verdict(plan, self._index, self._before, after)
+        if is_proven:
+            self._proven.append(plan)
+        else:
+            self._wasted_bytes += self._solver.bytes_read - bytes_read_before
         return is_proven
 
     def were_proven_at_once(self, plan: Plan) -> bool:
         """Return whether a single earlier verification covered all edits of the plan."""
         return any(plan.items() <= verified.items() for verified in self._proven)
+
+
+def _is_contradictory(plan: Plan) -> bool:
+    """Return whether a plan has two values for one key of an entity."""
+    values: dict[tuple[object, ...], str | None] = {}
+    for change in plan:
+        key = (change.target, change.anchor, change.key, change.old)
+        if values.setdefault(key, change.new) != change.new:
+            return True
+    return False
 
 
 @once
@@ -493,12 +542,12 @@ def _split_files(cluster: Cluster) -> tuple[tuple[str, ...], frozenset[str]]:
     return tuple(path for path in cluster.files if path not in shared), shared
 
 
-def flatten_edits(ways: Iterable[CandidateEdit]) -> list[Replacement]:
+def flatten_edits(candidates: Iterable[CandidateEdit]) -> list[Replacement]:
     """Flatten edits into distinct replacements.
 
     The first replacement of every edit comes first, so that a new mount at the end of a file
     precedes the declaration of its volume.
     """
-    ways = list(ways)
-    first = [part for way in ways for part in way[:1]]
-    return list(dict.fromkeys([*first, *(part for way in ways for part in way)]))
+    candidates = list(candidates)
+    first = [part for edit in candidates for part in edit[:1]]
+    return list(dict.fromkeys([*first, *(part for edit in candidates for part in edit)]))
