@@ -30,10 +30,10 @@ _YAML_PROTECTIONS: dict[str, dict[str, object]] = {
 _TOP_LEVEL_ARGUMENTS = ("number_of_broker_nodes", "kafka_version", "cluster_name")
 """Top-level resource arguments, next to which a new argument is inserted."""
 _MEMBERS = {
-    how["name"]: (how["member"],)
+    definition["name"]: (definition["member"],)
     for shape in shapes().values()
-    for how in shape.get("properties", {}).values()
-    if "member" in how
+    for definition in shape.get("properties", {}).values()
+    if "member" in definition
 }
 """Arguments that CloudFormation wraps in an object, mapped to the member with the value."""
 
@@ -56,8 +56,9 @@ def possible_edits(
     for value in explicit_values(entity):
         locations = list(text_ranges(value.origins, source))
         if change.old:
-            heads = (place for place in locations if place.content.startswith(change.old))
-            yield from ((place.replacement(change.new, 0, len(change.old)),) for place in heads)
+            for location in locations:
+                if location.content.startswith(change.old):
+                    yield (location.replacement(change.new, 0, len(change.old)),)
             continue
         yield from _replace_value(change.key, change.new, str(value.data), locations)
         if not _is_in_reusable_module(value):
@@ -85,28 +86,32 @@ def _replace_value(
 ) -> Iterator[CandidateEdit]:
     """Yield edits that replace the argument's value, or that of the variable behind it."""
     found_argument = False
-    for place in locations:
-        entry = place.entry
+    for location in locations:
+        entry = location.entry
         if entry is None:
             continue
         is_argument = entry.name == path_like(entry.name, key.split("."))[-1]
         found_argument = found_argument or is_argument
         if found_argument and (is_argument or entry.value == present) and is_literal(entry):
-            yield from place.with_value(entry.value, new)
+            yield from location.with_value(entry.value, new)
 
 
 def _add_argument(key: str, new: str, locations: Sequence[TextRange]) -> Iterator[CandidateEdit]:
-    for place in locations:
-        entry = place.entry
-        if entry is not None and entry.name in {
-            _named_like(entry.name, n) for n in _TOP_LEVEL_ARGUMENTS
-        }:
-            names = path_like(entry.name, key.split("."))
-            if len(names) > 1:
-                add = _add_to_resource if "=" in entry.separator else _add_to_mapping
-                yield from add(place, names, new)
-            else:
-                yield from place.with_entry(names[0], new)
+    for location in locations:
+        entry = location.entry
+        if entry is None or not _is_top_level_argument(entry.name):
+            continue
+        names = path_like(entry.name, key.split("."))
+        if len(names) == 1:
+            yield from location.with_entry(names[0], new)
+        elif "=" in entry.separator:
+            yield from _add_to_resource(location, names, new)
+        else:
+            yield from _add_to_mapping(location, names, new)
+
+
+def _is_top_level_argument(name: str) -> bool:
+    return any(name == _named_like(name, argument) for argument in _TOP_LEVEL_ARGUMENTS)
 
 
 def _add_deletion_protection(entity: Cluster | Node, source: Source) -> Iterator[CandidateEdit]:
@@ -116,53 +121,64 @@ def _add_deletion_protection(entity: Cluster | Node, source: Source) -> Iterator
     protection = entity.managed.deletion_protection
     if _is_in_reusable_module(protection):
         return
-    for place in text_ranges(protection.origins, source):
-        yield from _add_to_resource(place, _PROTECTION_KEY.split("."), "true")
+    for location in text_ranges(protection.origins, source):
+        yield from _add_to_resource(location, _PROTECTION_KEY.split("."), "true")
         for key, values in _YAML_PROTECTIONS.items():
-            yield from yaml_additions.additions(place, key, values)
+            yield from yaml_additions.additions(location, key, values)
 
 
 def explicit_values(entity: Cluster | Node) -> Iterator[Value[object]]:
     """Return the explicitly configured values of a managed cluster or Strimzi node."""
-    if isinstance(entity, Node):  # its volumes have an argument of their own
-        deletion_flags = [
-            log_dir.is_deleted_with_cluster for log_dir in entity.explicit_directories or ()
-        ]
-        return (value for value in deletion_flags if not value.is_default and not value.is_absent)
-    cluster = entity
-    managed = vars(cluster.managed) if cluster.managed else {}
-    values = [value for value in managed.values() if isinstance(value, Value)]
-    if cluster.managed is not None:
-        values += cluster.managed.authentication.values()
-    for node in cluster.nodes[:1]:
-        values += [node.version, *(listener.protocol for listener in node.explicit_listeners or ())]
+    values = _volume_values(entity) if isinstance(entity, Node) else _cluster_values(entity)
     return (value for value in values if not value.is_default and not value.is_absent)
 
 
-def _add_to_resource(place: TextRange, names: Sequence[str], value: str) -> Iterator[CandidateEdit]:
+def _volume_values(node: Node) -> list[Value[object]]:
+    return [log_dir.is_deleted_with_cluster for log_dir in node.explicit_directories or ()]
+
+
+def _cluster_values(cluster: Cluster) -> list[Value[object]]:
+    values: list[Value[object]] = []
+    if cluster.managed is not None:
+        values += [field for field in vars(cluster.managed).values() if isinstance(field, Value)]
+        values += cluster.managed.authentication.values()
+    if cluster.nodes:
+        node = cluster.nodes[0]
+        values.append(node.version)
+        values += [listener.protocol for listener in node.explicit_listeners or ()]
+    return values
+
+
+def _add_to_resource(
+    location: TextRange, names: Sequence[str], value: str
+) -> Iterator[CandidateEdit]:
     """Yield an edit that inserts a Terraform argument into its innermost existing block."""
-    is_hcl = place.text.path.endswith((".tf", ".tofu"))
-    for block in hcl_edits.parse(place.text).of_type("resource") if is_hcl else ():
-        if block.start <= place.start < block.body_end:
-            inner = block
-            path = names
-            while len(path) > 1 and (children := inner.body.of_type(path[0])):
-                inner = children[0]
-                path = path[1:]
-            is_dynamic = any(path[0] in other.labels for other in inner.body.blocks)
-            if not is_dynamic and path[0] not in inner.body.attributes:
-                literal = value if LITERAL.fullmatch(value) else f'"{value}"'
-                member = hcl_edits.nested(path, literal, as_objects=False)
-                yield (hcl_edits.add_member(place.text, inner, member),)
+    if not location.text.path.endswith((".tf", ".tofu")):
+        return
+    for resource in hcl_edits.parse(location.text).of_type("resource"):
+        if not resource.start <= location.start < resource.body_end:
+            continue
+        block = resource
+        path = names
+        while len(path) > 1 and (children := block.body.of_type(path[0])):
+            block = children[0]
+            path = path[1:]
+        is_dynamic = any(path[0] in child.labels for child in block.body.blocks)
+        if not is_dynamic and path[0] not in block.body.attributes:
+            literal = value if LITERAL.fullmatch(value) else f'"{value}"'
+            member = hcl_edits.nested(path, literal, as_objects=False)
+            yield (hcl_edits.add_member(location.text, block, member),)
 
 
-def _add_to_mapping(place: TextRange, names: Sequence[str], value: str) -> Iterator[CandidateEdit]:
+def _add_to_mapping(
+    location: TextRange, names: Sequence[str], value: str
+) -> Iterator[CandidateEdit]:
     """Yield edits that insert a YAML argument below its innermost existing key."""
     nested = yaml_edits.plain_value(value)
     for name in reversed(names[1:]):
         nested = {name: nested}
-    if place.entry is not None:
-        yield from yaml_additions.additions(place, place.entry.name, {names[0]: nested})
+    if location.entry is not None:
+        yield from yaml_additions.additions(location, location.entry.name, {names[0]: nested})
 
 
 def is_literal(entry: WrittenEntry) -> bool:

@@ -75,7 +75,8 @@ class Draft:
     def files_in(self, directory: str) -> list[str]:
         """Return the sorted paths of the files in a directory, including new ones."""
         names = (entry.name for entry in disk.entries(directory) if entry.is_file)
-        created = (x for x in (*self._earlier, *self.contents) if posixpath.dirname(x) == directory)
+        edited = (*self._earlier, *self.contents)
+        created = (path for path in edited if posixpath.dirname(path) == directory)
         return sorted({*(posixpath.join(directory, name) for name in names), *created})
 
     def create(self, path: str, text: str) -> str:

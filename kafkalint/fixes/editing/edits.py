@@ -81,29 +81,29 @@ def _setting_edits(
     settings = dict(entity.settings)
     if isinstance(entity, Topic):
         settings[REPLICAS] = entity.replicas.map(str)
-    written = settings.get(change.key)
-    if written is not None and change.new is not None and _has_input(written):
+    present = settings.get(change.key)
+    if present is not None and change.new is not None and _has_input(present):
         # An edit of the use would hard-code the value for every caller.
-        for place in text_ranges([written.origins[0].source], source):
-            yield from place.with_value(written.data, change.new)
-    elif written is not None and _is_written(written):
+        for location in text_ranges([present.origins[0].source], source):
+            yield from location.with_value(present.data, change.new)
+    elif present is not None and _is_written(present):
         duplicates = _duplicate_edits(change, entity, source)
-        for edit in _value_edits(written, change.new, source):
+        for edit in _value_edits(present, change.new, source):
             if duplicates:
                 yield (*edit, *duplicates)
             yield edit
-        if len(written.origins) > 1:  # The value may be shared, so try a local override.
+        if len(present.origins) > 1:  # The value may be shared, so try a local override.
             yield from _add_setting(change, entity, settings, source)
     elif change.new is not None:
         yield from _add_setting(change, entity, settings, source)
 
 
-def _value_edits(written: Value[str], new: str | None, source: Source) -> Iterator[CandidateEdit]:
-    for place in text_ranges(written.origins, source):
+def _value_edits(present: Value[str], new: str | None, source: Source) -> Iterator[CandidateEdit]:
+    for location in text_ranges(present.origins, source):
         if new is None:
-            yield (delete_lines(place),)
+            yield (delete_lines(location),)
         else:
-            yield from place.with_value(written.data, new)
+            yield from location.with_value(present.data, new)
 
 
 def _duplicate_edits(change: Change, entity: Process | Topic, source: Source) -> CandidateEdit:
@@ -115,18 +115,22 @@ def _duplicate_edits(change: Change, entity: Process | Topic, source: Source) ->
 
 
 def _has_input(value: Value[str]) -> bool:
-    return value.is_known and not value.is_default and any(o.inputs for o in value.origins[:1])
+    return (
+        value.is_known
+        and not value.is_default
+        and any(origin.inputs for origin in value.origins[:1])
+    )
 
 
 def _is_written(value: Value[str]) -> bool:
-    return value.provenance is Provenance.EXPLICIT and any(o.span for o in value.origins)
+    return value.provenance is Provenance.EXPLICIT and any(origin.span for origin in value.origins)
 
 
-def delete_lines(place: TextRange) -> Replacement:
+def delete_lines(location: TextRange) -> Replacement:
     """Return the replacement that removes the lines of an entry."""
-    text = place.text
-    first = place.line
-    last = place.text.line_of(max(place.start, place.end - 1))
+    text = location.text
+    first = location.line
+    last = location.text.line_of(max(location.start, location.end - 1))
     is_named = text.line(first).lstrip().startswith("value:") and first > 0
     if is_named and text.line(first - 1).lstrip().startswith("- name:"):  # as Kubernetes has it
         first -= 1
@@ -136,30 +140,39 @@ def delete_lines(place: TextRange) -> Replacement:
 def _add_setting(
     change: Change, entity: Process | Topic, settings: dict[str, Value[str]], source: Source
 ) -> Iterator[CandidateEdit]:
-    """Yield edits that add a setting next to similar ones, or as the first variable."""
+    """Yield edits that add a setting next to similar ones, or as the first of its entity."""
+    if isinstance(entity, Node):
+        yield from _add_settings_block(change, entity, source)
+    if change.new is None:
+        return
+
+    siblings = _ranked_siblings(settings, change.key)
+    variable = variable_of(entity, change.key) if isinstance(entity, Node) else ""
+    for sibling in siblings[:_MAX_SIBLINGS]:
+        for location in text_ranges(sibling.value.origins[:1], source):
+            entry = location.entry
+            if entry is None or _is_conditional(location.text.content[: location.start]):
+                continue
+            if name := _named_like(entry.name, sibling.key, change.key, variable):
+                yield from location.with_entry(name, change.new)
+
+    if isinstance(entity, Topic):
+        yield from _add_to_topic(change.key, change.new, entity, source)
+    elif isinstance(entity, Node):
+        if variable and not siblings:
+            yield from service_edits.variable(variable, entity, change.new, source)
+        if entity.cluster.platform == "helm":
+            yield from _add_block_to_release(change, entity, source)
+
+
+def _ranked_siblings(settings: dict[str, Value[str]], new_key: str) -> list[_Sibling]:
+    """Return the insertion points for a key, best first, alternating local and shared ones."""
     siblings = [_Sibling(key, value) for key, value in settings.items() if _is_written(value)]
-    siblings.sort(key=lambda sibling: _closeness(sibling, change.key), reverse=True)
+    siblings.sort(key=lambda sibling: _closeness(sibling, new_key), reverse=True)
     fewest = min((len(sibling.value.origins) for sibling in siblings), default=0)
     local = [sibling for sibling in siblings if len(sibling.value.origins) == fewest]
     shared = [sibling for sibling in siblings if len(sibling.value.origins) > fewest]
-    siblings = [sibling for pair in zip_longest(local, shared) for sibling in pair if sibling]
-    variable = ""
-    new = change.new or ""
-    if isinstance(entity, Node):
-        variable = variable_of(entity, change.key)
-        yield from _add_settings_block(change, entity, source)
-    for key, value in siblings[:_MAX_SIBLINGS] if change.new is not None else ():
-        for place in text_ranges(value.origins[:1], source):
-            is_conditional = _is_conditional(place.text.content[: place.start])
-            written = place.entry.name if place.entry and not is_conditional else ""
-            if name := _named_like(written, key, change.key, variable) if written else "":
-                yield from place.with_entry(name, new)
-    if not siblings and isinstance(entity, Node) and variable and change.new is not None:
-        yield from service_edits.variable(variable, entity, new, source)
-    if isinstance(entity, Node) and entity.cluster.platform == "helm" and change.new is not None:
-        yield from _add_block_to_release(change, entity, source)
-    if isinstance(entity, Topic) and change.new is not None:
-        yield from _add_to_topic(change.key, change.new, entity, source)
+    return [sibling for pair in zip_longest(local, shared) for sibling in pair if sibling]
 
 
 def _add_to_topic(key: str, new: str, topic: Topic, source: Source) -> Iterator[CandidateEdit]:
@@ -168,35 +181,41 @@ def _add_to_topic(key: str, new: str, topic: Topic, source: Source) -> Iterator[
     config: dict[str, object] = {"config": {key: value}}
     spec = {"replicas": value} if key == REPLICAS else config
     item = {"replicationFactor": value} if key == REPLICAS else config
-    for place in text_ranges([topic.anchor], source):
+    for location in text_ranges([topic.anchor], source):
         if topic.manager.startswith("strimzi"):
-            yield from yaml_additions.additions(place, "spec", {"spec": spec})
+            yield from yaml_additions.additions(location, "spec", {"spec": spec})
         elif topic.cluster.platform == "helm":
-            yield from yaml_additions.additions(place, "name", item)
+            yield from yaml_additions.additions(location, "name", item)
 
 
 def _add_settings_block(change: Change, node: Node, source: Source) -> Iterator[CandidateEdit]:
     """Yield edits that create the settings block of a Strimzi resource or Helm chart."""
-    for place in text_ranges([node.settings_anchor] if node.settings_anchor else (), source):
-        text = place.text
-        number = place.line + 1
-        above = indent_of(text.line(number - 1))
-        below = indent_of(text.line(number))
+    for location in text_ranges([node.settings_anchor] if node.settings_anchor else (), source):
+        text = location.text
+        number = location.line + 1
+        heading_indent = indent_of(text.line(number - 1))
+        body_indent = indent_of(text.line(number))
         platform = node.cluster.platform
         is_heading = text.line(number - 1).strip() == "kafka:"
-        if platform == "strimzi" and is_heading and below:
-            yield _block(text, number, below, "config:", f"{change.key}: {change.new}")
+        if platform == "strimzi" and is_heading and body_indent:
+            yield _block(text, number, body_indent, "config:", f"{change.key}: {change.new}")
         if platform == "helm" and not any(name in text.content for name in _CHART_HEADINGS):
-            for at, indent in ((number - 1, above), (number, below)):
+            for line_number, indent in ((number - 1, heading_indent), (number, body_indent)):
                 for heading, separator in _CHART_HEADINGS.items():
-                    yield _block(text, at, indent, heading, f"{change.key}{separator}{change.new}")
+                    yield _block(
+                        text, line_number, indent, heading, f"{change.key}{separator}{change.new}"
+                    )
 
 
 def _add_block_to_release(change: Change, node: Node, source: Source) -> Iterator[CandidateEdit]:
     """Yield edits that create the settings block beside the values that a release already has."""
     anchors = [node.anchor, *(topic.anchor for topic in node.cluster.declared_topics[:1])]
-    places = text_ranges(anchors, source)
-    keys = (yaml_additions.enclosing_key(place, key) for place in places for key in _CHART_SECTIONS)
+    locations = text_ranges(anchors, source)
+    keys = (
+        yaml_additions.enclosing_key(location, key)
+        for location in locations
+        for key in _CHART_SECTIONS
+    )
     section = next(filter(None, keys), None)
     if section is None:
         return
@@ -225,14 +244,24 @@ def _is_conditional(above: str) -> bool:
     return any(opened[name] > opened[f"end{name}"] for name in ("if", "for"))
 
 
-def _named_like(written: str, key: str, other: str, variable: str) -> str:
-    """Return `other` spelled the way `written` spells `key`, or as the image's variable."""
-    if written == key or variable:
-        return other if written == key else variable
-    ending, wanted = (name.replace(".", "_").upper() for name in (key, other))
-    return written.removesuffix(ending) + wanted if written.endswith(ending) else ""
+def _named_like(sibling_name: str, sibling_key: str, key: str, variable: str) -> str:
+    """Return `key` spelled as a sibling's name spells its key, or as the image's variable."""
+    if sibling_name == sibling_key:
+        return key
+    if variable:
+        return variable
+    suffix = _as_variable(sibling_key)
+    if not sibling_name.endswith(suffix):
+        return ""
+    return sibling_name.removesuffix(suffix) + _as_variable(key)
 
 
+def _as_variable(key: str) -> str:
+    return key.replace(".", "_").upper()
+
+
+_SETTING_SECONDS = (0.001, 1, 60, 3600)
+"""The time units of settings, in seconds."""
 _NUMBERS |= {"six": 6, "seven": 7, "ten": 10, "twelve": 12, "thirty": 30}
 _SECONDS |= {"h hr hour 시간": 3600, "d day 일": 86400, "w week 주": 604800}
 _SECONDS |= {"month 개월": 2592000, "y year 년": 31536000}
@@ -249,11 +278,19 @@ def stale_comment_removals(edit: Replacement, text: SourceText) -> Iterator[Repl
         yield Replacement(text.path, comment.start(), end, "")
     if number and text.line(number - 1).lstrip().startswith("- name:"):  # a Kubernetes variable
         number -= 1
-    above, second = (text.line(n).lstrip() if n >= 0 else "" for n in (number - 1, number - 2))
+    above = _comment_line(text, number - 1)
     # In a longer text, a single digit is more likely part of an explanation.
-    is_explanation = second.startswith(("#", "//")) and len(old) == 1
-    if above.startswith(("#", "//")) and not is_explanation and _states(above, old):
+    is_explanation = len(old) == 1 and bool(_comment_line(text, number - 2))
+    if above and not is_explanation and _states(above, old):
         yield Replacement(text.path, text.start_of(number - 1), text.start_of(number), "")
+
+
+def _comment_line(text: SourceText, number: int) -> str:
+    """Return a line without its indentation if it is a comment, else ""."""
+    if number < 0:
+        return ""
+    line = text.line(number).lstrip()
+    return line if line.startswith(("#", "//")) else ""
 
 
 def _states(comment: str, old: str) -> bool:
@@ -262,20 +299,31 @@ def _states(comment: str, old: str) -> bool:
         return False
     if {old, *_SYNONYMS.get(old, ())}.intersection(_WORD.findall(comment)):
         return True
-    values = _readings(*match.groups()) if (match := _QUANTITY.fullmatch(old)) else []
+    old_values = _readings(*match.groups()) if (match := _QUANTITY.fullmatch(old)) else []
     stated = (value for match in _QUANTITY.findall(comment) for value in _readings(*match))
     # Comments round their values: "1 GB" is 7% less than 1073741824 bytes.
-    return any(isclose(one, other, rel_tol=0.1) for one in stated for other in values)
+    return any(
+        isclose(stated_value, old_value, rel_tol=0.1)
+        for stated_value in stated
+        for old_value in old_values
+    )
 
 
 def _readings(amount: str, unit: str) -> list[float]:
     """Return a quantity in every unit that a setting can have."""
     number = float(_NUMBERS.get(amount, amount))
     names = {unit, unit.removesuffix("s")}
-    seconds = [size for units, size in _SECONDS.items() if names & {*units.split()}]
-    factors = [size / base for size in seconds for base in (0.001, 1, 60, 3600)]
-    factors += [size for units, size in _BYTES.items() if names & {*units.split()}]
-    return [number * factor for factor in factors or ([] if amount in ("a", "an") else [1])]
+    factors: list[float] = []
+    for spellings, seconds in _SECONDS.items():
+        if names.intersection(spellings.split()):
+            factors += [seconds / setting_unit for setting_unit in _SETTING_SECONDS]
+    for spellings, size in _BYTES.items():
+        if names.intersection(spellings.split()):
+            factors.append(size)
+    if factors:
+        return [number * factor for factor in factors]
+    is_article = amount in ("a", "an")
+    return [] if is_article else [number]
 
 
 def _possible_alert_edits(
@@ -287,12 +335,13 @@ def _possible_alert_edits(
         for alert in reversed(cluster.monitoring.alerts)
         if alert.system == "prometheus" and signals.is_kafka_metric(alert.metric.or_else("") or "")
     ]
-    for place in text_ranges(on_kafka, source):
-        text = place.text
-        lines = place.text.lines()
-        number = place.line
+    for location in text_ranges(on_kafka, source):
+        text = location.text
+        lines = location.text.lines()
+        number = location.line
         if number + 1 in conditional_lines(Text(text.path, text.content)):
-            continue  # the new one would depend on a condition of the template
+            continue  # The new alert would depend on a condition of the template.
+
         while number and not lines[number].lstrip().startswith("- "):
             number -= 1
         indent = indent_of(lines[number])
@@ -304,15 +353,15 @@ def _possible_alert_edits(
 
 def alerting_rule(signal: str, expression: str) -> list[str]:
     """Return the YAML lines of a Prometheus alerting rule for a signal."""
-    known = signals.load()[signal]
+    definition = signals.load()[signal]
     return [
-        f"- alert: {known.alert}",
+        f"- alert: {definition.alert}",
         f"  expr: {expression}",
-        f"  for: {known.duration}",
+        f"  for: {definition.duration}",
         "  labels:",
-        f"    severity: {known.severity}",
+        f"    severity: {definition.severity}",
         "  annotations:",
-        f"    summary: {known.summary}",
+        f"    summary: {definition.summary}",
     ]
 
 

@@ -55,7 +55,8 @@ def nested(path: Sequence[str], value: str, as_objects: bool) -> str:
     if len(path) == 1:
         return f"{name} = {value}"
     inner = indent(nested(path[1:], value, as_objects), "  ")
-    return f"{name} {'= ' * as_objects}{{\n{inner}\n}}"
+    header = f"{name} =" if as_objects else name
+    return f"{header} {{\n{inner}\n}}"
 
 
 def replacement(text: SourceText, start: int, end: int, new: str) -> Replacement:
@@ -65,30 +66,43 @@ def replacement(text: SourceText, start: int, end: int, new: str) -> Replacement
 
 def add_member(text: SourceText, container: Container, member: str) -> Replacement:
     """Add an argument after the existing ones, or a multi-line member after the nested blocks."""
-    is_block = isinstance(container, tree.Block)
-    close = (container.body_end if isinstance(container, tree.Block) else container.end) - 1
-    opening = text.content.index("{", container.end if is_block else container.start)
+    opening, closing = _brace_offsets(text, container)
     first = text.line_of(opening)
-    last = text.line_of(close)
+    last = text.line_of(closing)
     outer = indent_of(text.line(first))
-    written = [*entries(container).values()]
-    if not is_block and written and text.line_of(written[-1].end) == last:
-        end = written[-1].end
+    existing = list(entries(container).values())
+    if isinstance(container, tree.Object) and existing and text.line_of(existing[-1].end) == last:
+        end = existing[-1].end
         return replacement(text, end, end, f", {' '.join(member.split())}")
     if first == last:  # A block on one line can hold only one argument.
-        members = f"{text.content[opening + 1 : close].strip()}\n{member}".strip()
-        return replacement(text, opening + 1, close, f"\n{indent(members, outer + '  ')}\n{outer}")
+        members = f"{text.content[opening + 1 : closing].strip()}\n{member}".strip()
+        expanded = f"\n{indent(members, outer + '  ')}\n{outer}"
+        return replacement(text, opening + 1, closing, expanded)
+
     body = [line for line in text.lines()[first + 1 : last] if line.strip()]
-    lines = indent(member, indent_of(body[0]) if body else f"{outer}  ").splitlines()
     if not body:
-        return text.inserted(last, lines)
-    if len(lines) == 1 and not written:
+        return text.inserted(last, indent(member, f"{outer}  ").splitlines())
+    lines = indent(member, indent_of(body[0])).splitlines()
+    if len(lines) != 1:
+        return text.paragraph(_line_after_blocks(text, container, default=last), lines)
+    if not existing:
         return text.inserted(first + 1, [*lines, ""])
-    if len(lines) == 1:
-        return text.inserted(text.line_of(written[-1].end - 1) + 1, lines)
-    blocks = container.body.blocks if isinstance(container, tree.Block) else []
-    ends = [block.body_end for block in blocks if block.type != "lifecycle"]
-    return text.paragraph(text.line_of(ends[-1] - 1) + 1 if ends else last, lines)
+    return text.inserted(text.line_of(existing[-1].end - 1) + 1, lines)
+
+
+def _brace_offsets(text: SourceText, container: Container) -> tuple[int, int]:
+    if isinstance(container, tree.Block):
+        return text.content.index("{", container.end), container.body_end - 1
+    return text.content.index("{", container.start), container.end - 1
+
+
+def _line_after_blocks(text: SourceText, container: Container, default: int) -> int:
+    """Return the number of the line after the last nested block other than `lifecycle`."""
+    if isinstance(container, tree.Block):
+        for block in reversed(container.body.blocks):
+            if block.type != "lifecycle":
+                return text.line_of(block.body_end - 1) + 1
+    return default
 
 
 def add_sibling(text: SourceText, block: tree.Block, sibling: str) -> Replacement:

@@ -40,8 +40,8 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Ca
     if change.key == "ports" and change.old:
         for port in container.ports:
             if port.published.map(str).or_else("") == change.old:
-                for place in text_ranges([port.origin], source):
-                    yield from _edit_port(port, place, new)
+                for location in text_ranges([port.origin], source):
+                    yield from _edit_port(port, location, new)
     elif change.key in LISTS:
         yield from _edit_list(change, node, container, new, source)
     elif change.key == "variables":
@@ -56,23 +56,23 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Ca
             yield from _replace_value(value, new, source)
 
 
-def _edit_port(port: Port, place: TextRange, new: str) -> Iterator[CandidateEdit]:
+def _edit_port(port: Port, location: TextRange, new: str) -> Iterator[CandidateEdit]:
     """Yield edits that set a port's host address (if `new` is one) or its container port."""
-    text = place.text
+    text = location.text
     target = port.target.map(str).or_else("?")
-    match = None if port.long_syntax else _SHORT_PORT.match(place.content)
+    match = None if port.long_syntax else _SHORT_PORT.match(location.content)
     if match and "." in new:
-        yield (place.replacement(f"{new}:", match.end("quote"), len(match["ip"] or "")),)
+        yield (location.replacement(f"{new}:", match.end("quote"), len(match["ip"] or "")),)
     elif match and ":" in match["rest"]:
-        at = match.start("rest") + match["rest"].rindex(":") + 1
-        yield (place.replacement(new, at, len(target)),)
+        offset = match.start("rest") + match["rest"].rindex(":") + 1
+        yield (location.replacement(new, offset, len(target)),)
     elif port.long_syntax and "." not in new:
-        yield (place.replacement(new, place.content.rfind(target), len(target)),)
+        yield (location.replacement(new, location.content.rfind(target), len(target)),)
     elif port.long_syntax:
-        nearby = max(0, place.line - _NEARBY), place.line + _NEARBY
+        nearby = max(0, location.line - _NEARBY), location.line + _NEARBY
         for host_ip in _HOST_IP.finditer(text.content, *map(text.start_of, nearby)):
             yield (TextRange(text, host_ip.start(1), host_ip.end(1)).replacement(new),)
-        yield from place.with_entry("host_ip", new)
+        yield from location.with_entry("host_ip", new)
 
 
 def field_of(key: str) -> str:
@@ -88,15 +88,14 @@ def _current_value(container: Container, key: str) -> Value[object]:
 
 
 def _replace_value(value: Value[object], new: str, source: Source) -> Iterator[CandidateEdit]:
-    for place in text_ranges(value.origins, source):
+    for location in text_ranges(value.origins, source):
         if isinstance(value.data, str):
-            yield from place.with_value(value.data, new)
-        literal = place.entry.value if place.entry is not None else "$"
-        is_piece = (
-            literal in str(value.data) and literal != value.data
-        )  # a variable that it only uses
+            yield from location.with_value(value.data, new)
+        literal = location.entry.value if location.entry is not None else "$"
+        # The entry may be a variable that supplies only a part of the value.
+        is_piece = literal in str(value.data) and literal != value.data
         if "$" not in literal and not (is_piece and len(value.origins) > 1):
-            yield from place.with_value(literal, new)
+            yield from location.with_value(literal, new)
 
 
 def _rename_variable(
@@ -104,25 +103,28 @@ def _rename_variable(
 ) -> Iterator[CandidateEdit]:
     """Yield edits that rename a variable; in Kubernetes the name is above the value."""
     for value in (var.value for var in container.variables if var.name == old):
-        for place in text_ranges(value.origins, source):
-            above = place.text.start_of(max(0, place.line - 1))
-            at = place.text.content.find(old, place.start, place.end)
-            at = at if at >= 0 else place.text.content.rfind(old, above, place.start)
-            if at >= 0:
-                yield (TextRange(place.text, at, at + len(old)).replacement(new),)
+        for location in text_ranges(value.origins, source):
+            above = location.text.start_of(max(0, location.line - 1))
+            offset = location.text.content.find(old, location.start, location.end)
+            if offset < 0:
+                offset = location.text.content.rfind(old, above, location.start)
+            if offset >= 0:
+                yield (TextRange(location.text, offset, offset + len(old)).replacement(new),)
 
 
 def variable(name: str, node: Process, new: str, source: Source) -> Iterator[CandidateEdit]:
     """Yield edits that change or append an environment variable of the node's container."""
     variables = node.container.variables if node.container else ()
-    written = [var for var in variables if var.value.origins]
-    existing = [var.value for var in written if var.name == name]
+    located = [var for var in variables if var.value.origins]
+    existing = [var.value for var in located if var.name == name]
     for value in existing:
         yield from _replace_value(value, new, source)
-    for last in reversed([] if existing else written):
-        for place in text_ranges(last.value.origins[:1], source):
-            yield from place.with_entry(name, new)
-    if not written:
+    if existing:
+        return
+    for sibling in reversed(located):
+        for location in text_ranges(sibling.value.origins[:1], source):
+            yield from location.with_entry(name, new)
+    if not located:
         yield from _add_service_key(node, "environment", [f"  {name}: {quoted(new)}"], source)
 
 
@@ -133,26 +135,43 @@ def _edit_list(
     members: Sequence[Mount | Port] = (
         container.mounts if change.key == "volumes" else container.ports
     )
-    elements = [f"- {quoted(element)}" for element in new.splitlines()]
+    if change.old:
+        yield from _replace_target(members, change.old, new, source)
+    elif members:
+        yield from _extend_list(members, new, source)
+    else:
+        for edit in _add_service_key(node, change.key, _list_items(new, indent="  "), source):
+            text = source(edit[0].path)
+            declarations = _declare_volumes(new, text) if text else ()
+            yield (*edit, *declarations)
+
+
+def _replace_target(
+    members: Sequence[Mount | Port], old: str, new: str, source: Source
+) -> Iterator[CandidateEdit]:
     for member in reversed(members):
-        for place in text_ranges([member.origin], source):
-            text = place.text
-            if change.old:
-                if member.target.map(str).or_else("") == change.old:
-                    yield from place.with_value(change.old, new)
-            elif _is_mounted_at(member, new):
-                if _SHORT_MOUNT.fullmatch(place.content):
-                    yield (place.replacement(quoted(new)), *_declare_volumes(new, text))
-            elif place.before.strip() == "-":
-                indent = indent_of(place.before)
-                lines = text.inserted(place.line + 1, [indent + element for element in elements])
-                yield (lines, *_declare_volumes(new, text))
-    if not change.old and not members:
-        for way in _add_service_key(
-            node, change.key, [f"  {element}" for element in elements], source
-        ):
-            declaring = source(way[0].path)
-            yield (*way, *(_declare_volumes(new, declaring) if declaring else ()))
+        for location in text_ranges([member.origin], source):
+            if member.target.map(str).or_else("") == old:
+                yield from location.with_value(old, new)
+
+
+def _extend_list(
+    members: Sequence[Mount | Port], new: str, source: Source
+) -> Iterator[CandidateEdit]:
+    """Yield edits that add elements after a member, or replace a mount with the same target."""
+    for member in reversed(members):
+        for location in text_ranges([member.origin], source):
+            text = location.text
+            if _is_mounted_at(member, new):
+                if _SHORT_MOUNT.fullmatch(location.content):
+                    yield (location.replacement(quoted(new)), *_declare_volumes(new, text))
+            elif location.before.strip() == "-":
+                items = _list_items(new, indent_of(location.before))
+                yield (text.inserted(location.line + 1, items), *_declare_volumes(new, text))
+
+
+def _list_items(elements: str, indent: str) -> list[str]:
+    return [f"{indent}- {quoted(element)}" for element in elements.splitlines()]
 
 
 def _is_mounted_at(member: Mount | Port, new: str) -> bool:
@@ -162,26 +181,49 @@ def _is_mounted_at(member: Mount | Port, new: str) -> bool:
 
 def _declare_volumes(mounts: str, text: SourceText) -> CandidateEdit:
     """Return the edits that add missing top-level declarations of named volumes."""
-    named = (_NAMED_VOLUME.match(mount) for mount in mounts.splitlines())
-    names = [match[1] for match in named if match is not None]
+    matches = (_NAMED_VOLUME.match(mount) for mount in mounts.splitlines())
+    names = [match[1] for match in matches if match is not None]
+    if not names:
+        return ()
     lines = text.lines()
     for number, line in enumerate(lines):
-        opening = _VOLUMES_IN_BRACES.match(line)
-        if opening is not None:
-            at = text.start_of(number) + opening.end()
-            new = ", ".join(f"{name}: {{}}" for name in names if f"{name}:" not in line)
-            comma = "" if line[opening.end() :].startswith("}") else ", "
-            return (TextRange(text, at, at).replacement(new + comma),) if new else ()
-    heading = next((n for n, line in enumerate(lines) if _VOLUMES.fullmatch(line)), None)
-    if heading is None:
-        last = len(lines) - (not lines[-1])
-        section = (text.paragraph(last, ["volumes:"]),)  # once, even if other fixes add to it
-        return (*section, *(text.inserted(last, [f"  {name}:"]) for name in names)) if names else ()
-    below = [line for line in lines[heading + 1 :] if line.strip()]
-    indent = (indent_of(below[0]) if below else "") or "  "
-    written = {line.strip().partition(":")[0] for line in below}
-    missing = (f"{indent}{name}:" for name in names if name not in written)
-    return tuple(text.inserted(heading + 1, [line]) for line in missing)
+        if opening := _VOLUMES_IN_BRACES.match(line):
+            return _declare_in_braces(names, text, number, opening.end())
+    for number, line in enumerate(lines):
+        if _VOLUMES.fullmatch(line):
+            return _declare_below_heading(names, text, number)
+    return _declare_in_new_section(names, text)
+
+
+def _declare_in_braces(
+    names: Sequence[str], text: SourceText, number: int, column: int
+) -> CandidateEdit:
+    line = text.lines()[number]
+    declarations = ", ".join(f"{name}: {{}}" for name in names if f"{name}:" not in line)
+    if not declarations:
+        return ()
+    if not line[column:].startswith("}"):
+        declarations += ", "
+    offset = text.start_of(number) + column
+    return (TextRange(text, offset, offset).replacement(declarations),)
+
+
+def _declare_below_heading(names: Sequence[str], text: SourceText, heading: int) -> CandidateEdit:
+    below = [line for line in text.lines()[heading + 1 :] if line.strip()]
+    indent = "  "
+    if below:
+        indent = indent_of(below[0]) or indent
+    declared = {line.strip().partition(":")[0] for line in below}
+    missing = (name for name in names if name not in declared)
+    return tuple(text.inserted(heading + 1, [f"{indent}{name}:"]) for name in missing)
+
+
+def _declare_in_new_section(names: Sequence[str], text: SourceText) -> CandidateEdit:
+    lines = text.lines()
+    end = len(lines) if lines[-1] else len(lines) - 1
+    # As a replacement of its own, the heading is written once even if other fixes add volumes.
+    heading = text.paragraph(end, ["volumes:"])
+    return (heading, *(text.inserted(end, [f"  {name}:"]) for name in names))
 
 
 def _add_service_key(
@@ -193,19 +235,34 @@ def _add_service_key(
     """
     lines = [f"{key}: {value}"] if isinstance(value, str) else [f"{key}:", *value]
     image = node.container.image if node.container else None
-    for place in text_ranges(image.reference.origins if image else (), source):
-        if place.entry is not None and place.entry.name == "image" and not place.before.strip():
-            indented = [place.before + line for line in lines]
-            yield (place.text.inserted(place.line + 1, indented),)
-    for place in text_ranges([node.anchor], source):
-        text = place.text
-        written = place.text.lines()
-        below = range(place.line + 1, len(written))
-        number = next((n for n in below if written[n].strip(" ")[:1] not in ("", "#")), place.line)
-        indent = indent_of(written[number])
-        if len(indent) > len(indent_of(written[place.line])):
-            number += written[number].startswith(f"{indent}<<: ")
-            yield (text.inserted(number, [indent + line for line in lines]),)
+    if image is not None:
+        for location in text_ranges(image.reference.origins, source):
+            yield from _insert_after_image(location, lines)
+    for location in text_ranges([node.anchor], source):
+        yield from _insert_at_top(location, lines)
+
+
+def _insert_after_image(image: TextRange, lines: Sequence[str]) -> Iterator[CandidateEdit]:
+    entry = image.entry
+    if entry is not None and entry.name == "image" and not image.before.strip():
+        indented = [image.before + line for line in lines]
+        yield (image.text.inserted(image.line + 1, indented),)
+
+
+def _insert_at_top(service: TextRange, lines: Sequence[str]) -> Iterator[CandidateEdit]:
+    """Yield an edit that inserts lines as the first keys of a service, after any merge key."""
+    file_lines = service.text.lines()
+    for number in range(service.line + 1, len(file_lines)):
+        if file_lines[number].strip(" ")[:1] not in ("", "#"):
+            break
+    else:
+        return
+    indent = indent_of(file_lines[number])
+    if len(indent) <= len(indent_of(file_lines[service.line])):
+        return
+    if file_lines[number].startswith(f"{indent}<<: "):
+        number += 1
+    yield (service.text.inserted(number, [indent + line for line in lines]),)
 
 
 def quoted(value: str) -> str:

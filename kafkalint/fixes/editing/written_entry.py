@@ -40,9 +40,10 @@ class WrittenEntry(NamedTuple):
         separator = self.separator
         if separator.lstrip() != separator and "=" in separator:
             separator = " " * max(1, width - len(head)) + separator.lstrip()
-        is_chosen = "=" in self.separator or not needs_quotes(self.value)
-        has_style = self.around or (self.quote and is_chosen)
-        for quote in [self.quote] if has_style else self._quotes(value):
+        quotes_are_optional = "=" in self.separator or not needs_quotes(self.value)
+        has_style = self.around or (self.quote and quotes_are_optional)
+        quotes = [self.quote] if has_style else self._quotes(value)
+        for quote in quotes:
             yield f"{head}{separator}{quote}{value}{quote}{self.around}"
 
     def lacks_quotes(self, wanted: str) -> bool:
@@ -119,13 +120,12 @@ class TextRange(NamedTuple):
         If the source contains a variable, only the differing parts are replaced, which preserves
         `${HOST}`.
         """
-        changed = _changed_parts(old, new)
-        for parts in ([(old, new)], changed):
-            offsets = [self.content.rfind(part) if part else -1 for part, _ in parts]
-            if parts and min(offsets) >= 0:
+        content = self.content
+        for parts in ([(old, new)], _changed_parts(old, new)):
+            if parts and all(old_part and old_part in content for old_part, _ in parts):
                 yield tuple(
-                    self.replacement(other, at, len(part))
-                    for at, (part, other) in zip(offsets, parts, strict=True)
+                    self.replacement(new_part, content.rfind(old_part), len(old_part))
+                    for old_part, new_part in parts
                 )
 
     def with_entry(self, name: str, value: str) -> Iterator[CandidateEdit]:
@@ -141,13 +141,13 @@ class TextRange(NamedTuple):
             return
         rest = text.line(number)[len(before) + self.end - self.start :]
         is_alone = not before.strip(" \t-")
-        for written in entry.like(name, value, self._aligned_column() - len(before)):
+        for new_entry in entry.like(name, value, self._aligned_column() - len(before)):
             if is_alone:
                 comma = "," if rest.lstrip().startswith(",") else ""
-                yield (text.inserted(number + 1, [f"{before}{written}{comma}"]),)
+                yield (text.inserted(number + 1, [f"{before}{new_entry}{comma}"]),)
             if not is_alone or text.line(number - 1).rstrip().endswith(("{", ",")):
                 between = f",\n{before}" if is_alone else ", "
-                yield (Replacement(text.path, self.end, self.end, f"{between}{written}"),)
+                yield (Replacement(text.path, self.end, self.end, f"{between}{new_entry}"),)
 
     def _add_env_item(self, name: str, value: str) -> Iterator[CandidateEdit]:
         """Yield an edit that adds a Kubernetes `name:`/`value:` list item."""
@@ -187,7 +187,7 @@ def _changed_parts(old: str, new: str) -> list[tuple[str, str]]:
         before = [old]
         after = [new]
     pairs = zip(before, after, strict=True)
-    return [_trimmed(one, other) for one, other in pairs if one != other]
+    return [_trimmed(old_part, new_part) for old_part, new_part in pairs if old_part != new_part]
 
 
 def _trimmed(old: str, new: str) -> tuple[str, str]:

@@ -81,9 +81,12 @@ class Node:
     def members(self) -> dict[str | int, Node]:
         """Return the children after resolving an alias and merge keys."""
         members = {**(self.target or self).children}
-        if (merge := members.pop("<<", None)) is not None:
-            for base in merge.children.values() if isinstance(merge.data, list) else [merge]:
-                members = base.members() | members
+        merge = members.pop("<<", None)
+        if merge is None:
+            return members
+        bases = merge.children.values() if isinstance(merge.data, list) else [merge]
+        for base in bases:
+            members = base.members() | members
         return members
 
     def resolved(self) -> Any:
@@ -130,7 +133,8 @@ def _parse_collection(event: Any, loader: Any, content: str, anchors: dict[str, 
     while not isinstance(loader.peek_event(), yaml.CollectionEndEvent):
         nodes.append(_parse_node(loader, content, anchors))
     closing = loader.get_event().end_mark.index
-    style, end = ("flow", closing) if event.flow_style else ("block", nodes[-1].end)
+    style = "flow" if event.flow_style else "block"
+    end = closing if event.flow_style else nodes[-1].end
     children: dict[str | int, Node] = dict(enumerate(nodes))
     keys: dict[str | int, Node] = {}
     data: object = [node.data for node in nodes]
@@ -162,11 +166,18 @@ def inline(value: object, in_flow: bool = False, quote: str = "") -> str:
     if isinstance(value, Alias):
         return f"*{value.name}"
     if isinstance(value, str) and value.isprintable():
-        if not quote and _can_be_plain(value) and not (in_flow and _FLOW_INDICATOR.search(value)):
-            return value
-        if quote == "'" or ("'" not in value and ('"' in value or "\\" in value)):
-            return "'" + value.replace("'", "''") + "'"
+        return _inline_string(value, in_flow, quote)
     return json.dumps(value, ensure_ascii=False)
+
+
+def _inline_string(text: str, in_flow: bool, quote: str) -> str:
+    breaks_flow = in_flow and _FLOW_INDICATOR.search(text) is not None
+    if not quote and not breaks_flow and _can_be_plain(text):
+        return text
+    needs_escapes = '"' in text or "\\" in text
+    if quote == "'" or (needs_escapes and "'" not in text):
+        return "'" + text.replace("'", "''") + "'"
+    return json.dumps(text, ensure_ascii=False)
 
 
 def _can_be_plain(text: str) -> bool:
@@ -264,8 +275,10 @@ class YamlDocument:
     def definition(self, path: KeyPath) -> KeyPath:
         """Return the path at which a value is written: in the anchor, if it comes from one."""
         node = self._find(path)
-        written = node and (node.target or node)
-        return next((keys for keys, other in self._root.walk() if other is written), path)
+        if node is None:
+            return path
+        definition = node.target or node
+        return next((keys for keys, other in self._root.walk() if other is definition), path)
 
     def set(self, path: KeyPath, value: object) -> None:
         """Replace or add a value, and the mappings that lead to it."""
@@ -303,25 +316,18 @@ class YamlDocument:
         return node
 
     def _edit(self, path: KeyPath, value: object) -> None:
-        old = self._find(path)
-        if old is not None and old.anchor and not old.children and self.definition(path) == path:
-            for alias, node in self._root.walk():
-                if node.target is old:  # The aliases of a scalar keep their value.
-                    self._edit(alias, old.data)
+        self._expand_scalar_aliases(path)
         source = self._draft.source(self.file)
         roots = _roots(self._draft, self.file)
-        parent = self._root
-        depth = 0
-        while depth < len(path) - 1 and _has_children(parent.children.get(path[depth])):
-            parent = parent.children[path[depth]]
-            depth = depth + 1
+        parent, depth = self._innermost_collection(path)
         text = _Text(source.content, source.line_break(), roots, self.file.endswith(".json"))
         try:
             expected = [root.data for root in roots]
-            child = expected[self._index] = _updated(self._root, path, value)
+            expected[self._index] = _updated(self._root, path, value)
             if value is _REMOVED and depth == len(path) - 1:
                 content = text.without(parent, path[-1])
             else:
+                child = expected[self._index]
                 for key in path[: depth + 1]:
                     child = child[key]
                 content = text.with_child(parent, path[depth], child)
@@ -332,6 +338,24 @@ class YamlDocument:
             raise self._error(path)
         self._draft.replace([Replacement(self.file, 0, len(source.content), content)])
 
+    def _expand_scalar_aliases(self, path: KeyPath) -> None:
+        """Replace the aliases of a scalar by its value, so that they keep it after an edit."""
+        scalar = self._find(path)
+        if scalar is None or not scalar.anchor or scalar.children or self.definition(path) != path:
+            return
+        for alias_path, node in self._root.walk():
+            if node.target is scalar:
+                self._edit(alias_path, scalar.data)
+
+    def _innermost_collection(self, path: KeyPath) -> tuple[Node, int]:
+        """Return the last non-empty collection that is written above a path, and its depth."""
+        parent = self._root
+        depth = 0
+        while depth < len(path) - 1 and _has_children(parent.children.get(path[depth])):
+            parent = parent.children[path[depth]]
+            depth += 1
+        return parent, depth
+
     def _error(self, path: KeyPath) -> EditError:
         name = ".".join(map(str, path))
         return EditError(f"{name} in {self.file} is written in a way that cannot be edited")
@@ -341,27 +365,41 @@ def _has_children(node: Node | None) -> bool:
     return node is not None and bool(node.children)
 
 
-def _updated(node: Node | None, path: KeyPath, value: object, is_inherited: bool = False) -> Any:
+def _updated(node: Node | None, path: KeyPath, value: object, is_inherited: bool = False) -> object:
     """Return the data of a node, as written, with a value at a path. Raises LookupError."""
     if not path:
         return value
     key = path[0]
-    written = node and (node.target or node)
-    kind: type[Any] = list if isinstance(key, int) else dict
-    data: Any = kind() if written is None or written.data is None else written.data
-    if not isinstance(data, kind):
+    if node is None:
+        return _with_member(None, key, _updated(None, path[1:], value))
+
+    definition = node.target or node
+    is_inherited = is_inherited or definition is not node
+    is_merged = key not in definition.children
+    child = _updated(node.members().get(key), path[1:], value, is_inherited or is_merged)
+    data = _with_member(definition.data, key, child)
+    if is_inherited and definition.anchor and isinstance(data, dict) and child is not _REMOVED:
+        # The other users of the anchor keep their value.
+        return {"<<": Alias(definition.anchor), key: child}
+    return data
+
+
+def _with_member(collection: object, key: str | int, member: object) -> object:
+    """Return a copy of a collection with one member set or removed; None counts as empty.
+
+    Raises:
+        LookupError: The key is not of the type that the collection takes.
+    """
+    if collection is None:
+        collection = [] if isinstance(key, int) else {}
+    if isinstance(key, int) and isinstance(collection, list):
+        replacement = [] if member is _REMOVED else [member]
+        return [*collection[:key], *replacement, *collection[key + 1 :]]
+    if isinstance(key, int) or not isinstance(collection, dict):
         raise LookupError(key)
-    is_inherited = is_inherited or written is not node
-    member = node.members().get(key) if node else None
-    is_merged = written is not None and key not in written.children
-    child = _updated(member, path[1:], value, is_inherited or is_merged)
-    if isinstance(key, int):
-        return [*data[:key], *([] if child is _REMOVED else [child]), *data[key + 1 :]]
-    if child is _REMOVED:
-        return {name: other for name, other in data.items() if name != key}
-    if is_inherited and written is not None and written.anchor:
-        return {"<<": Alias(written.anchor), key: child}
-    return {**data, key: child}
+    if member is _REMOVED:
+        return {name: other for name, other in collection.items() if name != key}
+    return {**collection, key: member}
 
 
 class _Text:
@@ -415,7 +453,11 @@ class _Text:
             rest = self._content[last.end : end]
             if not is_first_in_line or rest.partition("#")[0].strip(" ,"):
                 return self._splice(last.end, last.end, f", {new}")
-            rest, new = (rest, f"{new},") if rest.lstrip().startswith(",") else (f",{rest}", new)
+            if rest.lstrip().startswith(","):
+                new = f"{new},"
+            else:
+                rest = f",{rest}"
+
             return self._splice(last.end, end, rest, indented([new], self._column(start)))
         lines = self._style.lines(entry, _chosen_quote(last))
         if len(lines) > 1 and self._content.endswith(
