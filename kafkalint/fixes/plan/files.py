@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
@@ -18,7 +19,7 @@ from kafkalint.engine import requirements
 from kafkalint.fixes.cluster_commands import with_connection
 from kafkalint.fixes.plan.placement import RESERVED_DISK_PERCENT, Move
 from kafkalint.fixes.plan.procedure import Plan
-from kafkalint.model import Running
+from kafkalint.model import Cluster, Partition, Running
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import broker_load, count_partitions, unneeded_id
@@ -41,7 +42,10 @@ _RESERVED = regex(r"(?i)README\.md|(leaders|.*(reassign|rollback).*)\.json")
 
 def render(plan: Plan, throttle: int, connect_to: Sequence[str] = ()) -> dict[str, str]:
     """Return the content of each file by name; `throttle` is in bytes per second."""
-    elected = [m for m in plan.placement.moves if m.target[0] != m.partition.replicas[0]]
+    elected = [
+        move for move in plan.placement.moves if move.target[0] != move.partition.replicas[0]
+    ]
+
     files = {README: _readme(plan, throttle, len(elected), connect_to)}
     for batch in plan.batches:
         targets = (_entry(move, replicas=move.target) for move in batch.moves)
@@ -64,16 +68,7 @@ def _document(entries: Iterable[str]) -> str:
 def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]) -> str:
     from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-    running = plan.cluster.running or Running()
-    needed = [ALTER_CLUSTER, ALTER_BROKER_SETTINGS]
-    needed += [alter_topic_settings(topic.name) for topic in plan.cluster.declared_topics]
-    admin_file = client_file(plan.cluster, needed)
-    missing_config = "" if admin_file == running.command_config else admin_file
-    audit_file = ""
-    if running.command_config:
-        audit_file = local_paths.absolute(running.command_config)  # The steps run elsewhere.
-    elif client_file(plan.cluster):
-        audit_file = missing_config
+    client_files = _client_files(plan.cluster)
     environment = Environment(
         loader=FileSystemLoader(Path(__file__).parent),
         undefined=StrictUndefined,
@@ -82,14 +77,12 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
     )
     environment.filters.update(
         bytes=format_bytes,
-        code=lambda text: "`" + visible(text).replace("`", r"\x60").replace("|", r"\x7c") + "`",
-        connected=partial(_connected, missing_config or audit_file),
-        connected_as_auditor=partial(_connected, audit_file),
+        code=_inline_code,
+        connected=partial(_connected, client_files.missing or client_files.auditor),
+        connected_as_auditor=partial(_connected, client_files.auditor),
     )
     load = broker_load(plan.cluster)
     moves = plan.placement.moves
-    replicas = load.replicas + Counter(n for move in moves for n in move.target)
-    leaders = load.preferred + Counter(move.target[0] for move in moves)
     nodes = sorted(brokers(plan.cluster), key=broker_id)
     return environment.get_template("README.md.jinja").render(
         vars(plan),
@@ -99,16 +92,63 @@ def _readme(plan: Plan, throttle: int, elections: int, connect_to: Sequence[str]
         next_step=partial(next, itertools.count(1)),
         throttle=throttle,
         elections=elections,
-        missing_config=missing_config,
+        missing_config=client_files.missing,
         reserved_percent=RESERVED_DISK_PERCENT,
         requirements=requirements.load(),
         racks={broker_id(node): zone(node).or_else("") for node in nodes},
         unneeded=[broker_id(node) for node in nodes if unneeded_id(node).is_known],
-        lagging=count_partitions(plan.cluster, lambda p: len(p.in_sync) < len(p.replicas)),
+        lagging=count_partitions(plan.cluster, _is_lagging),
         load=load,
-        replicas=replicas - Counter(n for move in moves for n in move.partition.replicas),
-        leaders=leaders - Counter(move.partition.replicas[0] for move in moves),
+        replicas=_replicas_after(moves, load.replicas),
+        leaders=_leaders_after(moves, load.preferred),
     )
+
+
+class _ClientFiles(NamedTuple):
+    """The files of client settings that the commands use; "" where none is needed.
+
+    Attributes:
+        missing: The file that the user must still create for the commands that alter the cluster.
+        auditor: The file for the commands that only describe it.
+    """
+
+    missing: str
+    auditor: str
+
+
+def _client_files(cluster: Cluster) -> _ClientFiles:
+    running = cluster.running or Running()
+    permissions = [ALTER_CLUSTER, ALTER_BROKER_SETTINGS]
+    permissions += [alter_topic_settings(topic.name) for topic in cluster.declared_topics]
+    admin_file = client_file(cluster, permissions)
+    missing = "" if admin_file == running.command_config else admin_file
+    auditor = ""
+    if running.command_config:
+        auditor = local_paths.absolute(running.command_config)  # The steps run elsewhere.
+    elif client_file(cluster):
+        auditor = missing
+    return _ClientFiles(missing, auditor)
+
+
+def _replicas_after(moves: Sequence[Move], before: Counter[int]) -> Counter[int]:
+    added = Counter(broker for move in moves for broker in move.target)
+    removed = Counter(broker for move in moves for broker in move.partition.replicas)
+    return before + added - removed
+
+
+def _leaders_after(moves: Sequence[Move], before: Counter[int]) -> Counter[int]:
+    added = Counter(move.target[0] for move in moves)
+    removed = Counter(move.partition.replicas[0] for move in moves)
+    return before + added - removed
+
+
+def _is_lagging(partition: Partition) -> bool:
+    return len(partition.in_sync) < len(partition.replicas)
+
+
+def _inline_code(text: str) -> str:
+    escaped = visible(text).replace("`", r"\x60").replace("|", r"\x7c")
+    return f"`{escaped}`"
 
 
 def _connected(file: str, command: str) -> str:
@@ -125,11 +165,10 @@ def write(files: Mapping[str, str], directory: Path) -> Path | None:
         OSError: If the directory cannot be written.
     """
     directory.mkdir(parents=True, exist_ok=True)
-    existing = {
-        path.name: path.read_text("utf-8", "replace") if path.is_file() else ""
-        for path in sorted(directory.iterdir())
-        if _RESERVED.fullmatch(path.name)
-    }
+    existing = {}
+    for path in sorted(directory.iterdir()):
+        if _RESERVED.fullmatch(path.name):
+            existing[path.name] = path.read_text("utf-8", "replace") if path.is_file() else ""
     for name in existing:
         if not (_GENERATED.fullmatch(name) and existing.get(README, "").startswith(_MARKER)):
             raise UsageError(

@@ -6,7 +6,7 @@ import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId
@@ -15,7 +15,7 @@ from kafkalint.engine.findings import Finding
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.fixes.plan.placement import REPLICATION_FACTOR, Move, Placement, place
 from kafkalint.knowledge.platforms import PlatformName
-from kafkalint.model import Cluster, Topic
+from kafkalint.model import Cluster, Partition, Topic
 from kafkalint.model.facts.availability.failure_formulas import ZoneSpread, writes_continue
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.availability.running_losses import enforced_min_isr
@@ -134,47 +134,17 @@ def build(cluster: Cluster, checklist: Checklist, findings: Sequence[Finding]) -
     """Return the plan for a running cluster with these statuses and high or critical findings."""
     placement = place(cluster)
     platform = _platform(cluster)
-    topics = _topic_plans(cluster, placement)
-    in_files = cluster.described.declared_topics if cluster.described else ()
-    declared = {topic.name: topic for topic in in_files if topic.manager}
-    unread = (t.placement.reason for t in cluster.declared_topics if t.placement.is_unknown)
-    incomplete = (
-        cluster.gaps.unknown_nodes_reason
-        or cluster.gaps.unknown_topics_reason
-        or next(unread, NO_REASON)
-    )
-    if cluster.running is None:  # The AWS API shows no replicas.
-        incomplete = phrase("unknown.brokers")
-    has_brokers = len(placement.live_brokers) >= REPLICATION_FACTOR
-    defaults = broker_defaults(cluster) if has_brokers else {}
-    final = []
-    fixes_defaults = bool(defaults)
-    if incomplete or not all(topic.is_ready or topic.after.is_set for topic in topics):
-        fixes_defaults &= defaults.pop(MIN_ISR, None) is None
-    if MIN_ISR in defaults:  # a lower default must not weaken topics with more replicas
-        topics = [
-            replace(t, after=Setting(t.after.value)) if t.after.value > defaults[MIN_ISR] else t
-            for t in topics
-        ]
-    # Before Kafka 3.7, a higher default stops writes to new topics that have too few replicas.
-    if [*defaults] == [MIN_ISR] and not platform and (old := _dynamic_default(cluster, MIN_ISR)):
-        new = Setting(defaults.pop(MIN_ISR))
-        final.append(SettingChange(MIN_ISR, old, new))
-        inherited = Setting(old.value, is_set=False)
-        topics = [
-            replace(t, after=inherited) if (t.during, t.after) == (inherited, new) else t
-            for t in topics
-        ]
-    exposed = [t for f in findings if f.rule.id == _UNCLEAN_RULE for t in f.entities("topic")]
-    enabled = Setting(True)
-    disabled = Setting(False)
-    overriding = sorted(topic.name for topic in exposed if UNCLEAN in topic.settings)
-    unclean = [*_grouped(UNCLEAN, ((name, enabled, disabled) for name in overriding), declared)]
-    if len(overriding) < len(exposed):
-        if not platform and (old := _dynamic_default(cluster, UNCLEAN)):
-            unclean.append(SettingChange(UNCLEAN, old, disabled))
-        elif not any(UNCLEAN in node.changed for node in brokers(cluster)):
-            defaults[UNCLEAN] = False
+    declared = _topics_managed_from_files(cluster)
+    incomplete = _incomplete_reason(cluster)
+
+    durability = _plan_durability(cluster, placement, is_complete=not incomplete)
+    if not platform:
+        durability = _with_dynamic_min_isr(durability, cluster)
+    topics = durability.topics
+    before_moves = ((topic.name, topic.before, topic.during) for topic in topics)
+    after_moves = ((topic.name, topic.during, topic.after) for topic in topics)
+
+    elections = _plan_elections(cluster, findings, declared, can_alter_brokers=not platform)
     plan = Plan(
         cluster,
         platform,
@@ -182,46 +152,192 @@ def build(cluster: Cluster, checklist: Checklist, findings: Sequence[Finding]) -
         _batches(placement),
         topics,
         declared,
-        lowered=[*_grouped(MIN_ISR, ((t.name, t.before, t.during) for t in topics), declared)],
-        final=[*_grouped(MIN_ISR, ((t.name, t.during, t.after) for t in topics), declared), *final],
-        unclean=unclean,
-        defaults=defaults,
-        unmet={
-            name: [f for f in findings if f.rule.id in requirements.load()[name].rules]
-            for name, result in checklist.items()
-            if name in _MANUAL_REQUIREMENTS
-            and result.status is Status.NOT_MET
-            and result.evidence not in (*_TOPIC_EVIDENCE, "quorum-lost")
-        },
+        lowered=list(_grouped(MIN_ISR, before_moves, declared)),
+        final=[*_grouped(MIN_ISR, after_moves, declared), *durability.dynamic_defaults],
+        unclean=elections.changes,
+        defaults=durability.manual_defaults | elections.manual_defaults,
+        unmet=_unmet_requirements(checklist, findings),
         unknown=[name for name, result in checklist.items() if result.status is Status.UNKNOWN],
         incomplete=incomplete,
     )
-    return replace(plan, uncovered=[*_uncovered(plan, findings, fixes_defaults)])
+    coverage = _Coverage(plan, fixes_defaults=durability.fixes_defaults)
+    return replace(plan, uncovered=[finding for finding in findings if not coverage.has(finding)])
 
 
-def _uncovered(plan: Plan, findings: Sequence[Finding], fixes_defaults: bool) -> Iterator[Finding]:
-    """Yield every finding unless the steps are known to resolve it for all of its topics."""
-    manual = {finding.rule.id for listed in plan.unmet.values() for finding in listed}
-    deferred = {name for parts in plan.placement.deferred.values() for name, _ in parts}
-    ready = {t.name for t in plan.topics if t.is_ready and t.after.value} - deferred
-    spread = ready & {t.name for t in plan.topics if t.survives_zone}
-    disabled = {name for change in plan.unclean for name in change.topics}
-    disables_default = UNCLEAN in plan.defaults or any(not c.topics for c in plan.unclean)
+def _topics_managed_from_files(cluster: Cluster) -> dict[str, Topic]:
+    if cluster.described is None:
+        return {}
+    return {topic.name: topic for topic in cluster.described.declared_topics if topic.manager}
+
+
+def _incomplete_reason(cluster: Cluster) -> Reason:
+    if cluster.running is None:  # The AWS API shows no replicas.
+        return phrase("unknown.brokers")
+    if reason := cluster.gaps.unknown_nodes_reason or cluster.gaps.unknown_topics_reason:
+        return reason
+    for topic in cluster.declared_topics:
+        if topic.placement.is_unknown:
+            return topic.placement.reason
+    return NO_REASON
+
+
+@dataclass(frozen=True)
+class _DurabilitySteps:
+    """The changes of the min ISR of existing topics, and of the defaults for future ones.
+
+    Attributes:
+        manual_defaults: The broker settings to change manually.
+        fixes_defaults: Whether defaults have to change, and the plan changes all of them.
+        dynamic_defaults: The broker settings that kafka-configs.sh changes.
+    """
+
+    topics: list[TopicPlan]
+    manual_defaults: dict[str, int]
+    fixes_defaults: bool
+    dynamic_defaults: tuple[SettingChange, ...] = ()
+
+
+def _plan_durability(
+    cluster: Cluster, placement: Placement, *, is_complete: bool
+) -> _DurabilitySteps:
+    topics = _topic_plans(cluster, placement)
+    has_enough_brokers = len(placement.live_brokers) >= REPLICATION_FACTOR
+    defaults = broker_defaults(cluster) if has_enough_brokers else {}
+    if MIN_ISR not in defaults:
+        return _DurabilitySteps(topics, defaults, fixes_defaults=bool(defaults))
+
+    # Existing topics inherit the new default too, unless they set their own min ISR.
+    if not is_complete or not all(topic.is_ready or topic.after.is_set for topic in topics):
+        del defaults[MIN_ISR]
+        return _DurabilitySteps(topics, defaults, fixes_defaults=False)
+
+    topics = [_keeping_higher_min_isr(topic, defaults[MIN_ISR]) for topic in topics]
+    return _DurabilitySteps(topics, defaults, fixes_defaults=True)
+
+
+def _keeping_higher_min_isr(topic: TopicPlan, new_default: int) -> TopicPlan:
+    """Set the min ISR on the topic if a lower default would weaken it."""
+    if topic.after.value > new_default:
+        return replace(topic, after=Setting(topic.after.value))
+    return topic
+
+
+def _with_dynamic_min_isr(steps: _DurabilitySteps, cluster: Cluster) -> _DurabilitySteps:
+    """Change the default min ISR by a command, if no other default has to change."""
+    # Before Kafka 3.7, a higher default stops writes to new topics that have too few replicas.
+    if list(steps.manual_defaults) != [MIN_ISR]:
+        return steps
+    old = _dynamic_default(cluster, MIN_ISR)
+    if old is None:
+        return steps
+
+    new = Setting(steps.manual_defaults[MIN_ISR])
+    inherited = Setting(old.value, is_set=False)
+    topics = []
+    for topic in steps.topics:
+        follows_default = topic.during == inherited and topic.after == new
+        topics.append(replace(topic, after=inherited) if follows_default else topic)
+    change = SettingChange(MIN_ISR, old, new)
+    return replace(steps, topics=topics, manual_defaults={}, dynamic_defaults=(change,))
+
+
+class _ElectionSteps(NamedTuple):
+    """The changes that disable unclean leader election, by commands and manually."""
+
+    changes: list[SettingChange]
+    manual_defaults: dict[str, int]
+
+
+def _plan_elections(
+    cluster: Cluster,
+    findings: Sequence[Finding],
+    declared: Mapping[str, Topic],
+    *,
+    can_alter_brokers: bool,
+) -> _ElectionSteps:
+    exposed: list[Topic] = []
     for finding in findings:
-        topics = finding.entities("topic") or plan.cluster.declared_topics
         if finding.rule.id == _UNCLEAN_RULE:
-            is_resolved = all(
-                t.name in disabled if UNCLEAN in t.settings else disables_default for t in topics
-            )
-        elif finding.matches(_ZONE_PROBLEMS + _REPLICATION_PROBLEMS):
-            fixed = spread if finding.matches(_ZONE_PROBLEMS) else ready
-            is_resolved = bool(plan.batches or plan.final or fixes_defaults) and all(
-                fixes_defaults if t.placement.is_absent else t.name in fixed for t in topics
-            )
-        else:
-            is_resolved = False
-        if not is_resolved and finding.rule.id not in manual:
-            yield finding
+            exposed += finding.entities("topic")
+
+    enabled = Setting(True)
+    disabled = Setting(False)
+    overriding = sorted(topic.name for topic in exposed if UNCLEAN in topic.settings)
+    changes = list(_grouped(UNCLEAN, ((name, enabled, disabled) for name in overriding), declared))
+    manual_defaults: dict[str, int] = {}
+    is_enabled_by_default = len(overriding) < len(exposed)
+    if is_enabled_by_default:
+        if can_alter_brokers and (old := _dynamic_default(cluster, UNCLEAN)):
+            changes.append(SettingChange(UNCLEAN, old, disabled))
+        elif not any(UNCLEAN in node.changed for node in brokers(cluster)):
+            manual_defaults[UNCLEAN] = False
+    return _ElectionSteps(changes, manual_defaults)
+
+
+def _unmet_requirements(
+    checklist: Checklist, findings: Sequence[Finding]
+) -> dict[str, list[Finding]]:
+    """Return the findings of each violated requirement that needs manual steps."""
+    unmet: dict[str, list[Finding]] = {}
+    for name, result in checklist.items():
+        if name not in _MANUAL_REQUIREMENTS or result.status is not Status.NOT_MET:
+            continue
+        if result.evidence in (*_TOPIC_EVIDENCE, "quorum-lost"):
+            continue
+        rules = requirements.load()[name].rules
+        unmet[name] = [finding for finding in findings if finding.rule.id in rules]
+    return unmet
+
+
+class _Coverage:
+    """The problems that the steps of a plan are known to resolve."""
+
+    def __init__(self, plan: Plan, *, fixes_defaults: bool) -> None:
+        self._plan = plan
+        self._fixes_defaults = fixes_defaults
+        self._manual_rules: set[str] = set()
+        for findings in plan.unmet.values():
+            self._manual_rules.update(finding.rule.id for finding in findings)
+
+        ready = {topic.name for topic in plan.topics if topic.is_ready and topic.after.value}
+        for partitions in plan.placement.deferred.values():
+            ready.difference_update(name for name, _ in partitions)
+        self._replicated = ready
+        self._spread = ready & {topic.name for topic in plan.topics if topic.survives_zone}
+
+    def has(self, finding: Finding) -> bool:
+        """Return whether a finding has a manual step, or is resolved for all of its topics."""
+        if finding.rule.id in self._manual_rules:
+            return True
+        topics = finding.entities("topic") or self._plan.cluster.declared_topics
+        if finding.rule.id == _UNCLEAN_RULE:
+            return self._disables_unclean_elections(topics)
+        if finding.matches(_ZONE_PROBLEMS):
+            return self._fixes_replicas(topics, self._spread)
+        if finding.matches(_REPLICATION_PROBLEMS):
+            return self._fixes_replicas(topics, self._replicated)
+        return False
+
+    def _disables_unclean_elections(self, topics: Iterable[Topic]) -> bool:
+        changes = self._plan.unclean
+        disabled = {name for change in changes for name in change.topics}
+        has_dynamic_default = any(not change.topics for change in changes)
+        disables_default = has_dynamic_default or UNCLEAN in self._plan.defaults
+        for topic in topics:
+            is_disabled = topic.name in disabled if UNCLEAN in topic.settings else disables_default
+            if not is_disabled:
+                return False
+        return True
+
+    def _fixes_replicas(self, topics: Iterable[Topic], fixed: set[str]) -> bool:
+        if not (self._plan.batches or self._plan.final or self._fixes_defaults):
+            return False
+        for topic in topics:
+            is_future_topic = topic.placement.is_absent
+            is_fixed = self._fixes_defaults if is_future_topic else topic.name in fixed
+            if not is_fixed:
+                return False
+        return True
 
 
 def _platform(cluster: Cluster) -> Literal[PlatformName, ""]:
@@ -304,23 +420,44 @@ def _topic_plan(topic: Topic, moves: dict[int, Move], racks: dict[int, str]) -> 
     fewest = min((len(move.partition.replicas) for move in moves.values()), default=0)
     if 0 < fewest < (before.value or 2):
         during = Setting(fewest)
-    spreads = []
-    in_sync = []
-    for part in topic.placement.or_else(()):
-        target = {*(moves[part.id].target if part.id in moves else part.replicas)} - {
-            *part.removing
-        }
-        lagging = {*part.replicas} - {*part.in_sync}
-        spreads.append(ZoneSpread.of(racks.get(broker) or broker for broker in target))
-        in_sync.append(len(target - lagging) if part.leader >= 0 else 0)
-    replicas = min((spread.replicas for spread in spreads), default=0)
-    is_ready = writes_continue(min(in_sync, default=0), required, 1)
-    survivors = min((spread.survivors for spread in spreads), default=0)
+
+    replicas, in_sync, survivors = _counts_after_moves(topic, moves, racks)
+    is_ready = writes_continue(in_sync, required, 1)
     highest = survivors if survivors >= required else replicas - 1
     if is_ready and during.value and not required <= before.value <= highest:
         after = Setting(min(max(before.value, required), highest))
     survives = not after.value or writes_continue(replicas, after.value, replicas - survivors)
     return TopicPlan(topic.name, before, during, after, replicas, is_ready, survives)
+
+
+class _ReplicaCounts(NamedTuple):
+    """The lowest counts among a topic's partitions; `survivors` outlast the loss of any rack."""
+
+    replicas: int
+    in_sync: int
+    survivors: int
+
+
+def _counts_after_moves(
+    topic: Topic, moves: dict[int, Move], racks: dict[int, str]
+) -> _ReplicaCounts:
+    spreads = []
+    in_sync = []
+    for partition in topic.placement.or_else(()):
+        target = _final_replicas(partition, moves.get(partition.id))
+        lagging = set(partition.replicas) - set(partition.in_sync)
+        spreads.append(ZoneSpread.of(racks.get(broker) or broker for broker in target))
+        in_sync.append(len(target - lagging) if partition.leader >= 0 else 0)
+    return _ReplicaCounts(
+        replicas=min((spread.replicas for spread in spreads), default=0),
+        in_sync=min(in_sync, default=0),
+        survivors=min((spread.survivors for spread in spreads), default=0),
+    )
+
+
+def _final_replicas(partition: Partition, move: Move | None) -> set[int]:
+    assigned = partition.replicas if move is None else move.target
+    return set(assigned) - set(partition.removing)
 
 
 def broker_defaults(cluster: Cluster) -> dict[str, int]:
