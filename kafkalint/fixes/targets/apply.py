@@ -66,39 +66,19 @@ def reach_targets(
     if is_new:
         consent = replace(consent, scope=NewClusterScope.of(check({}).report))
     before = rounds.fix(check, consent)  # The steps build on a configuration that works.
-    steps = [step for step in STEPS if not {*requirements}.isdisjoint(step.requirements)]
-    if not steps:
+    if not _steps_for(requirements):
         return before
-    writer = _Writer(check_all, before.contents, is_new, is_preview)
-    bugs: list[Notice] = []
-    unsupported: list[str] = []
-    initial = writer.report
-    for cluster in initial.kafka_clusters:
-        if cluster.source.outputs:
-            obstacle = f"{cluster.label}: outputs are not edited; run `fix` on the stack's source"
-            writer.obstacles[initial.hide(obstacle)] = None
-            continue
-        checklist = initial.checklist_of(cluster)
-        is_template = is_new and strimzi.is_template(cluster, writer.draft(cluster))
-        if is_template or (is_new and not has_target(cluster)):
-            notice = _unsupported_notice(cluster, checklist, requirements, is_template)
-            unsupported += [initial.hide(notice)] if notice else []
-        if is_template:
-            continue
-        for step in steps:
-            if not is_new and not _is_requested(step, checklist, consent):
-                continue
-            with crashes.contained(bugs, f"writing {', '.join(step.requirements)}"):
-                writer.apply(step, cluster.id)
-    with crashes.contained(bugs, "repeating the rejected steps"):
-        writer.retry()
-    writer.obstacles |= dict.fromkeys(before.first.hide(bug.message) for bug in bugs)
+
+    writer = _Writer(check_all, before.contents, is_new=is_new, is_preview=is_preview)
+    writer.write_targets(requirements, consent)
+    writer.obstacles |= dict.fromkeys(before.first.hide(bug.message) for bug in writer.bugs)
     outcome = before._replace(
-        instructions=(*writer.instructions,),
-        obstacles=(*writer.obstacles,),
-        unsupported=tuple(unsupported),
+        instructions=tuple(writer.instructions),
+        obstacles=tuple(writer.obstacles),
+        unsupported=tuple(writer.unsupported),
         first_writes=writer.first_writes() if is_new and "acls" in requirements else (),
     )
+
     if writer.contents != before.contents:
         after = rounds.fix(lambda contents: check({**writer.contents, **contents}), consent)
         outcome = outcome._replace(
@@ -108,8 +88,12 @@ def reach_targets(
             edited=before.edited + after.edited,
         )
     for report in (outcome.first, outcome.left):  # Either may decide the exit status.
-        report.notices.extend(bug for bug in bugs if bug not in report.notices)
+        report.notices.extend(bug for bug in writer.bugs if bug not in report.notices)
     return outcome
+
+
+def _steps_for(requirements: Collection[RequirementId]) -> list[Step]:
+    return [step for step in STEPS if not set(requirements).isdisjoint(step.requirements)]
 
 
 def has_target(cluster: Cluster) -> bool:
@@ -171,37 +155,79 @@ class _Rejection:
 
 
 class _Writer:
-    """The result of the steps so far."""
+    """Applies steps, and collects their results.
+
+    Attributes:
+        contents: The files after the steps so far.
+        report: The audit of those files.
+        bugs: The crashes of steps.
+    """
 
     def __init__(
-        self, check: rounds.Check, contents: Mapping[str, bytes], is_new: bool, is_preview: bool
+        self, check: rounds.Check, contents: Mapping[str, bytes], *, is_new: bool, is_preview: bool
     ) -> None:
         self._check = check
         self._is_new = is_new
         self._is_preview = is_preview
         self.contents = {**contents}
         self.report, sources = check(contents)
+        self._initial_report = self.report
         self._var_files = sources.var_files
+        self.bugs: list[Notice] = []
+        self.unsupported: list[str] = []
         self.instructions: dict[str, None] = {}
         self.obstacles: dict[str, None] = {}
         self._first_writes: dict[str, str] = {}
         self._rejected: list[_Rejection] = []
 
-    def draft(self, cluster: Cluster) -> Draft:
+    def write_targets(
+        self, requirements: Collection[RequirementId], consent: rounds.Consent
+    ) -> None:
+        """Apply the steps of the requirements to every cluster."""
+        for cluster in self._initial_report.kafka_clusters:
+            self._write_target(cluster, requirements, consent)
+        with crashes.contained(self.bugs, "repeating the rejected steps"):
+            self._retry()
+
+    def _write_target(
+        self, cluster: Cluster, requirements: Collection[RequirementId], consent: rounds.Consent
+    ) -> None:
+        hide = self._initial_report.hide
+        if cluster.source.outputs:
+            obstacle = f"{cluster.label}: outputs are not edited; run `fix` on the stack's source"
+            self.obstacles[hide(obstacle)] = None
+            return
+
+        checklist = self._initial_report.checklist_of(cluster)
+        if self._is_new:
+            is_template = strimzi.is_template(cluster, self._draft(cluster))
+            if is_template or not has_target(cluster):
+                notice = _unsupported_notice(cluster, checklist, requirements, is_template)
+                if notice:
+                    self.unsupported.append(hide(notice))
+            if is_template:
+                return
+
+        for step in _steps_for(requirements):
+            if self._is_new or _is_requested(step, checklist, consent):
+                with crashes.contained(self.bugs, f"writing {', '.join(step.requirements)}"):
+                    self._apply(step, cluster.id)
+
+    def _draft(self, cluster: Cluster) -> Draft:
         """Return an empty draft on top of the edits so far."""
         original = partial(self._original, cluster=cluster)
         return Draft(self.contents, original, self._is_new, self._var_files)
 
     def first_writes(self) -> tuple[str, ...]:
-        """Return how to test the clusters, in general terms where no step knows better."""
+        """Return how to test the clusters, in general terms if no step gave instructions."""
         general = instruction("general", "first-write")
         clusters = filter(_has_brokers, self.report.kafka_clusters)
         texts = (self._first_writes.get(cluster.id, general) for cluster in clusters)
         return tuple(dict.fromkeys(map(self.report.hide, texts)))
 
-    def apply(self, step: Step, cluster_id: str) -> None:
+    def _apply(self, step: Step, cluster_id: str) -> None:
         """Keep the edits of a step, unless they break something."""
-        cluster = next(x for x in self.report.kafka_clusters if x.id == cluster_id)
+        cluster = next(other for other in self.report.kafka_clusters if other.id == cluster_id)
         checklist = self.report.checklist_of(cluster)
         is_declared = all(checklist[name].is_declared for name in step.requirements)
         if (
@@ -210,14 +236,15 @@ class _Writer:
             or not step.applies(cluster)
         ):
             return
-        draft = self.draft(cluster)
+        draft = self._draft(cluster)
         try:
             step.write(cluster, draft)
             if draft.contents:
                 report = self._check(self.contents | draft.contents).report
                 self._reject_failure(report, draft)
                 _verify(self.report, report)
-                self.report, self.contents = report, self.contents | draft.contents
+                self.report = report
+                self.contents = self.contents | draft.contents
         except EditError as error:
             text = f"{cluster.label}, {', '.join(step.requirements)}: {error.message}"
             obstacle = self.report.hide(text)
@@ -228,7 +255,7 @@ class _Writer:
             if draft.first_write:
                 self._first_writes[cluster_id] = draft.first_write
 
-    def retry(self) -> None:
+    def _retry(self) -> None:
         """Apply the rejected steps again if later ones changed the files.
 
         A shared base can have three replicas only after each of its overlays has three brokers.
@@ -238,7 +265,7 @@ class _Writer:
         for obstacle in {entry.obstacle for entry in outdated} - current:
             del self.obstacles[obstacle]
         for entry in outdated:
-            self.apply(entry.step, entry.cluster_id)
+            self._apply(entry.step, entry.cluster_id)
 
     def _reject_failure(self, after: Report, draft: Draft) -> None:
         """Raise EditError if the edits make something fail. A preview asks to avoid it instead."""
@@ -269,10 +296,10 @@ def _is_empty(path: str) -> bool:
 
 
 def _new_failure(before: Report, after: Report) -> Finding | None:
-    known = {finding.name for finding in (*before.findings, *before.implied)}
+    existing = {finding.name for finding in (*before.findings, *before.implied)}
     for finding in after.active:
         is_fatal = finding.impact == "broken" and finding.severity >= Severity.HIGH
-        if is_fatal and finding.name not in known:
+        if is_fatal and finding.name not in existing:
             return finding
     return None
 

@@ -85,7 +85,8 @@ def _write_topic_jobs(cluster: Cluster, draft: Draft) -> None:
             service = Service(draft, job, job.container.command.origins)
             for key in ("entrypoint", "command"):
                 service.set_command((key,), _durable(service.command((key,))))
-    for path in {x.anchor.path for x in cluster.declared_topics if x.anchor.path.endswith(".sh")}:
+    anchors = (topic.anchor for topic in cluster.declared_topics)
+    for path in {anchor.path for anchor in anchors if anchor.path.endswith(".sh")}:
         script = draft.source(path).content
         if (new := _durable(script)) != script:
             draft.replace([Replacement(path, 0, len(script), new)])
@@ -129,7 +130,12 @@ def _persistent_path(directory: Directory) -> str:
         return directory.name  # Only the user knows a better directory on the host.
     # Nodes with different paths may share a machine.
     peers = [node] if node.container else node.cluster.nodes
-    paths = {x.name for peer in peers if peer.software == node.software for x in directories(peer)}
+    paths = {
+        log_dir.name
+        for peer in peers
+        if peer.software == node.software
+        for log_dir in directories(peer)
+    }
     if len(paths) == 1:
         return kept_path(directory).or_else("") or usual
     return posixpath.join(usual, directory.name.strip("/").partition("/")[2].replace("/", "-"))

@@ -13,7 +13,7 @@ from kafkalint.advice.credential_files import (
     local_directory,
 )
 from kafkalint.advice.listener_migration import ListenerMigration
-from kafkalint.advice.security_plan import SecurityPlan
+from kafkalint.advice.security_plan import NodePlan, SecurityPlan
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
 from kafkalint.fixes.editing.draft import Draft
@@ -48,27 +48,36 @@ _instruction = partial(instruction, "brokers")
 
 def connect_clients(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> None:
     """Configure the clients of the listeners that change, or ask the user to. Raises EditError."""
-    for node, change in plan.nodes.items():
-        if node.container is None:
-            continue
-        check = node.container.healthcheck
-        move = _dialled(plan, text := check.or_else("") or "")
-        if move and _SERVER_OPTION.search(text):
-            service = Service(draft, node, check.origins)
-            is_ready = change.needs_keystore and not move.keeps_sasl
-            if not (is_ready and _configure_tools(service, ("healthcheck", "test"), change.files)):
-                name = f"the health check of {node.name}"
-                draft.ask(_instruction("service-settings", service=name, files=""))
-    listed = set()
+    for node_plan in plan.nodes.values():
+        _connect_health_check(node_plan, plan, draft)
+    handled = set()
     for client in cluster.related_services:
         container = client.container if cluster.platform == "compose" else None
         if container and _connect(client, container, plan, draft):
-            listed.add(container.service)
-    others = [name for name in cluster.surroundings.find_referrers() if name not in listed]
+            handled.add(container.service)
+    others = [name for name in cluster.surroundings.find_referrers() if name not in handled]
     ask_for_client_credentials(cluster, draft, others)
 
 
-def _dialled(plan: SecurityPlan, text: str) -> ListenerMigration | None:
+def _connect_health_check(node_plan: NodePlan, plan: SecurityPlan, draft: Draft) -> None:
+    node = node_plan.node
+    if node.container is None:
+        return
+    health_check = node.container.healthcheck
+    command = health_check.or_else("") or ""
+    move = _addressed_move(plan, command)
+    if move is None or not _SERVER_OPTION.search(command):
+        return
+    service = Service(draft, node, health_check.origins)
+    has_credentials = node_plan.needs_keystore and not move.keeps_sasl
+    if has_credentials and _configure_tools(service, ("healthcheck", "test"), node_plan.files):
+        return
+    draft.ask(
+        _instruction("service-settings", service=f"the health check of {node.name}", files="")
+    )
+
+
+def _addressed_move(plan: SecurityPlan, text: str) -> ListenerMigration | None:
     """Return the move of a listener whose address is in the text."""
     for address in find_addresses(text):
         for move in plan.moves:
@@ -82,38 +91,48 @@ def _connect(
     client: RelatedService, container: Container, plan: SecurityPlan, draft: Draft
 ) -> bool:
     """Configure a known client, and return whether it uses a listener that changes."""
-    texts = {variable.name: variable.value.or_else("") or "" for variable in container.variables}
-    texts[""] = f"{container.entrypoint.or_else('')} {container.command.or_else('')}"
-    moves = {name: move for name, text in texts.items() if (move := _dialled(plan, text))}
+    moves = _moves_by_variable(container, plan)
     if not moves:
         return False
     files = replace(plan.files, uses_variable=True)
     service = Service(draft, client)
-    has_files = any(change.needs_keystore for change in plan.nodes.values())
+    has_files = any(node_plan.needs_keystore for node_plan in plan.nodes.values())
     variables: dict[str, str] = {}
     for name, move in moves.items():
         variables |= _variables(client, container, name, move.protocol, files, has_files)
-        if "PLAINTEXT://" in (written := service.variable(name)):
-            variables[name] = written.replace("PLAINTEXT://", "SSL://")
+        servers = service.variable(name)
+        if "PLAINTEXT://" in servers:
+            variables[name] = servers.replace("PLAINTEXT://", "SSL://")
     write_variables(draft, {client: variables})
-    is_mutual = has_files and not any(move.keeps_sasl for move in moves.values())
-    is_configured = has_files and (bool(variables) or (is_mutual and _add_options(service, files)))
-    if has_files:
-        service.mount(files.mount(client))
-        command = indent(plan.certificate_command(local_directory(client), service.name), "    ")
-        draft.ask(_instruction("service-certificate", service=service.name, commands=command))
+    if not has_files:
+        draft.ask(_instruction("service-settings", service=service.name, files=""))
+        return True
+
+    is_mutual = not any(move.keeps_sasl for move in moves.values())
+    is_configured = bool(variables)
+    if is_mutual and not is_configured:
+        is_configured = _add_options(service, files)
+    service.mount(files.mount(client))
+    command = indent(plan.certificate_command(local_directory(client), service.name), "    ")
+    draft.ask(_instruction("service-certificate", service=service.name, commands=command))
     if not is_configured:
-        location = _instruction("service-files", directory=files.directory) if has_files else ""
+        location = _instruction("service-files", directory=files.directory)
         draft.ask(_instruction("service-settings", service=service.name, files=location))
     if is_mutual:
-        draft.ask(
-            _instruction(
-                "service-acls",
-                service=service.name,
-                commands=indent(_grants(plan, service.name, client.role), "    "),
-            )
-        )
+        grants = indent(_grants(plan, service.name, client.role), "    ")
+        draft.ask(_instruction("service-acls", service=service.name, commands=grants))
     return True
+
+
+def _moves_by_variable(container: Container, plan: SecurityPlan) -> dict[str, ListenerMigration]:
+    """Return the move of the listener that each variable addresses; "" stands for the command."""
+    texts = {variable.name: variable.value.or_else("") or "" for variable in container.variables}
+    texts[""] = f"{container.entrypoint.or_else('')} {container.command.or_else('')}"
+    moves = {}
+    for name, text in texts.items():
+        if move := _addressed_move(plan, text):
+            moves[name] = move
+    return moves
 
 
 def _grants(plan: SecurityPlan, name: str, role: str) -> str:
@@ -152,8 +171,9 @@ def _variables(
         yield "KAFKA_PROPERTIES_FILE", files.client_file
     if container.image and container.image.repository.endswith(_REDPANDA):
         yield "KAFKA_TLS_ENABLED", "true"
-        for kind, file in _PEM_FILES.items() if has_files else ():
-            yield f"KAFKA_TLS_{kind.upper()}FILEPATH", f"{files.directory}/{file}"
+        if has_files:
+            for kind, file in _PEM_FILES.items():
+                yield f"KAFKA_TLS_{kind.upper()}FILEPATH", f"{files.directory}/{file}"
 
 
 def _add_options(service: Service, files: CredentialFiles) -> bool:
@@ -161,9 +181,15 @@ def _add_options(service: Service, files: CredentialFiles) -> bool:
     path = (*service.path, "command")
     command = service.document.get(path, "")
     if "--kafka.server" not in str(command):
-        return True in [_configure_tools(service, (x,), files) for x in ("entrypoint", "command")]
+        in_entrypoint = _configure_tools(service, ("entrypoint",), files)
+        in_command = _configure_tools(service, ("command",), files)
+        return in_entrypoint or in_command
     options = [f"--tls.{kind}-file={files.directory}/{file}" for kind, file in _PEM_FILES.items()]
-    options = [x for x in ("--tls.enabled", *options) if x.partition("=")[0] not in str(command)]
+    options = [
+        option
+        for option in ("--tls.enabled", *options)
+        if option.partition("=")[0] not in str(command)
+    ]
     if isinstance(command, str):
         service.document.set(path, " ".join((command.strip(), *options)))
     else:
@@ -184,8 +210,8 @@ def _configure_tools(service: Service, key: KeyPath, files: CredentialFiles) -> 
     calls = [*_TOOL_CALL.finditer(old)]
     if calls and calls[0][0].endswith("\0"):  # Each word is an item.
         # kafka-metadata-quorum takes no options after its subcommand.
-        at = calls[0].end() - 1 if calls[0][1] == "metadata-quorum" else len(old)
-        new = "\0".join((old[:at], *options(calls[0]))) + old[at:]
+        offset = calls[0].end() - 1 if calls[0][1] == "metadata-quorum" else len(old)
+        new = "\0".join((old[:offset], *options(calls[0]))) + old[offset:]
     else:
         new = _TOOL_CALL.sub(lambda call: f"{call[0]}{' '.join(options(call))} ", old)
     service.set_command(key, new)

@@ -75,13 +75,14 @@ class _Service:
         return _Service(self.document, name)
 
     def join_network_of(self, other: _Service) -> None:
-        own, wanted = (service.get("networks", ["default"]) for service in (self, other))
-        if {*own}.isdisjoint(wanted):
+        joined = self.get("networks", ["default"])
+        wanted = other.get("networks", ["default"])
+        if {*joined}.isdisjoint(wanted):
             network = next(iter(wanted))
-            if isinstance(own, dict):
+            if isinstance(joined, dict):
                 self.document.set(("services", self.name, "networks", network), {})
             else:
-                for name in (*own, network):
+                for name in (*joined, network):
                     self.append("networks", name)
 
     def _binds(self) -> Iterator[tuple[str, str]]:
@@ -118,8 +119,10 @@ def applies(cluster: Cluster) -> bool:
     return cluster.platform == "compose" and bool(brokers(cluster))
 
 
-def _services(cluster: Cluster, kind: str) -> list[RelatedService]:
-    return [service for service in cluster.related_services if exporter_of(service) == kind]
+def _services(cluster: Cluster, exporter_name: str) -> list[RelatedService]:
+    return [
+        service for service in cluster.related_services if exporter_of(service) == exporter_name
+    ]
 
 
 def _ask_for_credentials(connection: Connection, draft: Draft, project: str) -> None:
@@ -142,37 +145,62 @@ def _write(cluster: Cluster, draft: Draft) -> None:
     monitoring.check_alert_system(cluster, draft, broker.directory)
     if broker.get("network_mode"):
         raise EditError(f"{broker.name} has a network_mode, so add Prometheus manually")
-    ports = _add_agents(cluster, draft)
-    planned = [JMX] if ports else []
-    ports |= {node: port for node in cluster.nodes if (port := monitoring.agent_port(node))}
-    scraped = {
-        (cluster.member(target.host), target.port) for target in cluster.monitoring.scrape_targets
-    }
-    jobs = {
-        JMX: [f"{lag_exporter.host_of(x)}:{n}" for x, n in ports.items() if (x, n) not in scraped]
-    }
-    for kind, default in _DEFAULT_PORTS.items():
-        for exporter in _services(cluster, kind):
-            service = _Service.of(exporter, draft)
-            number = service.option("--web.listen-address", str(default)).rpartition(":")[2]
-            if all(member is not exporter for member, _ in scraped):
-                jobs.setdefault(kind, []).append(f"{service.name}:{number}")
+
+    new_agents = _add_agents(cluster, draft)
+    planned = [JMX] if new_agents else []
+    jobs = {JMX: _unscraped_agents(cluster, new_agents)}
+    jobs |= _unscraped_services(cluster, draft)
     if monitoring.needs_lag_exporter(cluster, planned):
-        connection = monitoring.exporter_connection(cluster)
-        service = broker.add_neighbour(lag_exporter.NAME, connection.compose_service())
-        _ask_for_credentials(connection, draft, broker.directory)
+        address = _add_lag_exporter(cluster, draft, broker)
         planned.append(LAG_EXPORTER)
-        address = f"{service.name}:{monitoring.LAG_EXPORTER_PORT}"
         if all(target.name != address for target in cluster.monitoring.scrape_targets):
             jobs[LAG_EXPORTER] = [address]
+
     config = _set_up_prometheus(cluster, draft, broker, planned)
     monitoring.add_jobs(config, jobs)
     monitoring.ask_for_receiver(config, draft)
 
 
+def _unscraped_agents(cluster: Cluster, new_agents: Mapping[Node, int]) -> list[str]:
+    """Return the addresses of the new and existing JMX agents that no job scrapes."""
+    ports = dict(new_agents)
+    for node in cluster.nodes:
+        if port := monitoring.agent_port(node):
+            ports[node] = port
+    targets = cluster.monitoring.scrape_targets
+    scraped = {(cluster.member(target.host), target.port) for target in targets}
+    return [
+        f"{lag_exporter.host_of(node)}:{port}"
+        for node, port in ports.items()
+        if (node, port) not in scraped
+    ]
+
+
+def _unscraped_services(cluster: Cluster, draft: Draft) -> dict[str, list[str]]:
+    """Return the addresses of the exporter services that no job scrapes, by exporter name."""
+    scraped = [cluster.member(target.host) for target in cluster.monitoring.scrape_targets]
+    addresses: dict[str, list[str]] = {}
+    for name, default_port in _DEFAULT_PORTS.items():
+        for exporter in _services(cluster, name):
+            service = _Service.of(exporter, draft)
+            port = service.option("--web.listen-address", str(default_port)).rpartition(":")[2]
+            if all(member is not exporter for member in scraped):
+                addresses.setdefault(name, []).append(f"{service.name}:{port}")
+    return addresses
+
+
+def _add_lag_exporter(cluster: Cluster, draft: Draft, broker: _Service) -> str:
+    """Add kafka_exporter as a service, and return the address of its metrics."""
+    connection = monitoring.exporter_connection(cluster)
+    service = broker.add_neighbour(lag_exporter.NAME, connection.compose_service())
+    _ask_for_credentials(connection, draft, broker.directory)
+    return f"{service.name}:{monitoring.LAG_EXPORTER_PORT}"
+
+
 def _add_agents(cluster: Cluster, draft: Draft) -> dict[Node, int]:
     """Add the JMX exporter to the nodes without one, and return its port on each."""
-    nodes = [x for x in cluster.nodes if x.software == "kafka" and not monitoring.agent_port(x)]
+    kafka_nodes = (node for node in cluster.nodes if node.software == "kafka")
+    nodes = [node for node in kafka_nodes if not monitoring.agent_port(node)]
     is_possible = monitoring.may_add_agent(cluster, draft) and all(map(_takes_agent, nodes))
     if not is_possible or _services(cluster, JMX):
         return {}
@@ -210,7 +238,10 @@ def _set_up_prometheus(
 ) -> YamlDocument:
     """Make a new or existing Prometheus load the alerts, and return its configuration."""
     services = (_Service(broker.document, name) for name in broker.document.get(("services",)))
-    server = next((x for x in services if _PROMETHEUS_IMAGE.search(x.get("image", ""))), None)
+    servers = (
+        service for service in services if _PROMETHEUS_IMAGE.search(service.get("image", ""))
+    )
+    server = next(servers, None)
     if server is None and cluster.monitoring.scrape_targets:
         config = monitoring.prometheus_configuration(cluster, draft, broker.directory)
         rule_files = monitoring.write_alerts(cluster, draft, dirname(config.file), planned)
@@ -220,17 +251,17 @@ def _set_up_prometheus(
     if key := next(filter(server.get, ("configs", "network_mode")), ""):
         raise EditError(f"{server.name} has `{key}`, so add its scrape jobs and alerts manually")
     server.join_network_of(broker)
-    inside = server.option("--config.file", "/etc/prometheus/prometheus.yml")
-    if path := server.host_path(inside):
+    path_in_container = server.option("--config.file", "/etc/prometheus/prometheus.yml")
+    if path := server.host_path(path_in_container):
         if not draft.exists(path):
             raise EditError(f"{server.name} loads {path}, which is not in these files")
         config = YamlDocument(draft, path)
     else:
         config = monitoring.prometheus_configuration(cluster, draft, server.directory)
-        inside = server.mount(config.file, inside)
+        path_in_container = server.mount(config.file, path_in_container)
     for path in monitoring.write_alerts(cluster, draft, dirname(config.file), planned):
-        mounted = server.mount(path, join(dirname(inside), basename(path)))
-        monitoring.load_rules(config, inside, mounted)
+        mounted = server.mount(path, join(dirname(path_in_container), basename(path)))
+        monitoring.load_rules(config, path_in_container, mounted)
     return config
 
 

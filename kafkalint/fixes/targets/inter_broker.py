@@ -55,9 +55,15 @@ def _advertised(broker: Node) -> list[Listener]:
 
 def _shared_listener(members: Sequence[Node]) -> str:
     """Return the name of the most suitable listener that all brokers advertise."""
-    usable = [[*filter(_may_be_reachable, _advertised(broker))] for broker in members]
-    shared = set.intersection(*({listener.name for listener in own} for own in usable))
-    candidates = [listener for own in usable for listener in own if listener.name in shared]
+    usable: list[Listener] = []
+    names_by_broker = []
+    for broker in members:
+        reachable = [listener for listener in _advertised(broker) if _may_be_reachable(listener)]
+        usable += reachable
+        names_by_broker.append({listener.name for listener in reachable})
+    shared_names = set.intersection(*names_by_broker)
+    candidates = [listener for listener in usable if listener.name in shared_names]
+
     if not candidates:
         raise EditError("the brokers advertise no listener at which they can reach each other")
     return max(candidates, key=_suitability).name

@@ -101,7 +101,12 @@ def ask_for_credentials(connection: Connection, draft: Draft, **locations: str) 
     user = lag_exporter.NAME
     listener = connection.listener
     has_certificate = "cert-file" in connection.files
-    principal = user if connection.mechanism else f"CN={user}" if has_certificate else "ANONYMOUS"
+    if connection.mechanism:
+        principal = user
+    elif has_certificate:
+        principal = f"CN={user}"
+    else:
+        principal = "ANONYMOUS"
     values = locations | {
         "user": user,
         "principal": f"User:{principal}",
@@ -139,14 +144,14 @@ def write_alerts(
     """Add the missing alerts to a group about Kafka or to a new file, and return the rule files."""
     alerts = missing_alerts(cluster, planned)
     paths = dict.fromkeys(
-        x.anchor.path for x in cluster.monitoring.alerts if x.system == "prometheus"
+        alert.anchor.path for alert in cluster.monitoring.alerts if alert.system == "prometheus"
     )
-    groups = [
-        (document, index)
-        for document in (YamlDocument(draft, path) for path in paths)
-        for index, group in enumerate(document.get(("groups",), []))
-        if signals.is_about_kafka(str(group))
-    ]
+    groups = []
+    for path in paths:
+        document = YamlDocument(draft, path)
+        for index, group in enumerate(document.get(("groups",), [])):
+            if signals.is_about_kafka(str(group)):
+                groups.append((document, index))
     if not groups:
         return [draft.create(join(directory, RULE_FILE), rule_groups(alerts))] if alerts else []
     document, index = groups[-1]
@@ -158,9 +163,11 @@ def write_alerts(
 
 def prometheus_configuration(cluster: Cluster, draft: Draft, directory: str) -> YamlDocument:
     """Return the cluster's Prometheus configuration, which is created if there is none."""
-    for target in sorted(
-        cluster.monitoring.scrape_targets, key=lambda x: not signals.is_about_kafka(x.name)
-    ):
+    kafka_first = sorted(
+        cluster.monitoring.scrape_targets,
+        key=lambda target: not signals.is_about_kafka(target.name),
+    )
+    for target in kafka_first:
         document = YamlDocument(draft, target.anchor.path)
         if document.get(("scrape_configs",)):
             return document
@@ -170,7 +177,9 @@ def prometheus_configuration(cluster: Cluster, draft: Draft, directory: str) -> 
 
 def add_jobs(config: YamlDocument, addresses: Mapping[str, Sequence[str]]) -> None:
     """Scrape the addresses of each exporter, in a job that is named after it."""
-    for exporter in filter(addresses.__getitem__, addresses):
+    for exporter in addresses:
+        if not addresses[exporter]:
+            continue
         taken = [job.get("job_name") for job in config.get(("scrape_configs",), [])]
         name = unused_name("kafka" if exporter == JMX else exporter.replace("_", "-"), taken)
         job = {"job_name": name, "static_configs": [{"targets": [*addresses[exporter]]}]}
@@ -213,7 +222,7 @@ def missing_alerts(cluster: Cluster, planned: Collection[str] = ()) -> dict[str,
     Signals that neither its exporters nor the `planned` ones publish are omitted.
     """
     watched = watched_signals(cluster)
-    written = {
+    existing = {
         alert.expression.or_else("") for alert in cluster.monitoring.alerts if not alert.is_omitted
     }
     return {
@@ -221,7 +230,7 @@ def missing_alerts(cluster: Cluster, planned: Collection[str] = ()) -> dict[str,
         for signal in REQUIRED_SIGNALS
         if not watched[signal].or_else(False)
         and (expression := proposed_expression(cluster, signal, planned))
-        and expression not in written
+        and expression not in existing
     }
 
 
@@ -277,16 +286,20 @@ def _agents(cluster: Cluster, nodes: Sequence[Node], draft: Draft, directory: st
     is_set_up = is_set_up or f"{host_of(nodes[0])}:{JMX_PORT}" in scraped
     if is_set_up or not may_add_agent(cluster, draft):
         return []
+    return _add_agents(nodes, draft, directory)
+
+
+def _add_agents(nodes: Sequence[Node], draft: Draft, directory: str) -> list[str]:
+    """Create the JMX exporter's configuration, ask to install it, and return its addresses."""
     path = draft.create(join(directory, AGENT_FILE), fragment("agent-configuration"))
+    file = basename(path)
     by_port: dict[int, list[Node]] = {}
     per_host: Counter[str] = Counter()
     for node in nodes:  # A broker and a controller can share a machine.
         by_port.setdefault(JMX_PORT + per_host[host_of(node)], []).append(node)
         per_host[host_of(node)] += 1
     for port, members in by_port.items():
-        file = basename(path)
-        default = SERVER_ARGUMENTS
-        arguments = fragment("agent-arguments", arguments=default, port=port, file=file)
+        arguments = fragment("agent-arguments", arguments=SERVER_ARGUMENTS, port=port, file=file)
         hosts = ", ".join(node.name for node in members) if len(by_port) > 1 else "every node"
         draft.ask(
             instruction("agent-vm", hosts=hosts, path=quote(path), file=file, arguments=arguments)

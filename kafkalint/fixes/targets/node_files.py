@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from kafkalint.core.values import Origin, Provenance
+from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.fixes.changes import Process
 from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.edits import delete_lines
@@ -31,7 +31,8 @@ class Service:
     def __init__(self, draft: Draft, process: Process, origins: Iterable[Origin] = ()) -> None:
         self.name = process.container.service if process.container else process.name
         self.path: KeyPath = ("services", self.name)
-        for file in (*(x.path for x in origins if x.path.endswith(_YAML)), process.anchor.path):
+        files = [origin.path for origin in origins if origin.path.endswith(_YAML)]
+        for file in (*files, process.anchor.path):
             self.document = YamlDocument(draft, file)
             if self.document.get(self.path):
                 return
@@ -40,10 +41,8 @@ class Service:
     @classmethod
     def with_variable(cls, draft: Draft, process: Process, name: str) -> Service:
         """Return the service in the file that sets a variable, or else in its main file."""
-        variables = process.container.variables if process.container else ()
-        return cls(
-            draft, process, (o for x in variables if x.name == name for o in x.value.origins)
-        )
+        origins = (origin for value in _values_of(process, name) for origin in value.origins)
+        return cls(draft, process, origins)
 
     def variable(self, name: str) -> str:
         """Return a variable as it is written under `environment`, or ""."""
@@ -62,11 +61,9 @@ class Service:
     def mount(self, volume: str) -> None:
         """Add `SOURCE:TARGET[:MODE]`, in place of a mount with that target, and its volume."""
         source, target = volume.split(":")[:2]
-        targets = [
-            item.get("target") if isinstance(item, dict) else str(item).split(":")[:2][-1]
-            for item in self.document.get((*self.path, "volumes"), [])
-        ]
-        self.document.set((*self.path, "volumes", [*targets, target].index(target)), volume)
+        targets = [_mount_target(item) for item in self.document.get((*self.path, "volumes"), [])]
+        index = targets.index(target) if target in targets else len(targets)
+        self.document.set((*self.path, "volumes", index), volume)
         if "/" not in source and source not in self.document.get(("volumes",), {}):
             self.document.set(("volumes", source), {})
 
@@ -91,6 +88,19 @@ class Service:
         return (*path, indexes.get(name, len(items)))
 
 
+def _mount_target(mount: object) -> object:
+    if isinstance(mount, dict):
+        return mount.get("target")
+    parts = str(mount).split(":")
+    return parts[1] if len(parts) > 1 else parts[0]
+
+
+def _values_of(process: Process, name: str) -> list[Value[str]]:
+    if process.container is None:
+        return []
+    return [variable.value for variable in process.container.variables if variable.name == name]
+
+
 def write_settings(draft: Draft, settings: Mapping[Node, Values]) -> None:
     """Write the settings of nodes to their property files or variables. Raises EditError."""
     variables: dict[Process, Values] = {}
@@ -112,7 +122,8 @@ def write_settings(draft: Draft, settings: Mapping[Node, Values]) -> None:
 def variable_name(node: Node, key: str) -> str:
     """Return the variable that sets a key now, or else the image's usual one. Raises EditError."""
     variables = node.container.variables if node.container else ()
-    name = next((x.name for x in variables if x.key == key), "") or variable_of(node, key)
+    names = (variable.name for variable in variables if variable.key == key)
+    name = next(names, "") or variable_of(node, key)
     if not name:
         raise EditError(f"the image of {node.name} has no variable for {key}")
     return name
@@ -120,34 +131,64 @@ def variable_name(node: Node, key: str) -> str:
 
 def write_variables(draft: Draft, variables: Mapping[Process, Values]) -> None:
     """Set variables, in a YAML anchor if all of its users get the same value. Raises EditError."""
-    wanted = {Service(draft, process).name: values for process, values in variables.items()}
-    shared: dict[str, dict[KeyPath, set[str]]] = {}
+    writer = _VariableWriter(draft, variables)
     for process, values in variables.items():
         for name, value in values.items():
-            service = Service.with_variable(draft, process, name)
-            document = service.document
-            if document.file not in shared:
-                shared[document.file] = _environment_users(document)
-            if not service.variable(name) and (file := _env_file(process, name)):
-                users = (other for other in variables if _env_file(other, name) == file)
-                if all(variables[user].get(name, "") == value for user in users):
-                    _write_env_file(draft, file, name, value)
-                    continue
-            if service.variable(name) == (value or ""):
+            writer.write(process, name, value)
+
+
+class _VariableWriter:
+    """Writes each variable to a shared `env_file` or anchor if its users agree on the value."""
+
+    def __init__(self, draft: Draft, variables: Mapping[Process, Values]) -> None:
+        self._draft = draft
+        self._by_process = variables
+        self._by_service = {
+            Service(draft, process).name: values for process, values in variables.items()
+        }
+        self._users_by_file: dict[str, dict[KeyPath, set[str]]] = {}
+
+    def write(self, process: Process, name: str, value: str | None) -> None:
+        """Set or remove one variable of a process."""
+        service = Service.with_variable(self._draft, process, name)
+        document = service.document
+        if document.file not in self._users_by_file:
+            self._users_by_file[document.file] = _environment_users(document)
+
+        present = service.variable(name)
+        if not present and (file := self._agreed_env_file(process, name, value)):
+            _write_env_file(self._draft, file, name, value)
+            return
+        if present == (value or ""):
+            return
+        if anchor := self._agreed_anchor(service, name, value):
+            if value is None:
+                document.remove((*anchor, name))
+            else:
+                document.set((*anchor, name), value)
+        service.set_variable(name, value)
+
+    def _agreed_env_file(self, process: Process, name: str, value: str | None) -> str:
+        """Return the file that sets a variable if all of its users get the value, else ""."""
+        file = _env_file(process, name)
+        if not file:
+            return ""
+        for user, values in self._by_process.items():
+            if _env_file(user, name) == file and values.get(name, "") != value:
+                return ""
+        return file
+
+    def _agreed_anchor(self, service: Service, name: str, value: str | None) -> KeyPath:
+        """Return the most used mapping of a service whose users all get the value, or ()."""
+        document = service.document
+        for path, users in self._users_by_file[document.file].items():
+            if service.name not in users:
                 continue
-            anchors = (
-                path
-                for path, users in shared[document.file].items()
-                if service.name in users
-                and all(wanted.get(user, {}).get(name, "") == value for user in users)
-                and (name in document.get(path) or not service.variable(name))
-            )
-            if anchor := next(anchors, ()):
-                if value is None:
-                    document.remove((*anchor, name))
-                else:
-                    document.set((*anchor, name), value)
-            service.set_variable(name, value)
+            if any(self._by_service.get(user, {}).get(name, "") != value for user in users):
+                continue
+            if name in document.get(path) or not service.variable(name):
+                return path
+        return ()
 
 
 def written_variable(draft: Draft, process: Process, name: str) -> str:
@@ -160,20 +201,21 @@ def written_variable(draft: Draft, process: Process, name: str) -> str:
 
 
 def _env_file(process: Process, name: str) -> str:
-    variables = process.container.variables if process.container else ()
-    paths = (o.path for x in variables if x.name == name for o in x.value.origins[:1])
+    paths = (value.origins[0].path for value in _values_of(process, name) if value.origins)
     return next((path for path in paths if not path.endswith(_YAML)), "")
 
 
 def _write_env_file(draft: Draft, path: str, name: str, value: str | None) -> None:
-    entries = [x for x in dotenv.read(Text(path, draft.source(path).content)) if x.key == name]
-    draft.replace(
-        delete_lines(line)
-        if value is None
-        else line.replacement(f"{name}={x.quote}{value}{x.quote}")
-        for x in entries
-        for line in text_ranges([x.origin], draft.source)
-    )
+    replacements = []
+    for entry in dotenv.read(Text(path, draft.source(path).content)):
+        if entry.key != name:
+            continue
+        for line in text_ranges([entry.origin], draft.source):
+            if value is None:
+                replacements.append(delete_lines(line))
+            else:
+                replacements.append(line.replacement(f"{name}={entry.quote}{value}{entry.quote}"))
+    draft.replace(replacements)
 
 
 def _environment_users(document: YamlDocument) -> dict[KeyPath, set[str]]:
@@ -181,15 +223,21 @@ def _environment_users(document: YamlDocument) -> dict[KeyPath, set[str]]:
     users: dict[KeyPath, set[str]] = {}
     for service in document.get(("services",)):
         path = ("services", service, "environment")
-        for name in names if isinstance(names := document.get(path), dict) else ():
-            if (definition := document.definition((*path, name)))[-1] == name:
+        environment = document.get(path)
+        if not isinstance(environment, dict):
+            continue
+        for name in environment:
+            definition = document.definition((*path, name))
+            if definition[-1] == name:
                 users.setdefault(definition[:-1], set()).add(service)
     return dict(sorted(users.items(), key=lambda item: -len(item[1])))
 
 
 def _property_file(node: Node) -> str:
-    written = (x for x in node.settings.values() if x.provenance is Provenance.EXPLICIT)
-    paths = {origin.path for value in written for origin in value.origins[:1]}
+    explicit = (
+        value for value in node.settings.values() if value.provenance is Provenance.EXPLICIT
+    )
+    paths = {origin.path for value in explicit for origin in value.origins[:1]}
     files = [path for path in paths if path.endswith((".properties", ".cfg", ".conf"))]
     if len(files) != 1:
         raise EditError(f"the settings of {node.name} are not in one plain property file")
@@ -216,7 +264,9 @@ def _write_properties(draft: Draft, path: str, values: Values) -> None:
         if key not in present and value is not None
     ]
     if added:
-        replacements.append(source.paragraph(len(source.starts) - (not source.lines()[-1]), added))
+        end = len(source.starts) if source.lines()[-1] else len(source.starts) - 1
+        replacements.append(source.paragraph(end, added))
+
     draft.replace(replacements)
 
 

@@ -22,7 +22,7 @@ def applies(cluster: Cluster) -> bool:
 
 
 def _write(cluster: Cluster, draft: Draft) -> None:
-    if cluster.monitoring.alerts:  # The rules' edits extend those.
+    if cluster.monitoring.alerts:  # The edits of the rules extend existing alerts.
         return
     alerts = missing_alerts(cluster)
     if unpublished := [signal for signal in REQUIRED_SIGNALS if signal not in alerts]:
@@ -36,7 +36,8 @@ def _write(cluster: Cluster, draft: Draft) -> None:
     if platform_of(cluster).runs_on_kubernetes:
         text = monitoring.fragment("rule-resource") + indent(text, "  ")
     path = draft.create(join(directory, monitoring.RULE_FILE), text)
-    for file in cluster.unit.files if cluster.unit else ():
+    unit_files = cluster.unit.files if cluster.unit else ()
+    for file in unit_files:
         is_beside = normpath(dirname(file)) == normpath(directory)
         if is_beside and is_kustomization(file):
             YamlDocument(draft, file).append(("resources",), basename(path))

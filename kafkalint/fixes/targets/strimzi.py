@@ -58,8 +58,11 @@ class _Deployment:
 
     def __init__(self, cluster: Cluster, draft: Draft) -> None:
         self.cluster = cluster
-        self.described = next(x.kafka for x in cluster.resources if isinstance(x, StrimziKafka))
-        self.spec, self.kafka = self.described.spec, self.described.kafka
+        self.described = next(
+            resource.kafka for resource in cluster.resources if isinstance(resource, StrimziKafka)
+        )
+        self.spec = self.described.spec
+        self.kafka = self.described.kafka
         self.manifests = Manifests(draft, self.described.resource)
         self._draft = draft
         self.is_new = draft.is_new
@@ -91,8 +94,11 @@ class _Deployment:
         ask_for_client_credentials(self.cluster, self._draft, referrers)
 
     def specs(self, kind: str) -> list[Field]:
-        members = (x for x in self.cluster.resources if isinstance(x, StrimziResource))
-        return [member.get("spec") for member in members if member.manifest.kind == kind]
+        return [
+            resource.get("spec")
+            for resource in self.cluster.resources
+            if isinstance(resource, StrimziResource) and resource.manifest.kind == kind
+        ]
 
     def pools(self) -> list[tuple[Pool, Node]]:
         """Return the pools with their nodes; ZooKeeper has the controller role."""
@@ -131,7 +137,8 @@ def _quorum(deployment: _Deployment) -> None:
 def _replication(deployment: _Deployment) -> None:
     """Raise the values that the rules cannot edit: in a Kustomize base, or in a missing block."""
     target = deployment.target("replication")["spec"]["kafka"]["config"]
-    factor, min_isr = (target[key] for key in _DEFAULTS_TO_ONE)
+    factor = target["default.replication.factor"]
+    min_isr = target["min.insync.replicas"]
     is_relaxed = deployment.cluster.configured.required_min_isr < min_isr
     if is_relaxed or deployment.described.broker_count.or_else(0) < factor:
         return
@@ -198,7 +205,8 @@ def _spread(deployment: _Deployment, pool: Pool, software: Software, fragments: 
         if operator.is_at_most("0.30"):  # Its CRD lacks the field.
             constraint.pop("minDomains", None)
         pair = constraint["topologyKey"], constraint["whenUnsatisfiable"]
-        pairs += [] if pair in pairs else [pair]
+        if pair not in pairs:
+            pairs.append(pair)
         for key, value in constraint.items():
             deployment.manifests.set(owner, (*_CONSTRAINTS, pairs.index(pair), key), value)
 
@@ -212,7 +220,7 @@ def _storage(deployment: _Deployment) -> None:
         for volume in volumes(pool.field.get("storage")):
             if volume.get("type").word != "ephemeral":
                 continue
-            size = max(*sizes, volume.get("sizeLimit").word, key=lambda x: in_bytes(x) or 0)
+            size = max(*sizes, volume.get("sizeLimit").word, key=lambda text: in_bytes(text) or 0)
             manifests.set(volume, ("type",), target["type"])
             manifests.set(volume, ("size",), size)
             if not volume.get("sizeLimit").is_absent:
@@ -292,7 +300,8 @@ def _acls(deployment: _Deployment) -> None:
     if was_open:
         if any(kind.is_absent for kind in kinds):
             raise EditError("an authorizer would deny the clients of unauthenticated listeners")
-        _require_users(deployment, _preferred_authentication(*(x.or_else("") for x in kinds)))
+        offered = (kind.or_else("") for kind in kinds)
+        _require_users(deployment, _preferred_authentication(*offered))
 
 
 def _first_write(cluster: Cluster, draft: Draft) -> None:
@@ -327,41 +336,65 @@ def _uses_operator_secrets(listener: StrimziListener) -> bool:
 
 
 def _monitoring(deployment: _Deployment) -> None:
-    manifests = deployment.manifests
     name = deployment.described.resource.name
-    target = deployment.target("metrics")["spec"]
     resources = []
-    reference = target["kafka"]["metricsConfig"]["valueFrom"]["configMapKeyRef"]
-    config_map = _resource("v1", "ConfigMap", reference["name"])
-    reference["name"] = manifests.deployed_name(reference["name"])
-    if manifests.complete(deployment.spec, target, "kafka", "metricsConfig"):
-        if not deployment.is_new:
-            if any(is_ephemeral(x) for node in deployment.cluster.nodes for x in directories(node)):
-                raise EditError("metricsConfig restarts the nodes, which deletes ephemeral data")
-            deployment.ask("restart")
-        rules = targets.fragment("prometheus", "agent-configuration")
-        resources.append(config_map | {"data": {reference["key"]: rules}})
-    manifests.complete(deployment.spec, target, "kafkaExporter")
-    unscraped = [x for x in ("kafka", "kafka-exporter") if not _is_scraped(deployment.cluster, x)]
-    if unscraped:
-        monitor = deployment.target("pod_monitor")
-        if len(unscraped) == 1:  # A second scrape of the others would double their sums.
-            pods = monitor["metadata"]["name"] = f"{name}-{unscraped[0]}"
-            monitor["spec"]["selector"]["matchLabels"]["strimzi.io/name"] = pods
+    if config_map := _enable_metrics(deployment):
+        resources.append(config_map)
+    if monitor := _pod_monitor(deployment):
         resources.append(monitor)
     # The Strimzi Metrics Reporter uses the same names for these metrics.
     if alerts := missing_alerts(deployment.cluster, ("jmx", "kafka_exporter")):
         rule = _resource("monitoring.coreos.com/v1", "PrometheusRule", f"{name}-readiness")
         resources.append(rule | {"spec": yaml.safe_load(rule_groups(alerts))})
+
     for resource in resources:
         if labels := required_labels(deployment.cluster, resource["kind"]):
             resource["metadata"].setdefault("labels", {}).update(labels)
     if resources:
-        deployment.ask("prometheus", path=manifests.add(f"{name}-monitoring.yaml", resources))
+        path = deployment.manifests.add(f"{name}-monitoring.yaml", resources)
+        deployment.ask("prometheus", path=path)
     if alerts:
         deployment.ask("alerts")
         if deployment.kafka.get("metricsConfig", "type").word == "strimziMetricsReporter":
             deployment.ask("allow_list")
+
+
+def _enable_metrics(deployment: _Deployment) -> dict[str, Any] | None:
+    """Add the missing exporters, and return the ConfigMap that a new JMX exporter needs."""
+    manifests = deployment.manifests
+    target = deployment.target("metrics")["spec"]
+    reference = target["kafka"]["metricsConfig"]["valueFrom"]["configMapKeyRef"]
+    config_map = _resource("v1", "ConfigMap", reference["name"])
+    reference["name"] = manifests.deployed_name(reference["name"])
+    adds_jmx_exporter = manifests.complete(deployment.spec, target, "kafka", "metricsConfig")
+    if adds_jmx_exporter and not deployment.is_new:
+        if _has_ephemeral_data(deployment.cluster):
+            raise EditError("metricsConfig restarts the nodes, which deletes ephemeral data")
+        deployment.ask("restart")
+    manifests.complete(deployment.spec, target, "kafkaExporter")
+
+    if not adds_jmx_exporter:
+        return None
+    rules = targets.fragment("prometheus", "agent-configuration")
+    return config_map | {"data": {reference["key"]: rules}}
+
+
+def _has_ephemeral_data(cluster: Cluster) -> bool:
+    return any(is_ephemeral(directory) for node in cluster.nodes for directory in directories(node))
+
+
+def _pod_monitor(deployment: _Deployment) -> dict[str, Any] | None:
+    """Return a PodMonitor for the components that are not scraped, or None if all are."""
+    components = ("kafka", "kafka-exporter")
+    unscraped = [name for name in components if not _is_scraped(deployment.cluster, name)]
+    if not unscraped:
+        return None
+    monitor: dict[str, Any] = deployment.target("pod_monitor")
+    if len(unscraped) == 1:  # A second scrape of the others would double their sums.
+        pod_name = f"{deployment.described.resource.name}-{unscraped[0]}"
+        monitor["metadata"]["name"] = pod_name
+        monitor["spec"]["selector"]["matchLabels"]["strimzi.io/name"] = pod_name
+    return monitor
 
 
 def _metric_names(cluster: Cluster, draft: Draft) -> None:
@@ -381,7 +414,9 @@ def _with_exported_name(expression: str, alert: Alert) -> str:
     name = alert.reported_as.data
     if not name.endswith("{name}"):
         return re.sub(rf"\b{re.escape(alert.metric.data)}\b", lambda _: name, expression)
-    proposed = (x for x in signals.load().values() if x.expression("jmx") == expression)
+    proposed = (
+        signal for signal in signals.load().values() if signal.expression("jmx") == expression
+    )
     return next((signal.expression("jmx", name) for signal in proposed), expression)
 
 
@@ -514,7 +549,11 @@ class Manifests:
             and self.deployed_name(document.get(("metadata", "name"))) == owner.name
         ]
         if len(matching) > 1:
-            matching = [x for x in matching if x.get(("metadata", "namespace")) == owner.namespace]
+            matching = [
+                document
+                for document in matching
+                if document.get(("metadata", "namespace")) == owner.namespace
+            ]
         return matching[0] if len(matching) == 1 else None
 
     def _patch(self, owner: KubernetesObject) -> YamlDocument:

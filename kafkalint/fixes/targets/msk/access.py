@@ -6,6 +6,7 @@ import posixpath
 import re
 from collections.abc import Iterator, Sequence
 from textwrap import indent
+from typing import NamedTuple
 
 from kafkalint.core.values import Value
 from kafkalint.fixes.editing import hcl_edits
@@ -44,36 +45,55 @@ def secure(cluster: Cluster, draft: Draft) -> None:
     """Require TLS and authentication, and keep the methods that are already enabled."""
     managed = managed_settings(cluster)
     module = Module.of(cluster, draft)
-    enabled = {name for name, value in managed.authentication.items() if value.or_else(False)}
-    methods = [name for name in _BOOTSTRAP_ATTRIBUTES if name in enabled]
-    # Once Kafka denies by default, only an IAM client can create the first ACL.
-    if "iam" not in methods and (not methods or allows_everyone(cluster)):
-        methods.append("iam")
+    methods = _target_methods(cluster)
     open_ports(cluster, module, methods)
     if cluster.platform != "msk-serverless":
-        listeners = cluster.nodes[0].explicit_listeners or ()
-        is_set = {
-            "unauthenticated": not managed.authentication["unauthenticated"].or_else(True),
-            "iam": "iam" in enabled or "iam" not in methods,
-            "client_broker": managed.client_encryption.or_else("") == "TLS",
-            "in_cluster": all(
-                x.is_client.or_else(True) or x.protocol.or_else("") == "SSL" for x in listeners
-            ),
-        }
-        target = fragment("msk", "client_access") + fragment("msk", "broker_encryption")
-        for path, value in _arguments(hcl_edits.parse(SourceText("", target.encode()))):
-            if not is_set[path[-1]]:
-                module.set_argument(path, value)
-        if not module.is_call:
-            draft.replace([*_bootstrap_edits(module, methods)])
-        if not (is_set["unauthenticated"] and is_set["client_broker"]):
-            ask_for_client_credentials(cluster, draft, address_referrers(module))
-    if "iam" in methods and not managed.grants:
-        draft.ask(instruction("msk", "iam", cluster=cluster.name))
+        _set_security_arguments(cluster, module, methods)
+
     if "iam" in methods:
+        if not managed.grants:
+            draft.ask(instruction("msk", "iam", cluster=cluster.name))
         draft.first_write = instruction("msk", "first_write", cluster=cluster.name)
     if "scram" in methods and not managed.credentials:
         draft.ask(instruction("msk", "scram", cluster=cluster.name))
+
+
+def _enabled_methods(cluster: Cluster) -> list[str]:
+    authentication = managed_settings(cluster).authentication
+    enabled = {name for name, value in authentication.items() if value.or_else(False)}
+    return [name for name in _BOOTSTRAP_ATTRIBUTES if name in enabled]
+
+
+def _target_methods(cluster: Cluster) -> list[str]:
+    methods = _enabled_methods(cluster)
+    # Once Kafka denies by default, only an IAM client can create the first ACL.
+    if "iam" not in methods and (not methods or allows_everyone(cluster)):
+        methods.append("iam")
+    return methods
+
+
+def _set_security_arguments(cluster: Cluster, module: Module, methods: list[str]) -> None:
+    managed = managed_settings(cluster)
+    is_set = {
+        "unauthenticated": not managed.authentication["unauthenticated"].or_else(True),
+        "iam": "iam" in _enabled_methods(cluster) or "iam" not in methods,
+        "client_broker": managed.client_encryption.or_else("") == "TLS",
+        "in_cluster": _encrypts_between_brokers(cluster),
+    }
+    target = fragment("msk", "client_access") + fragment("msk", "broker_encryption")
+    for path, value in _arguments(hcl_edits.parse(SourceText("", target.encode()))):
+        if not is_set[path[-1]]:
+            module.set_argument(path, value)
+    if not module.is_call:
+        module.draft.replace(list(_bootstrap_edits(module, methods)))
+    if not (is_set["unauthenticated"] and is_set["client_broker"]):
+        ask_for_client_credentials(cluster, module.draft, address_referrers(module))
+
+
+def _encrypts_between_brokers(cluster: Cluster) -> bool:
+    listeners = cluster.nodes[0].explicit_listeners or ()
+    internal = (listener for listener in listeners if listener.is_client.is_false)
+    return all(listener.protocol.or_else("") == "SSL" for listener in internal)
 
 
 def _arguments(body: tree.Body, *path: str) -> Iterator[tuple[tuple[str, ...], str]]:
@@ -87,7 +107,11 @@ def _bootstrap_edits(module: Module, methods: list[str]) -> Iterator[Replacement
     """Replace the bootstrap attributes that become empty, unless a working one is also read."""
     address = ".".join(module.cluster.labels)
     working = [_BOOTSTRAP_ATTRIBUTES[method] for method in methods]
-    reads = [x for x in module.references() if x.of.source.partition("[")[0] == address]
+    reads = [
+        reference
+        for reference in module.references()
+        if reference.of.source.partition("[")[0] == address
+    ]
     for piece in hcl_edits.descendants([*module.blocks()]):
         if isinstance(piece, tree.Splat) and piece.of.source == address:
             steps = hcl_edits.descendants(piece.each)
@@ -107,29 +131,60 @@ def open_ports(cluster: Cluster, module: Module, methods: Sequence[str]) -> None
     rules = [rule for rule in managed.port_rules if rule.is_known]
     anonymous = managed.authentication.get("unauthenticated")
     clients_move = anonymous is not None and anonymous.or_else(False)
-    wanted: dict[int, Sequence[int]] = {_PORTS[method]: _CLIENT_PORTS for method in methods}
-    if ".kraft" not in managed.release.or_else(".kraft") and _opening(rules, _ZOOKEEPER):
-        wanted[_ZOOKEEPER_TLS] = [_ZOOKEEPER]
     edits: list[Replacement] = []
-    names: set[str] = set()
-    for port, former in wanted.items():
-        present = _opening(rules, port)
-        if present and not clients_move:
+    new_names: set[str] = set()
+    for port in _needed_ports(cluster, rules, methods):
+        is_open = bool(_opening(rules, port.number))
+        if is_open and not clients_move:
             continue
-        # AWS rejects a second rule for the same port and source.
-        seen = {_copy(module, rule, port) for rule in present}
-        earlier = len(edits)
-        for rule in _opening(rules, *former):
-            copy = _copy(module, rule, port)
-            if copy is None and not present:
-                edits += _extend_range(module, rule, max(x for x in wanted if wanted[x] == former))
-            elif copy is not None and copy not in seen:
-                seen.add(copy)
-                if copy := _with_client_network(module.caller or module, rule, copy):
-                    edits.append(_insert(module, rule, copy, port, names))
-        if not present and len(edits) == earlier:
-            module.draft.ask(instruction("msk", "port", cluster=cluster.name, port=port))
+        port_edits = _open_port(module, port, rules, new_names)
+        if not is_open and not port_edits:
+            module.draft.ask(instruction("msk", "port", cluster=cluster.name, port=port.number))
+        edits += port_edits
     module.draft.replace(edits)
+
+
+class _NeededPort(NamedTuple):
+    """A port to open to the sources that may reach one of the `former_ports`.
+
+    Attributes:
+        range_end: The highest port that those sources need, for a rule that cannot be copied.
+    """
+
+    number: int
+    former_ports: Sequence[int]
+    range_end: int
+
+
+def _needed_ports(
+    cluster: Cluster, rules: Sequence[_Rule], methods: Sequence[str]
+) -> list[_NeededPort]:
+    numbers = dict.fromkeys(_PORTS[method] for method in methods)
+    ports = [_NeededPort(number, _CLIENT_PORTS, max(numbers)) for number in numbers]
+    uses_zookeeper = ".kraft" not in managed_settings(cluster).release.or_else(".kraft")
+    if uses_zookeeper and _opening(rules, _ZOOKEEPER):
+        ports.append(_NeededPort(_ZOOKEEPER_TLS, [_ZOOKEEPER], _ZOOKEEPER_TLS))
+    return ports
+
+
+def _open_port(
+    module: Module, port: _NeededPort, rules: Sequence[_Rule], new_names: set[str]
+) -> list[Replacement]:
+    """Return the edits that copy or extend rules, and add the new resources to `new_names`."""
+    existing = _opening(rules, port.number)
+    # AWS rejects a second rule for the same port and source.
+    seen = {_copy(module, rule, port.number) for rule in existing}
+    edits: list[Replacement] = []
+    for rule in _opening(rules, *port.former_ports):
+        copy = _copy(module, rule, port.number)
+        if copy is None:
+            if not existing:
+                edits += _extend_range(module, rule, port.range_end)
+        elif copy not in seen:
+            seen.add(copy)
+            if restricted := _with_client_network(module.caller or module, rule, copy):
+                edits.append(_insert(module, rule, restricted, port.number, new_names))
+    return edits
 
 
 def _with_client_network(root: Module, rule: _Rule, copy: str) -> str:
@@ -148,7 +203,13 @@ def _with_client_network(root: Module, rule: _Rule, copy: str) -> str:
 
 
 def _opening(rules: Sequence[_Rule], *ports: int) -> list[_Rule]:
-    return [rule for rule in rules if any(rule.data[0] <= port <= rule.data[1] for port in ports)]
+    """Return the rules that open any of the ports."""
+    matching = []
+    for rule in rules:
+        from_port, to_port = rule.data
+        if any(from_port <= port <= to_port for port in ports):
+            matching.append(rule)
+    return matching
 
 
 def _declaration(module: Module, rule: _Rule) -> tuple[tree.Block, tree.Block]:
@@ -162,19 +223,23 @@ def _copy(module: Module, rule: _Rule, port: int) -> str | None:
     if not rule.origins or not rule.origins[0].path.endswith(".tf"):
         return None
     outer, inner = _declaration(module, rule)
-    written = inner.body.attributes
+    attributes = inner.body.attributes
     iterator = outer.body.expression("iterator")
-    if "from_port" not in written:
+    if "from_port" not in attributes:
         return None
     loop_names = {iterator.source} if iterator else {"each", "count", "ingress"}
 
-    def varies(*attributes: tree.Attribute) -> bool:
-        pieces = hcl_edits.descendants([*attributes])
+    def varies(*checked: tree.Attribute) -> bool:
+        pieces = hcl_edits.descendants([*checked])
         return any(isinstance(piece, tree.Name) and piece.name in loop_names for piece in pieces)
 
-    kept = [written[name] for name in sorted(written) if name not in _NOT_COPIED]
-    loop = [_source(module, x) for x in outer.body.attributes.values() if x.name in _LOOP_ARGUMENTS]
-    if varies(written["from_port"]):
+    kept = [attributes[name] for name in sorted(attributes) if name not in _NOT_COPIED]
+    loop = [
+        _source(module, attribute)
+        for attribute in outer.body.attributes.values()
+        if attribute.name in _LOOP_ARGUMENTS
+    ]
+    if varies(attributes["from_port"]):
         if varies(*kept):
             return None
         loop = []
@@ -207,8 +272,8 @@ def _insert(module: Module, rule: _Rule, copy: str, port: int, names: set[str]) 
 
 def _extend_range(module: Module, rule: _Rule, port: int) -> Iterator[Replacement]:
     """Raise the last port of a rule that is an item of a list or map."""
-    for place in text_ranges(reversed(rule.origins), module.draft.source):
-        matches = [*re.finditer(rf"\b{rule.data[1]}\b", place.content)]
+    for location in text_ranges(reversed(rule.origins), module.draft.source):
+        matches = [*re.finditer(rf"\b{rule.data[1]}\b", location.content)]
         if len(matches) == 1 and port > rule.data[1]:
-            yield place.replacement(str(port), matches[0].start(), len(matches[0][0]))
+            yield location.replacement(str(port), matches[0].start(), len(matches[0][0]))
             return

@@ -46,12 +46,14 @@ def add_alarms(cluster: Cluster, draft: Draft) -> None:
         return
     module = Module.of(cluster, draft)
     prefix, key = _prefix_and_key(cluster, module)
-    _write(module, prefix, [_resource(module, x, prefix, key) for x in signals], "")
+    _write(module, prefix, [_resource(module, signal, prefix, key) for signal in signals], "")
     if caller := module.caller:
         declared = Module.of(cluster, draft).blocks("variable")
         ours = (_TOPIC_VARIABLE, f"{prefix}_consumer_group", f"{prefix}_consumer_topic")
         names = [block.labels[0] for block in declared if block.labels[0] in ours]
-        inputs = [f"{x} = var.{x}" for x in names if x not in caller.cluster.body.attributes]
+        inputs = [
+            f"{name} = var.{name}" for name in names if name not in caller.cluster.body.attributes
+        ]
         for line in inputs:
             caller.add(caller.cluster, line)
         _write(caller, prefix, [], "".join(inputs))

@@ -46,16 +46,20 @@ def attach(cluster: Cluster, draft: Draft) -> None:
         return
     module = Module.of(cluster, draft)
     block = module.cluster
-    written = module.cluster.body.attributes
+    arguments = module.cluster.body.attributes
     if any(inner.labels == ("configuration_info",) for inner in block.body.blocks):
         raise EditError("configuration_info is a dynamic block; enable it")
     used = {reference.source for reference in module.references()}
-    unused = [x for x in module.blocks("resource", _TYPE) if ".".join(x.labels) not in used]
+    unused = [
+        resource_block
+        for resource_block in module.blocks("resource", _TYPE)
+        if ".".join(resource_block.labels) not in used
+    ]
     if len(unused) == 1 and not _instance_key(unused[0]):
         label = unused[0].labels[1]
-    elif "cluster_name" in written:
+    elif "cluster_name" in arguments:
         label = module.free_name(_TYPE, block.labels[1])
-        name = hcl_edits.value_source(written["cluster_name"])
+        name = hcl_edits.value_source(arguments["cluster_name"])
         lines = indent("\n".join(map("=".join, settings.items())), "    ")
         resource = fragment("msk", "configuration", label=label, name=name, settings=lines)
         resource = with_arguments(resource, module.shared_arguments("count", "for_each"))
@@ -71,17 +75,19 @@ def attach(cluster: Cluster, draft: Draft) -> None:
 def replicate(cluster: Cluster, draft: Draft) -> None:
     """Correct the replication settings, also where they come from variables."""
     target = _durability(cluster)
+    if not target:
+        return
     changes = {}
-    for key in (_REPLICAS, *_INTERNAL_REPLICAS) if target else ():
+    for key in (_REPLICAS, *_INTERNAL_REPLICAS):
         if 0 < _number(cluster, key) < int(target[_REPLICAS]):
             changes[key] = target[_REPLICAS]
     replicas = int(changes.get(_REPLICAS, _number(cluster, _REPLICAS)))
     min_isr = _number(cluster, _MIN_ISR)
     if _MIN_ISR in target and replicas and min_isr and not 1 < min_isr < replicas:
         changes[_MIN_ISR] = target[_MIN_ISR]
-    if target:
-        defaults = _settings("leader_election").items()
-        changes |= {key: new for key, new in defaults if _value(cluster, key).or_else(new) != new}
+    for key, new in _settings("leader_election").items():
+        if _value(cluster, key).or_else(new) != new:
+            changes[key] = new
     if changes:
         _write(cluster, draft, changes)
 
@@ -127,8 +133,9 @@ def _durability(cluster: Cluster) -> dict[str, str]:
 
 
 def _authorization(cluster: Cluster) -> dict[str, str]:
-    conditions = has_authentication(cluster), has_clients_without_iam(cluster)
-    return _settings("authorization") if all(x.or_else(False) for x in conditions) else {}
+    if has_authentication(cluster).is_true and has_clients_without_iam(cluster).is_true:
+        return _settings("authorization")
+    return {}
 
 
 def _instance_key(block: tree.Block) -> str:

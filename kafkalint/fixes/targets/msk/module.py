@@ -53,7 +53,8 @@ class Module:
         is_root = (directory or ".") == root
         module = cls(draft, directory, var_files if is_root else ())
         block = module.blocks_around(cluster.anchor)[0]
-        module._header, module.is_call = (block.type, *block.labels), block.type == "module"
+        module._header = (block.type, *block.labels)
+        module.is_call = block.type == "module"
         source = block.body.expression("source")
         if source and not source.source.endswith(f'{_PUBLISHED_MODULE}"'):
             raise EditError(f"set the inputs of module {block.labels[0]} manually")
@@ -93,7 +94,8 @@ class Module:
     def references(self) -> Iterator[tree.GetAttribute]:
         """Yield all attribute accesses, except those in the validation of variables."""
         blocks = [block for block in self.blocks() if block.type != "variable"]
-        return (x for x in hcl_edits.descendants(blocks) if isinstance(x, tree.GetAttribute))
+        pieces = hcl_edits.descendants(blocks)
+        return (piece for piece in pieces if isinstance(piece, tree.GetAttribute))
 
     def text(self, piece: tree.Piece) -> SourceText:
         """Return the file of a syntax element."""
@@ -103,14 +105,16 @@ class Module:
         """Return a name that no resource of a type has."""
         names = chain([wanted], (f"{wanted}_{number}" for number in count(2)))
         return next(
-            x for x in names if x not in taken and not self.blocks("resource", resource_type, x)
+            name
+            for name in names
+            if name not in taken and not self.blocks("resource", resource_type, name)
         )
 
     def shared_arguments(self, *names: str) -> list[str]:
         """Return the cluster's provider, region and given arguments, for a related resource."""
-        written = self.cluster.body.attributes
-        shared = (name for name in (*names, "provider", "region") if name in written)
-        return [f"{name} = {hcl_edits.value_source(written[name])}" for name in shared]
+        arguments = self.cluster.body.attributes
+        shared = (name for name in (*names, "provider", "region") if name in arguments)
+        return [f"{name} = {hcl_edits.value_source(arguments[name])}" for name in shared]
 
     def set_argument(self, path: Sequence[str], value: str) -> None:
         """Set an argument of the cluster, given by its path in the resource."""
@@ -130,7 +134,8 @@ class Module:
             if not isinstance(inner, tree.Object):
                 raise EditError(f"{name} is computed; set {'.'.join(rest)} = {value} in it")
             return self.set_member(inner, rest, value)
-        for block in container.body.blocks if isinstance(container, tree.Block) else ():
+        nested_blocks = container.body.blocks if isinstance(container, tree.Block) else []
+        for block in nested_blocks:
             if block.type == name:
                 return self.set_member(block, rest, value)
             if block.labels == (name,):
@@ -201,18 +206,26 @@ class Module:
             return members[expression.name].value if expression.name in members else None
         if not (match := _REFERENCE.fullmatch(expression.source)):
             return None
-        kind, name = match.groups()
-        if kind == "local":
+        namespace, name = match.groups()
+        if namespace == "local":
             values = [block.body.expression(name) for block in self.blocks("locals")]
         else:
-            values = [block.body.expression("default") for block in self.blocks("variable", name)]
-            files = [path for path in self._paths if posixpath.basename(path) == "terraform.tfvars"]
-            files += [path for path in self._paths if path.endswith(".auto.tfvars")]
-            files += [path for path in self._var_files if path.endswith(".tfvars")]
-            values += [self._body(path).expression(name) for path in files]
-            if self.caller:
-                values = [*values[:1], self.caller.cluster.body.expression(name)]
+            values = self._variable_values(name)
         return next(filter(None, reversed(values)), None)
+
+    def _variable_values(self, name: str) -> list[tree.Expression | None]:
+        """Return what each source assigns to a variable, in order of increasing precedence."""
+        values = [block.body.expression("default") for block in self.blocks("variable", name)]
+        values += [self._body(path).expression(name) for path in self._variable_files()]
+        if self.caller:
+            return [*values[:1], self.caller.cluster.body.expression(name)]
+        return values
+
+    def _variable_files(self) -> list[str]:
+        files = [path for path in self._paths if posixpath.basename(path) == "terraform.tfvars"]
+        files += [path for path in self._paths if path.endswith(".auto.tfvars")]
+        files += [path for path in self._var_files if path.endswith(".tfvars")]
+        return files
 
     def _has_one_purpose(self, expression: tree.Expression) -> bool:
         """Return whether all uses of a variable set keys with one last word, such as "factor"."""
