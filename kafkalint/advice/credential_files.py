@@ -95,7 +95,7 @@ class CredentialFiles:
             stores = {store: self._name(store) for store in ("keystore", "truststore")}
             client_file = "" if has_scram else indent(self._client_file_command(), "  ")
             parts.append(_fragment("authority", client_file=client_file, **stores))
-        parts += [certificate_command(path, NODE_USER, x) for path, x in certificates.items()]
+        parts += [certificate_command(path, NODE_USER, user) for path, user in certificates.items()]
         return "".join(parts)
 
     def _client_file_command(self) -> str:
@@ -124,5 +124,5 @@ def scram_user_commands(connection: str) -> str:
     `connection` holds the connection options of kafka-configs, such as "--zookeeper host:2181".
     """
     return "".join(
-        _fragment("scram-user", name=x, connection=connection) for x in ("node", "admin")
+        _fragment("scram-user", name=user, connection=connection) for user in ("node", "admin")
     )

@@ -145,8 +145,14 @@ def host_of(node: Node) -> str:
     """Return a name under which other members of the cluster reach a node, or ""."""
     if node.container is not None and node.pod is None:
         return node.container.service
-    ordered = sorted(listeners(node), key=lambda x: not x.is_inter_broker.or_else(False))
-    hosts = [host.or_else("") for x in ordered for host in (x.advertised_host, x.host)]
+    ordered = sorted(
+        listeners(node), key=lambda listener: not listener.is_inter_broker.or_else(False)
+    )
+    hosts = [
+        host.or_else("")
+        for listener in ordered
+        for host in (listener.advertised_host, listener.host)
+    ]
     for voter in text_of(node, "controller.quorum.voters").or_else("").split(","):
         number, _, address = voter.strip().partition("@")
         if number == text_of(node, "node.id").or_else(None):
@@ -157,7 +163,9 @@ def host_of(node: Node) -> str:
 def _secured_connection(cluster: Cluster) -> Connection | None:
     """Return the connection after the fixes of the security findings."""
     if (chosen := connection(cluster)) and (own := node_targets(cluster).get(chosen.listener.node)):
-        return replace(chosen, move=next((x for x in own.moves if x.old is chosen.listener), None))
+        return replace(
+            chosen, move=next((move for move in own.moves if move.old is chosen.listener), None)
+        )
     return chosen
 
 

@@ -8,9 +8,10 @@ cluster that does not run yet, the successor takes over the port at once.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import count
+from typing import NamedTuple
 
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Listener
@@ -112,36 +113,62 @@ def _needs_new_name(listener: Listener) -> bool:
 @once
 def moves(cluster: Cluster) -> tuple[ListenerMigration, ...]:
     """Return the successor of every listener that lacks TLS or authentication."""
+    present = [listener for node in cluster.nodes for listener in listeners(node)]
     insecure = [
-        (listener, _existing_successor(listener))
-        for node in cluster.nodes
-        for listener in listeners(node)
+        _Insecure(listener, _port(listener), _existing_successor(listener))
+        for listener in present
         if not _is_secure(listener)
     ]
-    taken = taken_ports(cluster)
-    ports = {(old.name, _port(old)): _port(new) for old, new in insecure if new}
-    names = {listener.name for node in cluster.nodes for listener in listeners(node)}
-    new_names = {old.name: new.name for old, new in insecure if new and _is_planned(old, new)}
-    result = []
-    for old, existing in insecure:
-        port = _port(old)
-        if existing is not None:
-            result.append(ListenerMigration(old, port, existing.name, _port(existing), existing))
+    ports = _successor_ports(insecure, taken_ports(cluster))
+    names = _successor_names(insecure, {listener.name for listener in present})
+
+    migrations = []
+    for old, port, existing in insecure:
+        if existing is None:
+            migration = ListenerMigration(old, port, names[old.name], ports[old.name, port], None)
+        else:
+            migration = ListenerMigration(old, port, existing.name, _port(existing), existing)
+        migrations.append(migration)
+    return tuple(migrations)
+
+
+class _Insecure(NamedTuple):
+    """A listener to replace, with its successor if the node has one already."""
+
+    listener: Listener
+    port: int
+    successor: Listener | None
+
+
+def _successor_ports(insecure: Sequence[_Insecure], taken: set[int]) -> dict[tuple[str, int], int]:
+    """Return the new port by old name and port. That of an existing successor is reused."""
+    ports = {}
+    for old, port, successor in insecure:
+        if successor is not None:
+            ports[old.name, port] = _port(successor)
+    for old, port, _ in insecure:
+        if (old.name, port) in ports:
             continue
-        if (old.name, port) not in ports:
-            # An unknown port is usually 9092, or 9093 for a controller.
-            # 9092 and 9093 are customarily taken by the client and controller listeners.
-            ports[old.name, port] = next(
-                free for free in count(port + 1 if port else 9094) if free not in taken
-            )
-            taken.add(ports[old.name, port])
-        if old.name not in new_names:
-            new_names[old.name] = next(name for name in _names(old) if name not in names)
-            names.add(new_names[old.name])
-        result.append(
-            ListenerMigration(old, port, new_names[old.name], ports[old.name, port], None)
-        )
-    return tuple(result)
+        # An unknown port is usually 9092, or 9093 for a controller.
+        candidates = count(port + 1 if port else 9094)
+        free_port = next(candidate for candidate in candidates if candidate not in taken)
+        ports[old.name, port] = free_port
+        taken = taken | {free_port}
+    return ports
+
+
+def _successor_names(insecure: Sequence[_Insecure], taken: set[str]) -> dict[str, str]:
+    """Return the new name by old name. One from an earlier step of the migration is reused."""
+    names = {}
+    for old, _, successor in insecure:
+        if successor is not None and _is_planned(old, successor):
+            names[old.name] = successor.name
+    for old, _, successor in insecure:
+        if successor is None and old.name not in names:
+            free_name = next(name for name in _names(old) if name not in taken)
+            names[old.name] = free_name
+            taken = taken | {free_name}
+    return names
 
 
 def _is_secure(listener: Listener) -> bool:

@@ -126,14 +126,13 @@ class NodePlan:
         for listener in listeners(self.node):
             if not listener.is_controller.data:
                 hosts.append(_host(listener))
-            elif (own := self._controller_hosts(listener)) != ["<host>"] or not is_compose:
-                hosts += own
+                continue
+            controller_hosts = self._controller_hosts(listener)
+            if controller_hosts != ["<host>"] or not is_compose:
+                hosts += controller_hosts
         if container is not None:  # Health checks and other containers use these.
             hosts += [*(container.names if is_compose else ()), "localhost", "127.0.0.1"]
-        names = (
-            f"{'IP' if re.fullmatch(r'[0-9.]+|.*:.*', host) else 'DNS'}:{host}" for host in hosts
-        )
-        return ",".join(dict.fromkeys(names))
+        return ",".join(dict.fromkeys(_alternative_name(host) for host in hosts))
 
     @property
     def reads_password_file(self) -> bool:
@@ -201,12 +200,10 @@ class NodePlan:
 
     def _current_principal(self, listener: Listener) -> str:
         if listener.protocol.data == "SSL":
-            path, kind = (
-                effective_for(listener, f"ssl.keystore.{key}").or_else("")
-                for key in ("location", "type")
-            )
+            path = effective_for(listener, "ssl.keystore.location").or_else("")
+            store_type = effective_for(listener, "ssl.keystore.type").or_else("")
             is_issued = path == CredentialFiles(self.is_bitnami, False).path("keystore")
-            return self._certificate_principal(is_issued and kind == "PKCS12")
+            return self._certificate_principal(is_issued and store_type == "PKCS12")
         if listener.is_controller.data:
             return str(authorization.controller_principal(listener).or_else(_UNKNOWN_PRINCIPAL))
         return str(authorization.broker_principal(self.node).or_else(_UNKNOWN_PRINCIPAL))
@@ -325,13 +322,7 @@ class NodePlan:
         if self._controller_successors():
             lists[_CONTROLLER_NAMES] = self._controller_names()
         return {
-            key: ",".join(
-                entry.strip()
-                for entry in entries
-                if entry.partition(":")[0].strip().upper() not in without
-            )
-            for key, entries in lists.items()
-            if entries
+            key: _without_listeners(entries, without) for key, entries in lists.items() if entries
         }
 
     def _final_listeners(self) -> dict[str, str]:
@@ -430,11 +421,11 @@ class SecurityPlan:
     def file_commands(self) -> str:
         """The commands that create all passwords and certificates, or "" if none is needed."""
         plans = self.nodes.values()
-        commands = self.files.commands(
-            {x.directory_argument: x.certificate_names for x in plans if x.needs_keystore},
-            [plan.directory_argument for plan in plans if plan.reads_password_file],
-            self.adds_scram,
-        )
+        certificates = {
+            plan.directory_argument: plan.certificate_names for plan in plans if plan.needs_keystore
+        }
+        with_passwords = [plan.directory_argument for plan in plans if plan.reads_password_file]
+        commands = self.files.commands(certificates, with_passwords, self.adds_scram)
         return in_project_directory(self._cluster, commands)
 
     @property
@@ -487,18 +478,7 @@ class SecurityPlan:
     @property
     def connection_argument(self) -> str:
         """The options with which Kafka's tools connect as the administrator afterwards."""
-        move = self._admin_move()
-        addresses = (
-            [_address(move.old, move.port)]
-            if move
-            else [
-                _address(listener, listener.advertised_port.or_else(0) or 0)
-                for node in self.nodes
-                for listener in listeners(node)
-                if listener.is_client.data
-            ]
-        )
-        address = next(iter(addresses), "<host>:<port>")
+        address = self._admin_address()
         file = self.files.client_file if self.issues_client_certificates else "tls/admin.properties"
         return shell_words.join(["--bootstrap-server", address, "--command-config", file])
 
@@ -507,8 +487,8 @@ class SecurityPlan:
         """The current super users, the nodes and the administrator."""
         users: list[str] = []
         for node, plan in self.nodes.items():
-            written = text_of(node, "super.users")
-            is_hidden = written.is_unknown or written.sensitive
+            setting = text_of(node, "super.users")
+            is_hidden = setting.is_unknown or setting.sensitive
             users += (
                 ["<current-super-users>"] if is_hidden else authorization.super_users(node).data
             )
@@ -526,12 +506,23 @@ class SecurityPlan:
             user for user in self.super_users.split(";") if user != authorization.ANONYMOUS
         )
 
+    def _admin_address(self) -> str:
+        if move := self._admin_move():
+            return _address(move.old, move.port)
+        for node in self.nodes:
+            for listener in listeners(node):
+                if listener.is_client.is_true:
+                    return _address(listener, listener.advertised_port.or_else(0) or 0)
+        return "<host>:<port>"
+
     def _admin_move(self) -> ListenerMigration | None:
-        return min(
-            self._broker_moves(),
-            key=lambda x: (x.keeps_sasl or x.existing is not None, not x.old.is_inter_broker.data),
-            default=None,
-        )
+        """Return the move for the administrator: with new credentials, then inter-broker."""
+
+        def rank(move: ListenerMigration) -> tuple[bool, bool]:
+            keeps_credentials = move.keeps_sasl or move.existing is not None
+            return keeps_credentials, not move.old.is_inter_broker.is_true
+
+        return min(self._broker_moves(), key=rank, default=None)
 
     def _broker_moves(self) -> Iterable[ListenerMigration]:
         return (move for move in self.moves if not move.is_controller)
@@ -590,7 +581,20 @@ def _host(listener: Listener) -> str:
     host = listener.host if listener.advertised_host.is_absent else listener.advertised_host
     if host.or_else("") not in _WILDCARDS:
         return host.data
-    return (host.is_known and _service_host(listener.node)) or "<host>"
+    if not host.is_known:
+        return "<host>"
+    return _service_host(listener.node) or "<host>"
+
+
+def _alternative_name(host: str) -> str:
+    is_ip_address = re.fullmatch(r"[0-9.]+|.*:.*", host)
+    return f"IP:{host}" if is_ip_address else f"DNS:{host}"
+
+
+def _without_listeners(entries: Iterable[str], names: Container[str]) -> str:
+    """Join the entries of a list of listeners or protocols, except those with these names."""
+    kept = (entry for entry in entries if entry.partition(":")[0].strip().upper() not in names)
+    return ",".join(entry.strip() for entry in kept)
 
 
 def _service_host(node: Node) -> str:
@@ -604,7 +608,9 @@ def _service_host(node: Node) -> str:
 
 def _address(listener: Listener, port: int) -> str:
     host = _host(listener)
-    return f"{f'[{host}]' if ':' in host else host}:{port or '<port>'}"
+    if ":" in host:
+        host = f"[{host}]"
+    return f"{host}:{port or '<port>'}"
 
 
 def setting_lines(settings: Mapping[str, str]) -> str:

@@ -52,32 +52,59 @@ class NodeTarget(NodePlan):
         """Return the settings that change."""
         if not self.moves and not self._controller_successors():
             return {}
-        old = {
-            "listeners": listeners_setting(self.node).data,
-            "advertised.listeners": ",".join(f"{n}://{h}:{p}" for n, h, p in self._advertised()),
+        return {
+            **self._renamed_endpoints(),
+            **self._renamed_references(),
+            PROTOCOL_MAP: self._protocol_map(),
+            **self._inter_broker_settings(),
+            **self._credentials(),
         }
-        settings = {key: new for key, text in old.items() if (new := self.renamed(text)) != text}
+
+    def _renamed_endpoints(self) -> dict[str, str]:
+        bound = listeners_setting(self.node).data
+        advertised = ",".join(f"{name}://{host}:{port}" for name, host, port in self._advertised())
+        settings = {}
+        for key, endpoints in (("listeners", bound), ("advertised.listeners", advertised)):
+            renamed = self.renamed(endpoints)
+            if renamed != endpoints:
+                settings[key] = renamed
         if self.lacks_advertised_host:
-            advertised = self.renamed(old["advertised.listeners"])
-            settings["advertised.listeners"] = self.with_host(advertised)
+            settings["advertised.listeners"] = self.with_host(self.renamed(advertised))
+        return settings
+
+    def _renamed_references(self) -> dict[str, str]:
+        """Return the new values of the settings that refer to a renamed listener."""
+        settings = {}
         for key in _NAME_KEYS:
-            if (names := [*map(self._new_name, self._entries(key))]) != self._entries(key):
-                settings[key] = ",".join(names)
+            old_names = self._entries(key)
+            new_names = [self._new_name(name) for name in old_names]
+            if new_names != old_names:
+                settings[key] = ",".join(new_names)
+        return settings
+
+    def _protocol_map(self) -> str:
+        protocols = {move.old.name: move.protocol for move in self.moves}
         # A controller needs the protocol of the inter-broker listener if it has its name.
-        used = (*self._entries(INTER_BROKER_NAME), *self._controller_successors())
-        named = (self.successors.get(name.upper()) for name in used)
-        protocols = {move.old.name: move.protocol for move in (*self.moves, *named) if move}
-        settings[PROTOCOL_MAP] = ",".join(
-            f"{move.name}:{move.protocol}" if move else entry
-            for entry in extended_protocol_map(self.node, protocols).split(",")
-            for move in [self.successors.get(entry.partition(":")[0].strip().upper())]
-        )
-        for move in (move for move in self.moves if move.old.is_inter_broker.data):
+        for name in (*self._entries(INTER_BROKER_NAME), *self._controller_successors()):
+            if move := self.successors.get(name.upper()):
+                protocols[move.old.name] = move.protocol
+
+        entries = []
+        for entry in extended_protocol_map(self.node, protocols).split(","):
+            move = self.successors.get(entry.partition(":")[0].strip().upper())
+            entries.append(f"{move.name}:{move.protocol}" if move else entry)
+        return ",".join(entries)
+
+    def _inter_broker_settings(self) -> dict[str, str]:
+        settings = {}
+        for move in self.moves:
+            if not move.old.is_inter_broker.is_true:
+                continue
             if not self._entries(INTER_BROKER_NAME):
                 settings[INTER_BROKER_NAME] = move.name
             if move.adds_scram:
                 settings["sasl.mechanism.inter.broker.protocol"] = MECHANISM
-        return settings | self._credentials()
+        return settings
 
     def renamed(self, endpoints: str) -> str:
         """Return a list of `NAME://host:port` with the new names; it may contain variables."""
@@ -114,19 +141,23 @@ def node_targets(cluster: Cluster) -> dict[Node, NodeTarget]:
         by_node[move.old.node].append(move)
     successors = {move.old.name: move for move in moves}
     quorum = tuple(move for move in successors.values() if move.is_controller)
-    return {node: NodeTarget(node, (*own,), quorum, successors) for node, own in by_node.items()}
+    return {
+        node: NodeTarget(node, (*node_moves,), quorum, successors)
+        for node, node_moves in by_node.items()
+    }
 
 
 def _unmapped(node: Node) -> set[str]:
     """Return the listeners without a protocol, unless any node shows which one was intended."""
-    names = {name for name, is_mapped in mapped_names(node) if not is_mapped.or_else(True)}
-    return names and names - {
-        listener.name
-        for peer in node.cluster.nodes
-        for listener in listeners(peer)
-        if listener.protocol.or_else("PLAINTEXT") != "PLAINTEXT"
-        or any(key.startswith(listener.prefix) for key in peer.settings)
-    }
+    names = {name for name, is_mapped in mapped_names(node) if is_mapped.is_false}
+    if not names:
+        return names
+    for peer in node.cluster.nodes:
+        for listener in listeners(peer):
+            has_settings = any(key.startswith(listener.prefix) for key in peer.settings)
+            if has_settings or listener.protocol.or_else("PLAINTEXT") != "PLAINTEXT":
+                names.discard(listener.name)
+    return names
 
 
 def security_target(cluster: Cluster) -> SecurityPlan | None:
@@ -162,14 +193,14 @@ def secured_settings(node: Node) -> str:
     The result is "" if they are unknown.
     """
     targets = node_targets(node.cluster)
-    if node not in targets or not targets[node].moves:
+    target = targets.get(node)
+    if target is None or not target.moves:
         return ""
     heading = f"# {visible(node.name)}\n" if len(targets) > 1 else ""
-    if targets[node].sets_inter_broker_protocol:
-        heading += (
-            f"# Remove {targets[node].variable(INTER_BROKER_PROTOCOL) or INTER_BROKER_PROTOCOL}.\n"
-        )
-    return heading + targets[node].lines(targets[node].settings())
+    if target.sets_inter_broker_protocol:
+        name = target.variable(INTER_BROKER_PROTOCOL) or INTER_BROKER_PROTOCOL
+        heading += f"# Remove {name}.\n"
+    return heading + target.lines(target.settings())
 
 
 @fact
