@@ -95,7 +95,8 @@ class CredentialFiles:
             stores = {store: self._name(store) for store in ("keystore", "truststore")}
             client_file = "" if has_scram else indent(self._client_file_command(), "  ")
             parts.append(_fragment("authority", client_file=client_file, **stores))
-        parts += [certificate_command(path, NODE_USER, user) for path, user in certificates.items()]
+        for path, alternative_names in certificates.items():
+            parts.append(certificate_command(path, NODE_USER, alternative_names))
         return "".join(parts)
 
     def _client_file_command(self) -> str:

@@ -162,11 +162,14 @@ def host_of(node: Node) -> str:
 
 def _secured_connection(cluster: Cluster) -> Connection | None:
     """Return the connection after the fixes of the security findings."""
-    if (chosen := connection(cluster)) and (own := node_targets(cluster).get(chosen.listener.node)):
-        return replace(
-            chosen, move=next((move for move in own.moves if move.old is chosen.listener), None)
-        )
-    return chosen
+    chosen = connection(cluster)
+    if chosen is None:
+        return None
+    target = node_targets(cluster).get(chosen.listener.node)
+    if target is None:
+        return chosen
+    moves = (move for move in target.moves if move.old is chosen.listener)
+    return replace(chosen, move=next(moves, None))
 
 
 @fact

@@ -149,7 +149,7 @@ def _successor_ports(insecure: Sequence[_Insecure], taken: set[int]) -> dict[tup
     for old, port, _ in insecure:
         if (old.name, port) in ports:
             continue
-        # An unknown port is usually 9092, or 9093 for a controller.
+        # An unknown port is usually 9092, or 9093 for a controller, so the search skips both.
         candidates = count(port + 1 if port else 9094)
         free_port = next(candidate for candidate in candidates if candidate not in taken)
         ports[old.name, port] = free_port
