@@ -196,13 +196,13 @@ def _settings(draft: Draft, target: NodeTarget, authorizer: Values) -> Values:
         settings[INTER_BROKER_PROTOCOL] = None
     for key in ("listeners", "advertised.listeners"):
         if key in settings and target.variable(key):  # Keep references such as ${HOST}.
-            written = written_variable(draft, node, variable_name(node, key))
-            edited = target.renamed(written)
+            raw_value = written_variable(draft, node, variable_name(node, key))
+            edited = target.renamed(raw_value)
             if key == "advertised.listeners" and target.lacks_advertised_host:
                 if target.with_host(edited) == edited:
                     continue  # The empty host is a default, or the value of a variable.
                 edited = target.with_host(edited)
-            if edited != written:
+            if edited != raw_value:
                 settings[key] = edited
     return settings
 

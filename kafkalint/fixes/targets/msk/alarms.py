@@ -106,18 +106,19 @@ def _missing_signals(cluster: Cluster) -> Iterator[str]:
 
 
 def _resource(module: Module, signal: str, prefix: str, key: str) -> str:
-    written = module.cluster.body.attributes
+    arguments = module.cluster.body.attributes
     address = ".".join(module.cluster.labels)
     name = f"{address}{key}.cluster_name"
     brokers = f"{address}{key}.number_of_broker_nodes"
     if module.is_call:
         inputs = ("name", "number_of_broker_nodes")
-        if not written.keys() >= {*inputs} or written.keys() & {"count", "for_each", "providers"}:
+        meta_arguments = arguments.keys() & {"count", "for_each", "providers"}
+        if meta_arguments or not arguments.keys() >= set(inputs):
             raise EditError(f"add the alarms for the instances of module {address} manually")
-        name, brokers = (hcl_edits.value_source(written[argument]) for argument in inputs)
+        name, brokers = (hcl_edits.value_source(arguments[argument]) for argument in inputs)
     alarm = ALARMS[signal]
     count = brokers if alarm.is_per_broker else ""
-    if "count" in written:
+    if "count" in arguments:
         count = f"length({address}) > {key.strip('[]')} ? {count or 1} : 0"
     label = module.free_name(_TYPE, f"{prefix}_{alarm.name}")
     resource = alarm_resource(alarm, name, count, label=label, prefix=prefix)
