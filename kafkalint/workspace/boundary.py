@@ -205,12 +205,12 @@ class Boundary:
             if reason in _INCOMPLETE:  # which would hide what is below it
                 self.refusal(directory)
             return []
-        entries = self._listings[prefix] = [
-            disk.Entry(entry.name, is_directory=False, is_file=True, is_link=True)
-            if entry.is_link and self.objection(paths.join(directory, entry.name))
-            else entry
-            for entry in self._with_unsaved(prefix, disk.entries(directory))
-        ]
+        entries = []
+        for entry in self._with_unsaved(prefix, disk.entries(directory)):
+            if entry.is_link and self.objection(paths.join(directory, entry.name)):
+                entry = disk.Entry(entry.name, is_directory=False, is_file=True, is_link=True)
+            entries.append(entry)
+        self._listings[prefix] = entries
         if self._real_path(directory) not in self._files:  # a single path permits nothing below it
             self._permitted.update(
                 prefix + name
@@ -229,21 +229,16 @@ class Boundary:
         """Return the sorted paths of a directory's files, or of its subdirectories."""
         prefix = _prefix(directory)
         try:
-            inside = self.entries(directory)
+            entries = self.entries(directory)
         except (OSError, ValueError):
             return []
-        return [
-            prefix + entry.name
-            for entry in inside
-            if (entry.is_directory if or_directories else entry.is_file)
-        ]
+        if or_directories:
+            return [prefix + entry.name for entry in entries if entry.is_directory]
+        return [prefix + entry.name for entry in entries if entry.is_file]
 
     def notices(self, others: Iterable[Notice]) -> set[Notice]:
         """Return `others` with exactly one notice for each refused path."""
-        refused = {
-            Notice("unreadable" if reason in _INCOMPLETE else "skipped", visible(path), 0, reason)
-            for path, reason in self._refused.items()
-        }
+        refused = {_refusal_notice(path, reason) for path, reason in self._refused.items()}
         # Without Git's answer, the check of a pull request refuses files that it needs.
         kind: NoticeKind = "base" if self.base else "skipped"
         refused.update(Notice(kind, "", 0, message) for message in self.tracked.timeouts)
@@ -265,17 +260,23 @@ class Boundary:
         if link := self._committed_link(path):
             return disk.real_path(disk.repository(paths.parent(link)))
         real = disk.real_path(path)
-        here = paths.working_directory()
+        working_directory = paths.working_directory()
         directory = real if _is_directory(real) else paths.parent(real)
         if repository := disk.repository(directory):
             return repository
-        is_below = paths.parent(here) != here and real.startswith(paths.as_prefix(here))
-        return here if is_below and directory != real else directory
+        is_root = paths.parent(working_directory) == working_directory
+        is_below = not is_root and real.startswith(paths.as_prefix(working_directory))
+        return working_directory if is_below and directory != real else directory
 
     def _committed_link(self, path: str) -> str:
         """Return the first link in `path` that Git tracks or may track, or ""."""
         links = disk.links_in_path(path)
         return next((link for link in links if self.tracked.holds(link) is not False), "")
+
+
+def _refusal_notice(path: str, reason: str) -> Notice:
+    kind: NoticeKind = "unreadable" if reason in _INCOMPLETE else "skipped"
+    return Notice(kind, visible(path), 0, reason)
 
 
 def _prefix(directory: str) -> str:

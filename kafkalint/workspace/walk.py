@@ -88,24 +88,30 @@ class Walk:
             in_project = in_project or exclusion.is_infrastructure_project(prefix, names)
             directories: list[str] = []
             for entry in entries:
-                name = entry.name
                 if entry.is_directory:
-                    directory = f"{prefix}{name}/"
-                    if reason := self._reason_to_skip(directory, name, names):
+                    directory = f"{prefix}{entry.name}/"
+                    if reason := self._reason_to_skip(directory, entry.name, names):
                         self.skipped[directory] = reason
+                    elif entry.is_link:
+                        self._links.append(directory)
                     else:
-                        (self._links if entry.is_link else directories).append(directory)
-                elif not exclusion.skips_file(name) and entry.is_file:
-                    yield Step(prefix + name, through_link or entry.is_link)
-                elif exclusion.is_packed_chart(prefix + name):
-                    self.packed_charts.append(prefix + name)
-                elif in_project and entry.is_file and exclusion.is_program(name):
-                    self.programs.append(prefix + name)
-                elif entry.is_file:
-                    self.skipped[prefix + name] = "not a configuration file, by its extension"
+                        directories.append(directory)
+                elif not exclusion.skips_file(entry.name) and entry.is_file:
+                    yield Step(prefix + entry.name, through_link or entry.is_link)
                 else:
-                    self.skipped[prefix + name] = "not a regular file"
+                    self._record_other_file(prefix + entry.name, entry, in_project)
             pending += [(directory, in_project) for directory in reversed(directories)]
+
+    def _record_other_file(self, path: str, entry: disk.Entry, in_project: bool) -> None:
+        """Record a file that is not offered to the readers as configuration."""
+        if exclusion.is_packed_chart(path):
+            self.packed_charts.append(path)
+        elif not entry.is_file:
+            self.skipped[path] = "not a regular file"
+        elif in_project and exclusion.is_program(entry.name):
+            self.programs.append(path)
+        else:
+            self.skipped[path] = "not a configuration file, by its extension"
 
     def _enters(self, prefix: str) -> bool:
         self._entered.append(prefix)
@@ -120,8 +126,8 @@ class Walk:
     def _identity(self, prefix: str) -> tuple[str, str]:
         return disk.real_path(prefix or "."), self._purpose(prefix)
 
-    def _reason_to_skip(self, directory: str, name: str, beside: set[str]) -> str:
-        if self._skips(directory, name, beside):
+    def _reason_to_skip(self, directory: str, name: str, sibling_names: set[str]) -> str:
+        if self._skips(directory, name, sibling_names):
             return "a directory of version control, dependencies or build output"
         if self._excluded.ignores(directory):
             return EXCLUDED
@@ -129,8 +135,8 @@ class Walk:
             return IGNORED
         return ""
 
-    def _skips(self, directory: str, name: str, beside: set[str]) -> bool:
-        if not exclusion.skips_directory(name, beside):
+    def _skips(self, directory: str, name: str, sibling_names: set[str]) -> bool:
+        if not exclusion.skips_directory(name, sibling_names):
             return False
         return name not in exclusion.BUILT or not self._boundary.tracked.holds(directory)
 
