@@ -100,9 +100,7 @@ class BaseAuditor:
             return False
         if any(map(self._sparse.omits, edited)):
             return False  # The head cannot tell whether it would have used such a file.
-        used = {*head.used_paths, *self._var_files}
-        for declaration in self._options.configuration.clusters.values():
-            used.update(declaration.input_files)
+        used = self._input_files(head)
         if not all(map(self._is_tracked_here, used)):
             return False
 
@@ -112,13 +110,17 @@ class BaseAuditor:
         if not used.isdisjoint(edited) or any(map(_selects_files, edited)):
             return False
 
-        used_directories = set(map(paths.parent, used))
-        for path, is_new in edited.items():
-            # The mere existence of a new file can matter to the files around it.
-            if is_new and not path.endswith(".md") and paths.parent(path) in used_directories:
-                return False
+        new_files = [path for path, is_new in edited.items() if is_new]
+        if _has_new_neighbor(used, new_files):
+            return False
         old_files = [path for path, is_new in edited.items() if not is_new]
         return self._were_unrelated(commit, old_files)
+
+    def _input_files(self, head: Report) -> set[str]:
+        paths = {*head.used_paths, *self._var_files}
+        for declaration in self._options.configuration.clusters.values():
+            paths.update(declaration.input_files)
+        return paths
 
     def _is_tracked_here(self, path: str) -> bool:
         """Return whether this repository tracks a file. Its diff omits nested repositories."""
@@ -259,6 +261,15 @@ class BaseAuditor:
 def _selects_files(path: str) -> bool:
     """Return whether a file decides which others are read, as .gitignore and chart archives do."""
     return posixpath.basename(path).startswith(".") or is_packed_chart(path)
+
+
+def _has_new_neighbor(used: Iterable[str], new_files: Iterable[str]) -> bool:
+    """Return whether a new file is next to a used one, to which its mere existence can matter."""
+    used_directories = set(map(paths.parent, used))
+    for path in new_files:
+        if not path.endswith(".md") and paths.parent(path) in used_directories:
+            return True
+    return False
 
 
 def _with_link_targets(files: Iterable[str]) -> set[str]:

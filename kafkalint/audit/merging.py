@@ -25,27 +25,31 @@ def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
         options: The options that the audits have in common.
     """
     parts = list(reports.values())
+
+    def concatenated(field: Callable[[Report], Iterable[T]]) -> tuple[T, ...]:
+        return tuple(chain.from_iterable(map(field, parts)))
+
     # Every field is listed, even with its default: a test fails if a new one is missing here.
     return Report(
         environment=options.environment,
         chosen_by=options.environment_chosen_by,
         is_fleet=True,
         rules=max((part.rules for part in parts), key=len),
-        clusters=_concatenated(part.clusters for part in parts),
-        unread=_concatenated(part.unread for part in parts),
-        findings=_concatenated(part.findings for part in parts),
-        deselected=_concatenated(part.deselected for part in parts),
-        implied=_concatenated(part.implied for part in parts),
-        changes=_concatenated(part.changes for part in parts),
-        undecided=_concatenated(part.undecided for part in parts),
-        passed=_concatenated(part.passed for part in parts),
-        hints=_concatenated(part.hints for part in parts),
+        clusters=concatenated(lambda part: part.clusters),
+        unread=concatenated(lambda part: part.unread),
+        findings=concatenated(lambda part: part.findings),
+        deselected=concatenated(lambda part: part.deselected),
+        implied=concatenated(lambda part: part.implied),
+        changes=concatenated(lambda part: part.changes),
+        undecided=concatenated(lambda part: part.undecided),
+        passed=concatenated(lambda part: part.passed),
+        hints=concatenated(lambda part: part.hints),
         notices=_notices(reports),
         environments=_union(map(_environments, parts)),
         checklists=_union(part.checklists for part in parts),
         histories=_union(part.histories for part in parts),
         inputs=_union(part.inputs for part in parts),
-        used_paths=frozenset(_concatenated(part.used_paths for part in parts)),
+        used_paths=frozenset(concatenated(lambda part: part.used_paths)),
         texts=_quotable_texts(parts),
         configuration_name=options.configuration.name,
         configured_reason=parts[0].configured_reason,
@@ -99,10 +103,6 @@ def _apply_all(functions: Sequence[Callable[[T], T]], value: T) -> T:
     for function in functions:
         value = function(value)
     return value
-
-
-def _concatenated(groups: Iterable[Iterable[T]]) -> tuple[T, ...]:
-    return tuple(chain.from_iterable(groups))
 
 
 def _union(mappings: Iterable[Mapping[K, T]]) -> dict[K, T]:
