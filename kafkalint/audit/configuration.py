@@ -34,8 +34,8 @@ from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.commits import committed
 from kafkalint.workspace.environment_files import PRODUCTION, environment_word
 from kafkalint.workspace.exclusion import PathPatterns
+from kafkalint.workspace.text_cache import decode_file
 from kafkalint.workspace.tracked_files import TrackedFiles
-from kafkalint.workspace.workspace import decode_file
 
 NAME = ".kafkalint.yaml"
 NAMES = (NAME, ".kafkalint.yml")

@@ -12,6 +12,7 @@ from kafkalint.audit.options import Options
 from kafkalint.audit.reading import files_of
 from kafkalint.audit.solutions import with_assignments, with_outlines
 from kafkalint.core import crashes, log
+from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import HIDDEN, Origin
@@ -25,7 +26,8 @@ from kafkalint.model import Cluster
 from kafkalint.model.data_coverage import uncovered_version_notices
 from kafkalint.readers.assembly.report_scope import context_file_filter
 from kafkalint.reporters.redaction import Redaction
-from kafkalint.workspace.workspace import Files, report_path
+from kafkalint.workspace.used_files import UsedFiles
+from kafkalint.workspace.workspace import report_path
 
 _logger = logging.getLogger(__name__)
 
@@ -58,7 +60,7 @@ def evaluate(
     clusters: tuple[Cluster, ...],
     notices: Iterable[Notice],
     options: Options,
-    files: Files,
+    files: UsedFiles,
 ) -> Report:
     """Evaluate the rules and the readiness requirements.
 
@@ -67,7 +69,7 @@ def evaluate(
         clusters: The linked clusters.
         notices: The notices of the earlier stages, which the report includes.
         options: The options of the audit.
-        files: The workspace from which the clusters were read.
+        files: The files from which the clusters were read.
 
     Returns:
         The redacted report, without edits. If redaction crashes, the report has nothing but the
@@ -85,7 +87,7 @@ def _redacted_report(
     clusters: tuple[Cluster, ...],
     notices: Iterable[Notice],
     options: Options,
-    files: Files,
+    files: UsedFiles,
 ) -> Report:
     crash_report = Report(options.environment, options.environment_chosen_by)
     redaction = None
@@ -104,12 +106,12 @@ def _redacted_report(
     return with_outlines(report)
 
 
-def _find_secrets(clusters: tuple[Cluster, ...], options: Options, files: Files) -> Redaction:
+def _find_secrets(clusters: tuple[Cluster, ...], options: Options, files: UsedFiles) -> Redaction:
     placeholders: dict[str, str] = {}
     if options.suppressions_from:
-        placeholders |= files.supplied_pieces()
+        placeholders |= files.word_placeholders()
     placeholders |= dict.fromkeys(files.concealed, HIDDEN)
-    placeholders |= files.supplied_texts()
+    placeholders |= files.value_placeholders()
     return Redaction(clusters, placeholders, files.content, files.contents())
 
 
@@ -118,7 +120,7 @@ def _unredacted_report(
     clusters: tuple[Cluster, ...],
     notices: Iterable[Notice],
     options: Options,
-    files: Files,
+    files: UsedFiles,
 ) -> Report:
     configuration = options.configuration
     chosen_environments = None
@@ -137,7 +139,7 @@ def _unredacted_report(
         catalogue.with_requirement_rules(rules),
         options.environment,
         suppressions,
-        context_file_filter(files.beside),
+        context_file_filter(files.context_files),
         chosen_environments,
         options.progress,
         is_in_repository=is_in_repository,
@@ -181,7 +183,7 @@ def _unredacted_report(
 
 
 def _quotable_texts(
-    clusters: Sequence[Cluster], results: evaluation.Evaluation, options: Options, files: Files
+    clusters: Sequence[Cluster], results: evaluation.Evaluation, options: Options, files: UsedFiles
 ) -> dict[str, str]:
     """Return the contents of the files from which the report may quote lines, by path."""
     locations: list[Origin] = []
@@ -206,7 +208,7 @@ def _quotable_texts(
     return texts
 
 
-def _var_file_texts(options: Options, files: Files) -> dict[str, str]:
+def _var_file_texts(options: Options, files: UsedFiles) -> dict[str, str]:
     """Return the contents of the files of --var-file, whose names of variables advice may show."""
     texts = {}
     for path in map(report_path, options.inputs.var_files):
@@ -216,7 +218,7 @@ def _var_file_texts(options: Options, files: Files) -> dict[str, str]:
     return texts
 
 
-def _load_suppressions(options: Options, files: Files) -> Suppressions:
+def _load_suppressions(options: Options, files: UsedFiles) -> Suppressions:
     configuration = options.configuration
     mandatory = configuration.mandatory_rules
     if not options.suppressions:
@@ -229,7 +231,7 @@ def _suppression_notices(
     decided_selectors: Callable[[], frozenset[str]],
     clusters: Sequence[Cluster],
     options: Options,
-    files: Files,
+    files: UsedFiles,
 ) -> set[Notice]:
     """Return the notices about ignored, invalid and unused suppressions."""
     configuration = options.configuration
@@ -262,23 +264,16 @@ def _decided_selectors(
     options: Options,
 ) -> frozenset[str]:
     """Return the rules, groups and requirements for which no result is unknown."""
-    undecided_rules = {undecided.rule.id for undecided in results.undecided}
-    fully_selected = {rule.id for rule in rules if all(map(rule.reports, rule.codes))}
-    undecided_groups = set()
-    for rule in _all_rules(options):
-        has_run = rule.id in fully_selected and rule.group != "changes"
-        if not has_run or rule.id in undecided_rules:
-            undecided_rules.add(rule.id)
-            undecided_groups.add(rule.group)
-
-    environments_in_use = {environment.name for environment in results.environments.values()}
-    if not environments_in_use and options.environment != AUTO:
-        environments_in_use = {options.environment}
+    undecided_rules = _undecided_rules(rules, results, options)
+    undecided_ids = {rule.id for rule in undecided_rules}
+    undecided_ids.update(undecided.rule.id for undecided in results.undecided)
+    undecided_groups = {rule.group for rule in undecided_rules}
+    environments_in_use = _environments_in_use(results, options)
     has_selection = bool(options.select or options.ignore)
     selectors = set(requirements.selectors())
     for rule in rules:
         is_enabled = any(map(rule.severity.get, environments_in_use))
-        if is_enabled and rule.id not in undecided_rules:
+        if is_enabled and rule.id not in undecided_ids:
             selectors.add(rule.id)
         if not has_selection and rule.group not in undecided_groups:
             selectors.add(rule.group)
@@ -288,3 +283,24 @@ def _decided_selectors(
             if assessment.status is Status.UNKNOWN:
                 selectors -= {requirement, requirements.GUIDE}
     return frozenset(selectors)
+
+
+def _undecided_rules(
+    rules: Sequence[Rule], results: evaluation.Evaluation, options: Options
+) -> list[Rule]:
+    """Return the rules that have an unknown result, or that did not run with all their codes."""
+    with_unknown_result = {undecided.rule.id for undecided in results.undecided}
+    fully_selected = {rule.id for rule in rules if all(map(rule.reports, rule.codes))}
+    undecided_rules = []
+    for rule in _all_rules(options):
+        has_run = rule.id in fully_selected and rule.group != "changes"
+        if not has_run or rule.id in with_unknown_result:
+            undecided_rules.append(rule)
+    return undecided_rules
+
+
+def _environments_in_use(results: evaluation.Evaluation, options: Options) -> set[EnvironmentName]:
+    names = {environment.name for environment in results.environments.values()}
+    if not names and options.environment != AUTO:
+        return {options.environment}
+    return names

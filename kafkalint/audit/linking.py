@@ -21,6 +21,7 @@ from kafkalint.readers.assembly import join, report_scope
 from kafkalint.readers.assembly.mounts import with_mounting_service
 from kafkalint.readers.assembly.outputs import without_replaced_outputs
 from kafkalint.readers.assembly.owners import merge_into_owners
+from kafkalint.workspace.used_files import UsedFiles
 from kafkalint.workspace.workspace import Files
 
 
@@ -29,7 +30,7 @@ class Linked(NamedTuple):
 
     clusters: tuple[Cluster, ...]
     notices: tuple[Notice, ...]
-    files: Files
+    files: UsedFiles
 
 
 def link(units: Sequence[Parts], options: Options) -> Linked:
@@ -71,7 +72,7 @@ def link(units: Sequence[Parts], options: Options) -> Linked:
         named_files |= parts.named_files
     audited, sample_notices = report_scope.without_samples(audited, named_files)
     notices += sample_notices
-    return Linked(tuple(audited), _printable(notices), _merge_workspaces(units))
+    return Linked(tuple(audited), _printable(notices), _used_files(units))
 
 
 def _with_removals(cluster: Cluster, removals: Mapping[str, frozenset[str]]) -> Cluster:
@@ -92,13 +93,12 @@ def _printable(notices: Iterable[Notice]) -> tuple[Notice, ...]:
     return tuple(escaped)
 
 
-def _merge_workspaces(units: Sequence[Parts]) -> Files:
+def _used_files(units: Sequence[Parts]) -> UsedFiles:
     if not units:
-        return Files()
-    files = units[0].files
-    for parts in units[1:]:
-        files.absorb(parts.files)
-    return files
+        return UsedFiles([Files()])
+    first = units[0]
+    workspaces = [parts.files for parts in units]
+    return UsedFiles(workspaces, first.named_files, frozenset(first.context_files))
 
 
 def _assemble(parts: Parts, options: Options, notices: list[Notice]) -> list[Cluster]:

@@ -75,9 +75,8 @@ def _uses_of_files(units: Sequence[Parts], contributing: set[str]) -> dict[str, 
     """Describe how each file was read. A chart archive stands for all files in it."""
     uses: dict[str, str] = {}
     for parts in units:
-        for path in parts.files.used_paths():
-            if parts.files.content(path) is not None:
-                uses.setdefault(path, "as context or input of another file")
+        for text in parts.files.cache.texts():
+            uses.setdefault(text.path, "as context or input of another file")
         for path, readers in parts.readers_by_path().items():
             uses[path] = f"as {', '.join(sorted(readers))}"
             if path in contributing:

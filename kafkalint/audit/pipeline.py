@@ -23,6 +23,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.solver import Audit, Sources
 from kafkalint.model import Cluster
 from kafkalint.workspace.tracked_files import TrackedFiles
+from kafkalint.workspace.used_files import UsedFiles
 from kafkalint.workspace.workspace import Files, report_path
 
 _logger = logging.getLogger(__name__)
@@ -76,7 +77,7 @@ def audit_with_sources(
         load_rules=cache(partial(_with_deselected_rules, rules, options)),
         is_new=options.is_new,
         is_unlimited=options.writes,
-        sensitive_variables=frozenset(linked.files.sensitive_variables),
+        sensitive_variables=linked.files.sensitive_variables,
         var_files=tuple(map(report_path, options.inputs.var_files)),
     )
     return Audit(report, sources)
@@ -103,7 +104,7 @@ def audit_clusters(
         rules = rules or load_rules(options)
         files = Files(options.inputs.variables, var_files=options.inputs.var_files)
         configured = options.configuration.applied_to(clusters)
-        return evaluate(rules, configured, notices, options, files)
+        return evaluate(rules, configured, notices, options, UsedFiles([files]))
 
 
 def read_clusters(paths: Sequence[str], options: Options) -> Linked:
@@ -151,7 +152,7 @@ def _read_edited(
             if unit.declaration or options.configuration.discovers:
                 # The proof must also see the clusters that the report leaves out.
                 unit = replace(unit, is_requested=True)
-            edited.append(read(unit, options, parts.files.tracked))
+            edited.append(read(unit, options, parts.boundary.tracked))
         return link(edited, options).clusters
 
 

@@ -25,7 +25,7 @@ from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded, is_program
 from kafkalint.workspace.tracked_files import TrackedFiles
-from kafkalint.workspace.workspace import DeclaredInputs, Files, as_utf8, report_path
+from kafkalint.workspace.workspace import DeclaredInputs, Files, ReadingScope, as_utf8, report_path
 
 _OVERWRITTEN = (
     "differs from what Git tracks and is new, so it is checked without the files around it: "
@@ -50,12 +50,10 @@ def read(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Parts:
     configuration = options.configuration
     boundary = _boundary(unit, options, tracked)
     contents = {path: options.contents.get(path, data) for path, data in unit.contents.items()}
-    files = Files(unit.inputs.variables, contents, unit.inputs.var_files, boundary, without_secret)
-    if declaration := unit.declaration:
-        files.declared = DeclaredInputs(unit.paths, declaration.var_files, declaration.variables)
+    files = _workspace(unit, contents, boundary)
     if options.suppressions_from:
         # Untrusted expressions could reveal a value in pieces.
-        files.concealed.update(files.supplied_texts(only_private=True))
+        files.conceal(files.supplied_values().placeholders(only_private=True))
 
     def environment_of_path(path: str) -> str:
         return configuration.environment_name(path) or environment_of(environment_word(path))
@@ -76,6 +74,14 @@ def read(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Parts:
     )
     parts.add(discovered)
     return parts
+
+
+def _workspace(unit: AuditUnit, contents: Mapping[str, bytes], boundary: Boundary) -> Files:
+    declared = None
+    if declaration := unit.declaration:
+        declared = DeclaredInputs(unit.paths, declaration.var_files, declaration.variables)
+    inputs = unit.inputs
+    return Files(inputs.variables, contents, inputs.var_files, boundary, without_secret, declared)
 
 
 def _boundary(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Boundary:
@@ -110,6 +116,8 @@ class Parts:
         unit: The unit that was read.
         files: The workspace, which records the files that were used.
         named_files: The single files among the unit's paths.
+        context_files: The files that readers got although the user did not select them. A declared
+            unit has none.
         seen_files: The files on disk that were offered to the readers.
         skipped: The reason why no reader got a file or directory, by path.
         boundary: The files that may be read.
@@ -128,6 +136,7 @@ class Parts:
         self.unit = unit
         self.files = files
         self.named_files: frozenset[str] = frozenset()
+        self.context_files: set[str] = set()
         self.seen_files: tuple[str, ...] = ()
         self.skipped: dict[str, str] = {}
         self.reading = Reading()
@@ -140,6 +149,7 @@ class Parts:
         self._claims = readers.claims(self._notices)
         self._command_paths: set[str] = set()
         self._renderings: dict[str, Rendering] = {}
+        self._rendered_charts: list[str] = []
         self._claimed: dict[str, list[SourceFile]] = {name: [] for name in self._readers}
         self._claimed_paths: set[str] = set()
         self._selected_paths: set[str] = set()
@@ -156,7 +166,6 @@ class Parts:
         self.named_files = discovered.named_files
         self.seen_files = discovered.seen_files
         self.skipped.update(discovered.skipped)
-        self.files.named_files = discovered.named_files
         unrendered = self._render(discovered)
         self._decode(unrendered.files)
         for files in self._claimed.values():
@@ -196,7 +205,7 @@ class Parts:
             if may_have_commands(content.encode(errors="replace")) and keywords.search(content):
                 yield file
 
-        templates = tuple(posixpath.join(chart, "templates/") for chart in self.files.rendered())
+        templates = tuple(posixpath.join(chart, "templates/") for chart in self._rendered_charts)
         for path in sorted(remaining):
             if path.startswith(templates) or not self._has_keywords(path, keywords):
                 continue
@@ -290,6 +299,7 @@ class Parts:
             discovered = rendering.remaining(discovered)
             manifests = [*rendering.manifests, *manifests]
             self._renderings[name] = rendering
+            self._rendered_charts += rendering.rendered_charts()
         for name, file in manifests:
             self._claimed[name].append(file)
         return discovered
@@ -298,13 +308,13 @@ class Parts:
         for file in files:
             with crashes.contained(self._notices, "decoding it", file.path):
                 try:
-                    text = self.files.take(file.path, file.written)
+                    text = self.files.cache.take(file.path, file.written)
                 except InputError as problem:
                     self._notices.append(self._undecodable(file, problem))
                     self.skipped[file.path] = "cannot be decoded as text"
                     continue
                 if not file.named and not self.unit.declaration:
-                    self.files.beside |= {file.path}
+                    self.context_files.add(file.path)
                 for name in file.sources:
                     self._claimed[name].append(SourceFile(file.path, text, file.named))
 
@@ -371,15 +381,18 @@ class Parts:
         return result
 
     def _read_batch(self, name: str, batch: _Batch, files: Sequence[SourceFile]) -> Reading:
+        scope = ReadingScope(
+            self.named_files, tuple(self._rendered_charts), is_private=bool(batch.trust_group)
+        )
+        workspace = self.files.with_scope(scope)
+
         def read_files(files: Sequence[SourceFile]) -> Reading:
-            return self._readers[name].read(files, self.files)
+            return self._readers[name].read(files, workspace)
 
         def record_crash(error: BaseException, file: SourceFile) -> None:
             self._notices.append(crashes.notice(error, f"reading it as {name}", file.path))
 
-        self.files.is_private = bool(batch.trust_group)
         reading = crashes.skip_crash(read_files, files, Reading(), record_crash)
-        self.files.is_private = False
         if not isinstance(batch.deployment, Unit):
             return reading
         clusters = [cluster.in_unit(batch.deployment) for cluster in reading.clusters]

@@ -14,6 +14,7 @@ from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record, field, replace
+from kafkalint.readers.helm import enclosing_chart
 from kafkalint.workspace import discovery, disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.workspace import Files, report_path
@@ -206,7 +207,7 @@ class _DeclaredUnits:
 
         related = []
         for path, names in self._readers_by_path.items():
-            if context_readers.intersection(names) and self._files.enclosing_chart(path) is None:
+            if context_readers.intersection(names) and enclosing_chart(path, self._files) is None:
                 related.append(path)
         return related
 

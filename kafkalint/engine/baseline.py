@@ -25,7 +25,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.workspace import commits, disk
-from kafkalint.workspace.workspace import decode_file
+from kafkalint.workspace.text_cache import decode_file
 
 VERSION = 1
 

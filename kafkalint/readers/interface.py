@@ -80,9 +80,14 @@ class Workspace(Protocol):
     def variables(self) -> dict[str, str]:
         """Return the variables supplied with --var-file."""
 
-    declared: DeclaredInputs
-    named_files: frozenset[str]
-    """The single files on the command line or in a declaration."""
+    @property
+    def declared(self) -> DeclaredInputs:
+        """The inputs of the declared cluster; empty for discovered ones."""
+
+    @property
+    def named_files(self) -> frozenset[str]:
+        """The single files on the command line or in a declaration."""
+
     concealed: set[str]
     """Values that the files declare as secrets and that must never be printed."""
     sensitive_variables: set[str]
@@ -237,6 +242,10 @@ class Rendering:
     def remaining(self, discovered: Discovery) -> Discovery:
         """Return the discovered files without the claims that the manifests replace."""
         return discovered
+
+    def rendered_charts(self) -> Sequence[str]:
+        """Return the directories of the top-level Helm charts whose templates all rendered."""
+        return ()
 
     def completed(self, cluster: Cluster) -> Cluster:
         """Return a cluster with what only the renderer knows about its manifests."""

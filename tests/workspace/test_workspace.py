@@ -155,8 +155,8 @@ class TestRead:
         files = Files()
         files.read("a.env")
 
-        assert files.content("a.env") == "A=1"
-        assert files.content("b.env") is None
+        assert files.cache.content("a.env") == "A=1"
+        assert files.cache.content("b.env") is None
 
 
 class TestList:

@@ -22,7 +22,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.syntax import checked_yaml
 from kafkalint.workspace import commits, disk, git
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.workspace import decode_file
+from kafkalint.workspace.text_cache import decode_file
 
 _SUFFIXES = (".yaml", ".yml")
 # Our choice: more than any handwritten rule has. Each error costs a pass over its file.

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import os
+
+from kafkalint.core import paths as local_paths
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import SourceFile, reader
+from kafkalint.readers.interface import SourceFile, Workspace, reader
 
 NAME = "helm"
 
@@ -51,6 +54,20 @@ def helmfile_environment(file: SourceFile) -> tuple[str, str] | None:
     if file.unit and is_helmfile(path := file.unit.path.partition(":")[0]):
         return path, file.unit.environment
     return None
+
+
+def enclosing_chart(path: str, workspace: Workspace) -> str | None:
+    """Return the directory of the outermost Helm chart that contains a file, or None."""
+    directory = local_paths.parent(path)
+    chart = None
+    while True:
+        if local_paths.join(directory, "Chart.yaml") in workspace.list(directory):
+            chart = directory
+        elif chart is not None and os.path.basename(directory) != "charts":
+            return chart
+        if directory == local_paths.parent(directory):
+            return chart
+        directory = local_paths.parent(directory)
 
 
 def _may_deploy_local_chart(content: bytes) -> bool:

@@ -20,7 +20,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.helm import is_helmfile
+from kafkalint.readers.helm import enclosing_chart, is_helmfile
 from kafkalint.readers.helm.chart_values import merged, with_indexed_items
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
@@ -290,7 +290,7 @@ class ValuesFiles:
                 name
             ):
                 continue
-            if self._files.enclosing_chart(path) != directory:
+            if enclosing_chart(path, self._files) != directory:
                 continue
             written = self._keys(path) if "/" not in name or _is_conventional(name) else ()
             is_plainly_values = "values" in _words(name) and "/" not in name
@@ -328,7 +328,7 @@ class ValuesFiles:
             path
             for path, name in names.items()
             if _may_be_values(name) and _is_conventional(name)
-            if self._files.enclosing_chart(path) is None
+            if enclosing_chart(path, self._files) is None
         ]
 
 

@@ -18,21 +18,13 @@ def render(
     claims: Claims,
     built: Sequence[SourceFile] = (),
 ) -> Rendering:
-    """Evaluate the selected releases, and register the rendered charts in `files`.
+    """Evaluate the selected releases.
 
     `built` holds the releases that Kustomize overlays build, with the resources that they use.
     """
-    paths = [*(file.path for file in discovered.files), *(f"{path}/" for path in selection.paths)]
-    paths += discovered.packed_charts
-    directories = {files.enclosing_chart(path.removeprefix("./")) for path in paths}
-    is_excerpt = any(
-        path.endswith((".yaml", ".yml", ".gotmpl"))
-        for start in selection.paths
-        if report_path(files.repository(f"{start}/")) != start
-        for path in (start, *files.list(start))
-    )
+    charts = _enclosing_charts(discovered, selection, files)
+    is_excerpt = _selects_yaml_below_root(selection, files)
     is_claimed = built or any(helm.NAME in file.sources for file in discovered.files)
-    charts = {directory for directory in directories if directory is not None}
     has_releases = charts or is_claimed or selection.values or (is_excerpt and not discovered.files)
     if not has_releases and not discovered.packed_charts:
         return Rendering()
@@ -42,3 +34,27 @@ def render(
         return Output(packed=discovered.packed_charts)
     output = Units(selection, files, claims).evaluate(discovered, charts, built)
     return replace(output, packed=discovered.packed_charts)
+
+
+def _enclosing_charts(discovered: Discovery, selection: Selection, files: Files) -> set[str]:
+    """Return the directories of the charts that contain a discovered or selected path."""
+    paths = [file.path for file in discovered.files]
+    paths += [f"{path}/" for path in selection.paths]
+    paths += discovered.packed_charts
+    charts = set()
+    for path in paths:
+        chart = helm.enclosing_chart(path.removeprefix("./"), files)
+        if chart is not None:
+            charts.add(chart)
+    return charts
+
+
+def _selects_yaml_below_root(selection: Selection, files: Files) -> bool:
+    """Return whether a selected path, other than a repository's root, is or holds a YAML file."""
+    for selected in selection.paths:
+        if report_path(files.repository(f"{selected}/")) == selected:
+            continue
+        paths = (selected, *files.list(selected))
+        if any(path.endswith((".yaml", ".yml", ".gotmpl")) for path in paths):
+            return True
+    return False

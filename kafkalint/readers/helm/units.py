@@ -136,6 +136,10 @@ class Output(Rendering):
             files.append(file._replace(sources=sources))
         return discovered._replace(files=files)
 
+    def rendered_charts(self) -> Sequence[str]:
+        """Return the directories of the top-level charts whose templates all rendered."""
+        return [chart.directory for chart in self.charts if chart.has(chart.directory)]
+
     def completed(self, cluster: Cluster) -> Cluster:
         """Return the cluster with its caveats, unread input and the unit of a chart's defaults."""
         paths = (path for path in (cluster.path, *cluster.files[:1]) if path in self.defaults)
@@ -649,7 +653,6 @@ class Units:
             )
             self._report(path, joined("; ", (reason, hint)))
         self._output.caveats[release.unit] = self._caveats(release)
-        self._files.charts.append(chart)
         self._output.charts.append(chart)
         self._installed.update(chart.texts)
         self._add_manifests(result)
