@@ -108,7 +108,9 @@ class Applications:
             return self._is_root(directory)
         if source.names(directory):
             return True
-        for parent in local_paths.parents(directory) if source.is_recursive else ():
+        if not source.is_recursive:
+            return False
+        for parent in local_paths.parents(directory):
             if source.names(parent):
                 # With a kustomization, the source applies only what that lists.
                 return not any(map(is_kustomization, self._workspace.list(parent)))

@@ -102,7 +102,9 @@ class Omissions:
     def _applies(self, source: Source, directory: str) -> bool:
         if self._names(source, directory) or source.has_component(directory):
             return True
-        for parent in paths.parents(directory) if source.is_recursive else ():
+        if not source.is_recursive:
+            return False
+        for parent in paths.parents(directory):
             if parent in self._kustomizations:
                 return False
             if self._names(source, parent):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
+from typing import NamedTuple
 
 from kafkalint.core.limits import Budget
 from kafkalint.core.regex import regex
@@ -148,10 +149,8 @@ def _operate(root: Node, operation: Node, budget: Budget) -> Node:
     value = operation.get("value")
     if value is not None:
         value = _as_json(value, budget)
-    path, source = (
-        [key.replace("~1", "/").replace("~0", "~") for key in operation.word(name).split("/")[1:]]
-        for name in ("path", "from")
-    )
+    path = _pointer_keys(operation.word("path"))
+    source = _pointer_keys(operation.word("from"))
     if action == "test" and plain(_find(root, path, budget)) == plain(value):
         return root
     if action in ("copy", "move"):
@@ -162,6 +161,11 @@ def _operate(root: Node, operation: Node, budget: Budget) -> Node:
     if action not in ("add", "replace", "remove"):
         raise LookupError(action)
     return _edit(root, path, action, None if action == "remove" else value, budget)
+
+
+def _pointer_keys(pointer: str) -> list[str]:
+    """Return the unescaped keys of a JSON pointer (RFC 6901)."""
+    return [key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:]]
 
 
 def _as_json(node: Node, budget: Budget) -> Node:
@@ -199,7 +203,8 @@ def _find(node: Node, path: list[str], budget: Budget) -> Node:
 def _edit(node: Node, path: list[str], action: str, value: Node | None, budget: Budget) -> Node:
     key = path[0]
     if len(path) > 1:
-        action, value = "replace", _edit(_child(node, key), path[1:], action, value, budget)
+        value = _edit(_child(node, key), path[1:], action, value, budget)
+        action = "replace"
     if isinstance(node, Mapping) and (action != "remove" or key in node):
         budget.spend(len(node.entries))
         return resources.with_field(node, key, value)
@@ -223,11 +228,11 @@ def apply_replacement(build: Build, replacement: Node) -> None:
     value = replacement.get("sourceValue") or _source(build, replacement)
     for target in resources.items(replacement, "targets"):
         change = partial(_new_value, value, target, build.budget)
-        create = target.word("options", "create") == "true"
+        writer = _FieldWriter(change, target.word("options", "create") == "true", build.budget)
+        paths = [*map(resources.text_of, resources.items(target, "fieldPaths"))] or [_NAME]
         for index in build.find(partial(_is_selected, target)):
-            for path in [*map(resources.text_of, resources.items(target, "fieldPaths"))] or [_NAME]:
-                old = build.resources[index].root
-                new = _write(old, _steps(path), change, create, build.budget)
+            for path in paths:
+                new = writer.write(build.resources[index].root, _steps(path))
                 if not isinstance(new, Mapping):
                     raise BuildError(f"the target of a replacement has no field {path}", target)
                 build.set(index, new)
@@ -250,22 +255,27 @@ def _steps(path: str) -> list[str]:
 
 
 def _selected_indexes(node: Sequence, step: str) -> list[int]:
+    """Return the indexes of the items that `*`, an index, `key=value` or `=value` selects."""
+    return [index for index, item in enumerate(node) if _selects(step, index, item)]
+
+
+def _selects(step: str, index: int, item: Node) -> bool:
+    if step in ("*", str(index)):
+        return True
     key, equals, wanted = step.partition("=")
-    return [
-        index
-        for index, item in enumerate(node)
-        if step in ("*", str(index))
-        or (equals and (item.word(key) if key else resources.text_of(item)) == wanted)
-    ]
+    if not equals:
+        return False
+    actual = item.word(key) if key else resources.text_of(item)
+    return actual == wanted
 
 
 def _source(build: Build, replacement: Node) -> Node:
     source = replacement.mapping("source")
     if source is None:
         raise BuildError("a replacement has no source", replacement)
-    located = build.find(lambda resource: resource.has_id(source))
+    indexes = build.find(lambda resource: resource.has_id(source))
     path = source.word("fieldPath")
-    value = lookup(build.resources[located[0]].root, path) if len(located) == 1 else None
+    value = lookup(build.resources[indexes[0]].root, path) if len(indexes) == 1 else None
     if value is None:
         build.miss("the source of a replacement is missing or ambiguous", source)
         return resources.string("${replacement}", source)
@@ -308,38 +318,63 @@ def _new_value(value: Node, target: Node, budget: Budget, old: Node | None) -> N
     return Scalar(value.path, value.span, text, '"' if is_string else "")
 
 
-def _write(
-    node: Node | None,
-    steps: list[str],
-    change: Callable[[Node | None], Node],
-    create: bool,
-    budget: Budget,
-) -> Node | None:
-    """Return the node with the fields at `steps` changed, or None if there are none."""
-    if node is None and not create:
-        return None
-    if not steps:
-        return change(node)
-    step = steps[0]
-    rest = steps[1:]
-    key, equals, wanted = step.partition("=")
-    if node is None or resources.is_missing(node):
-        at = change(None)
-        node = resources.sequence(at, ()) if equals or step.isdigit() else resources.mapping(at)
-    if isinstance(node, Mapping):
-        budget.spend(len(node.entries))
-        child = _write(node.get(step), rest, change, create, budget)
+class _FieldWriter(NamedTuple):
+    """Writes the value of a replacement to the fields of one target.
+
+    Attributes:
+        change: Returns the new value of a field, given the old one or None.
+        create: Whether missing fields are created.
+    """
+
+    change: Callable[[Node | None], Node]
+    create: bool
+    budget: Budget
+
+    def write(self, node: Node | None, steps: list[str]) -> Node | None:
+        """Return the node with the fields at `steps` changed, or None if there are none."""
+        if node is None and not self.create:
+            return None
+        if not steps:
+            return self.change(node)
+        step = steps[0]
+        if node is None or resources.is_missing(node):
+            node = self._empty_parent(step)
+        if isinstance(node, Sequence):
+            return self._write_items(node, step, steps[1:])
+        if not isinstance(node, Mapping):
+            return None
+        self.budget.spend(len(node.entries))
+        child = self.write(node.get(step), steps[1:])
         return None if child is None else resources.with_field(node, step, child)
-    if not isinstance(node, Sequence):
-        return None
-    budget.spend(len(node))
-    selected: dict[int, Node | None] = {at: node.items[at] for at in _selected_indexes(node, step)}
-    if create and not selected and (equals or step == str(len(node))):
-        named = resources.mapping(node, [resources.entry(key, resources.string(wanted, node))])
-        selected[len(node)] = named if equals else None
-    written = {
-        index: new
-        for index, item in selected.items()
-        if (new := _write(item, rest, change, create, budget)) is not None
-    }
-    return resources.sequence(node, (dict(enumerate(node)) | written).values()) if written else None
+
+    def _empty_parent(self, step: str) -> Node:
+        """Return the list or mapping that `step` needs, located at the new value."""
+        value = self.change(None)
+        if "=" in step or step.isdigit():
+            return resources.sequence(value, ())
+        return resources.mapping(value)
+
+    def _write_items(self, node: Sequence, step: str, rest: list[str]) -> Sequence | None:
+        self.budget.spend(len(node))
+        changed = {}
+        for index, item in self._selected_items(node, step).items():
+            new_item = self.write(item, rest)
+            if new_item is not None:
+                changed[index] = new_item
+        if not changed:
+            return None
+        items = dict(enumerate(node)) | changed
+        return resources.sequence(node, items.values())
+
+    def _selected_items(self, node: Sequence, step: str) -> dict[int, Node | None]:
+        """Return the selected items by index, or else the start of an item to append."""
+        indexes = _selected_indexes(node, step)
+        if indexes or not self.create:
+            return {index: node.items[index] for index in indexes}
+        key, equals, wanted = step.partition("=")
+        if equals:
+            identity = resources.entry(key, resources.string(wanted, node))
+            return {len(node): resources.mapping(node, [identity])}
+        if step == str(len(node)):
+            return {len(node): None}
+        return {}

@@ -11,7 +11,7 @@ from base64 import b64encode
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
@@ -43,7 +43,11 @@ _PLACEMENTS = [
     )
 ]
 
-GENERATOR_KINDS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
+GeneratedKind = Literal["ConfigMap", "Secret"]
+GENERATOR_KINDS: dict[str, GeneratedKind] = {
+    "configMapGenerator": "ConfigMap",
+    "secretGenerator": "Secret",
+}
 
 
 class FieldSpec(NamedTuple):
@@ -187,12 +191,11 @@ def set_namespace(build: Build, namespace: Scalar, unset_only: bool = False) -> 
     def move_default_account(subjects: Node | None) -> Node | None:
         if not isinstance(subjects, Sequence):
             return subjects
-        moved = (
-            resources.update(item, "namespace", change, create=True)
-            if isinstance(item, Mapping) and item.word("name") == "default"
-            else item
-            for item in subjects
-        )
+        moved = []
+        for subject in subjects:
+            if isinstance(subject, Mapping) and subject.word("name") == "default":
+                subject = resources.update(subject, "namespace", change, create=True)
+            moved.append(subject)
         return resources.sequence(subjects, moved)
 
     for index in build.find(lambda resource: resource.kind not in _CLUSTER_SCOPED):
@@ -205,13 +208,15 @@ def set_namespace(build: Build, namespace: Scalar, unset_only: bool = False) -> 
 
 def rename(build: Build, prefix: str, suffix: str, specs: Iterable[FieldSpec]) -> None:
     """Add a prefix and a suffix to the given fields."""
+    if not prefix and not suffix:
+        return
 
     def change(old: Node | None) -> Node | None:
         name = f"{prefix}{resources.text_of(old)}{suffix}"
         build.budget.write(len(name))
         return old and resources.string(name, old)
 
-    for index, resource, spec in _fields(build, specs if prefix or suffix else ()):
+    for index, resource, spec in _fields(build, specs):
         if resource.kind not in _NEVER_RENAMED:
             if spec.path == "metadata/name":
                 affixes = (*resource.affixes, prefix + suffix)
@@ -237,11 +242,13 @@ def add_metadata(build: Build, kustomization: Node) -> None:
         change_fields(build, _in_metadata("annotations") + configured, add_entries(pairs))
 
 
-def set_replicas(build: Build, item: Node, more: Iterable[FieldSpec]) -> None:
-    """Apply an item of `replicas` to workloads and to `more` fields."""
+def set_replicas(build: Build, item: Node, custom_fields: Iterable[FieldSpec]) -> None:
+    """Apply an item of `replicas` to workloads and to `custom_fields`."""
     name = item.word("name")
     is_matched = False
-    for index, resource, spec in _fields(build, [FieldSpec("spec/replicas", _SCALED, True), *more]):
+    for index, resource, spec in _fields(
+        build, [FieldSpec("spec/replicas", _SCALED, True), *custom_fields]
+    ):
         if name in dict(resource.names):
             is_matched = True
             build.set(
@@ -251,8 +258,8 @@ def set_replicas(build: Build, item: Node, more: Iterable[FieldSpec]) -> None:
         build.miss(f"there is no workload {name} whose replicas could be set", item)
 
 
-def set_images(build: Build, items: list[Node], more: Iterable[FieldSpec]) -> None:
-    """Apply the items of `images` to containers at any depth and to `more` fields."""
+def set_images(build: Build, items: list[Node], custom_fields: Iterable[FieldSpec]) -> None:
+    """Apply the items of `images` to containers at any depth and to `custom_fields`."""
 
     def change(image: Node | None) -> Node | None:
         build.budget.spend(len(items) // 8)
@@ -276,7 +283,7 @@ def set_images(build: Build, items: list[Node], more: Iterable[FieldSpec]) -> No
     for index in build.find(lambda resource: resource.kind != "CustomResourceDefinition"):
         root = build.resources[index].root
         build.set(index, resources.update(root, "spec", lambda spec: spec and visit(spec)))
-    change_fields(build, more, change)
+    change_fields(build, custom_fields, change)
 
 
 def _new_image(image: Node | None, item: Node) -> Node | None:
@@ -304,37 +311,50 @@ def update_references(build: Build) -> None:
         for name in dict(resource.former):
             by_kind.setdefault(resource.kind, {}).setdefault(name, []).append(resource)
     for kind, specs in references:
-        for index, resource, spec in _fields(build, specs if kind in by_kind else ()):
+        if kind not in by_kind:
+            continue
+        for index, resource, spec in _fields(build, specs):
             change = partial(_follow, resource, by_kind[kind])
             build.set(index, resources.update(resource.root, spec.path, change))
 
 
 def _follow(user: Resource, renamed: dict[str, list[Resource]], node: Node | None) -> Node | None:
+    """Return a reference in `user`, or a list of them, with the current name of its target.
+
+    `renamed` has the resources of the target's kind by their former names.
+    """
     if node is None:
         return None
     if isinstance(node, Sequence):
         return resources.sequence(node, (_follow(user, renamed, item) or item for item in node))
     name = resources.text_of(node) or node.word("name")
-    candidates = [
-        target
-        for target in renamed.get(name, ())
-        if target.has_id(node)
-        if target.namespace == user.namespace
-        or node.word("namespace")
-        or target.kind in _CLUSTER_SCOPED
-        or user.kind in _CLUSTER_SCOPED
-    ]
-    if len(candidates) > 1:
-        candidates = [target for target in candidates if _share_overlays(target, user)]
-    if len(candidates) > 1:
-        candidates = [target for target in candidates if target.affixes == user.affixes]
-    if len(candidates) != 1:
+    target = _referenced_resource(user, node, renamed.get(name, []))
+    if target is None:
         return node
-    target = candidates[0]
     if isinstance(node, Mapping):
         moved = filter(None, (target.root.entry("metadata", key) for key in ("name", "namespace")))
         return resources.mapping(node, [*node, *moved])
     return node if target.name == name else resources.string(target.name, node)
+
+
+def _referenced_resource(
+    user: Resource, reference: Node, namesakes: list[Resource]
+) -> Resource | None:
+    """Return the only resource that a reference can mean, preferring those of the same overlays."""
+    candidates = [target for target in namesakes if _can_refer_to(user, reference, target)]
+    if len(candidates) > 1:
+        candidates = [target for target in candidates if _share_overlays(target, user)]
+    if len(candidates) > 1:
+        candidates = [target for target in candidates if target.affixes == user.affixes]
+    return candidates[0] if len(candidates) == 1 else None
+
+
+def _can_refer_to(user: Resource, reference: Node, target: Resource) -> bool:
+    if not target.has_id(reference):
+        return False
+    if target.namespace == user.namespace or reference.word("namespace"):
+        return True
+    return target.kind in _CLUSTER_SCOPED or user.kind in _CLUSTER_SCOPED
 
 
 def _share_overlays(one: Resource, other: Resource) -> bool:
@@ -378,7 +398,11 @@ def generator_inputs(item: Node) -> list[str]:
 
 
 def generate(
-    build: Build, kind: str, item: Node, options: Node | None, load: Callable[[str], Text | None]
+    build: Build,
+    kind: GeneratedKind,
+    item: Node,
+    options: Node | None,
+    load: Callable[[str], Text | None],
 ) -> None:
     """Add a generated resource, or merge it into that of a base.
 
@@ -386,38 +410,54 @@ def generate(
     its values unknown.
     """
     new = Resource(_header(kind, item))
-    located = build.find(lambda resource: resource.is_same(new))
-    texts = {name: text for name in generator_inputs(item) if (text := load(name)) is not None}
-    if texts.keys() != set(generator_inputs(item)):
+    existing = build.find(lambda resource: resource.is_same(new))
+    inputs = generator_inputs(item)
+    texts = {name: text for name in inputs if (text := load(name)) is not None}
+    if texts.keys() != set(inputs):
         build.unread.append(item)
-        for index in reversed(located):
+        for index in reversed(existing):
             del build.resources[index]
         return
+
     behavior = item.word("behavior")
-    if behavior not in ("merge", "replace"):
-        if located:
-            raise BuildError(f"{kind} {new.name} exists, so its generator needs a behavior", item)
-        located = [len(build.resources)]
+    if behavior in ("merge", "replace"):
+        if not existing:
+            build.miss(f"there is no {kind} {new.name} to {behavior}", item)
+            return
+        index = existing[0]
+    elif existing:
+        raise BuildError(f"{kind} {new.name} exists, so its generator needs a behavior", item)
+    else:
+        index = len(build.resources)
         build.resources.append(new)
-    elif not located:
-        build.miss(f"there is no {kind} {new.name} to {behavior}", item)
-        return
-    build.budget.write(sum(len(texts[name].content) for name in generator_inputs(item)))
-    root = build.resources[located[0]].root
-    data = [_encoded(entry) if kind == "Secret" else entry for entry in _data(item, texts)]
-    if behavior == "merge":
+
+    build.budget.write(sum(len(texts[name].content) for name in inputs))
+    root = _with_data(build.resources[index].root, kind, item, texts)
+    for generator_options in filter(None, (options, item.get("options"))):
+        root = _with_options(root, generator_options)
+    build.set(index, root)
+
+
+def _with_data(root: Mapping, kind: GeneratedKind, item: Node, texts: dict[str, Text]) -> Mapping:
+    data = list(_data(item, texts))
+    if kind == "Secret":
+        data = [_encoded(entry) for entry in data]
+    if item.word("behavior") == "merge":
         data = [*(root.mapping("data") or ()), *data]
-    root = resources.with_field(root, "data", resources.mapping(item, data) if data else None)
-    for source in filter(None, (options, item.get("options"))):
-        for key in ("labels", "annotations"):
-            if pairs := source.mapping(key):
-                root = resources.update(root, f"metadata/{key}", add_entries(pairs), create=True)
-        if source.word("immutable") == "true":
-            root = resources.with_field(root, "immutable", source.get("immutable"))
-    build.set(located[0], root)
+    return resources.with_field(root, "data", resources.mapping(item, data) if data else None)
 
 
-def _header(kind: str, item: Node) -> Mapping:
+def _with_options(root: Mapping, options: Node) -> Mapping:
+    """Apply `generatorOptions`, or the `options` of one generator."""
+    for key in ("labels", "annotations"):
+        if pairs := options.mapping(key):
+            root = resources.update(root, f"metadata/{key}", add_entries(pairs), create=True)
+    if options.word("immutable") == "true":
+        root = resources.with_field(root, "immutable", options.get("immutable"))
+    return root
+
+
+def _header(kind: GeneratedKind, item: Node) -> Mapping:
     words = {"apiVersion": "v1", "kind": kind}
     if kind == "Secret":
         words["type"] = item.word("type") or "Opaque"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
+from typing import NamedTuple
 
 from kafkalint.core import crashes, render_commands
 from kafkalint.core import paths as local_paths
@@ -35,6 +36,7 @@ from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import ClaimedFile, Discovery
 from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.exclusion import Excluded
 
 _READERS = (cfk, helm, koperator, strimzi, workloads)
 _MANIFEST_OR_PATCH = regex(r"(?m)^(?:kind|- op):")
@@ -57,85 +59,160 @@ _OMITTED = because(NO_CLUSTER, "its kustomization omits it; pass the file by nam
 _LISTING_KEYS = {"apiVersion", "kind", "metadata", "resources", "bases"}
 
 
+class _BuiltFile(NamedTuple):
+    """The built resources of one file for one reader, and the files that changed them."""
+
+    reader: str
+    text: Text
+    changed_by: set[str]
+
+
 def build_all(discovered: Discovery, selection: Selection, workspace: Workspace) -> Overlays:
     """Build the entry points that concern Kafka, and add notices for what is left out."""
-    result = Overlays()
-    excluded = selection.excluded
-    built = result.manifests
-    replaced = result.replaced
-    notices = result.notices
     loader = Loader(workspace)
-    steps = _MAX_STEPS
-    named = discovered.named_files | {file.path for file in discovered.files if file.named}
-    tops = _find_entry_points(discovered, loader)
-    for top in tops:
-        texts = _inputs(top, loader)
-        if excluded.ignores(top.root.path) or not any(map(mentions_kafka, texts)):
-            continue
+    entry_points = _find_entry_points(discovered, loader)
+    selected = discovered.named_files | {file.path for file in discovered.files if file.named}
+    builder = _Builder(loader, entry_points, selected, selection.excluded)
+    for entry_point in entry_points:
+        builder.add_entry_point(entry_point)
+    for file in _omitted(discovered, entry_points, loader):
+        builder.add_omitted(file)
+    return builder.result
+
+
+class _Builder:
+    """Collects the builds of all entry points, which share a limit on their steps.
+
+    `selected` holds the paths of the files that the user selected.
+    """
+
+    def __init__(
+        self,
+        loader: Loader,
+        entry_points: Sequence[Kustomization],
+        selected: frozenset[str],
+        excluded: Excluded,
+    ) -> None:
+        self.result = Overlays()
+        self._loader = loader
+        self._entry_points = entry_points
+        self._selected = selected
+        self._excluded = excluded
+        self._remaining_steps = _MAX_STEPS
+
+    def add_entry_point(self, entry_point: Kustomization) -> None:
+        """Build an entry point, unless it is excluded or does not concern Kafka."""
+        texts = _inputs(entry_point, self._loader)
+        if self._excluded.ignores(entry_point.root.path) or not any(map(mentions_kafka, texts)):
+            return
         build = Build(Budget())
-        if top.root.word("kind") == "Component":  # unused, so its patches apply to nothing
-            patches = [text for text in texts if text.path in top.files]
-            replaced.update(_replaced(top, patches, build, loader))
-            continue
-        build.budget.steps = allowed = min(build.budget.steps, steps)
-        with crashes.contained(notices, "building it", top.root.path):
-            siblings = [
-                other for other in tops if other.directory == top.directory and other is not top
-            ]
-            manifests = _build(top, loader, build, siblings)
-            if top.source:
-                result.built_sources.update(
-                    {file.unit: top.source for _, file in manifests if file.unit}
-                )
-            for resource in build.resources:
-                result.rendered_sources.extend(sources_of(resource.root))
-            replaced.update(_replaced(top, texts, build, loader))
-            built += [
-                (reader, file._replace(named=not named.isdisjoint((file.path, *unit.files))))
-                for reader, file in manifests
-                if (unit := file.unit) and not excluded.ignores(file.path)
-            ]
-            if any(text.path in named for text in texts):
-                notices += _notices(top, build, texts)
-        steps -= allowed - build.budget.steps
-    for file in _omitted(discovered, tops, loader):
+        if entry_point.root.word("kind") == "Component":  # unused, so its patches apply to nothing
+            patches = [text for text in texts if text.path in entry_point.files]
+            self.result.replaced.update(_replaced(entry_point, patches, build, self._loader))
+            return
+        allowed_steps = min(build.budget.steps, self._remaining_steps)
+        build.budget.steps = allowed_steps
+        with crashes.contained(self.result.notices, "building it", entry_point.root.path):
+            self._add_build(entry_point, texts, build)
+        self._remaining_steps -= allowed_steps - build.budget.steps
+
+    def add_omitted(self, file: ClaimedFile) -> None:
+        """Withdraw a file that its kustomization omits from the readers of manifests."""
         content = file.content.decode(errors="replace")
-        readers = (x for x in _READERS if x is not helm or _FLUX_RELEASE.search(content))
-        if claims := {(x.NAME, file.path) for x in readers if x.NAME in file.sources}:
-            replaced.update(claims)
-            if file.named and _DEPLOYMENT.search(content):
-                notices.append(Notice("skipped", file.path, 0, _OMITTED))
-    return result
+        claims = set()
+        for reader in _READERS:
+            if reader.NAME not in file.sources:
+                continue
+            if reader is not helm or _FLUX_RELEASE.search(content):
+                claims.add((reader.NAME, file.path))
+        self.result.replaced.update(claims)
+        if claims and file.named and _DEPLOYMENT.search(content):
+            self.result.notices.append(Notice("skipped", file.path, 0, _OMITTED))
+
+    def _add_build(self, entry_point: Kustomization, texts: Sequence[Text], build: Build) -> None:
+        result = self.result
+        built_files = _build(entry_point, self._loader, build)
+        unit = self._unit(entry_point, texts, built_files)
+        if entry_point.source and built_files:
+            result.built_sources[unit] = entry_point.source
+        for resource in build.resources:
+            result.rendered_sources.extend(sources_of(resource.root))
+        result.replaced.update(_replaced(entry_point, texts, build, self._loader))
+        for reader, text, _ in built_files:
+            if not self._excluded.ignores(text.path):
+                is_selected = not self._selected.isdisjoint((text.path, *unit.files))
+                file = SourceFile(text.path, text, named=is_selected, unit=unit)
+                result.manifests.append((reader, file))
+        if any(text.path in self._selected for text in texts):
+            result.notices.extend(_notices(entry_point, build, texts))
+
+    def _unit(
+        self, entry_point: Kustomization, texts: Sequence[Text], built_files: Sequence[_BuiltFile]
+    ) -> Unit:
+        path = entry_point.root.path
+        name, unit_path = self._identity(entry_point)
+        changed_by: set[str] = set()
+        for file in built_files:
+            changed_by |= file.changed_by
+        inherited = []
+        for text in texts:
+            is_outside = local_paths.relative(text.path, unit_path).startswith("../")
+            if is_outside and text.path != path:
+                inherited.append(text.path)
+        return Unit(
+            name=name,
+            path=unit_path,
+            files=(path, *sorted(changed_by - {path})),
+            uses_defaults=entry_point.source is None
+            and not _BASES.isdisjoint(entry_point.directory.split("/")),
+            inherited=tuple(inherited),
+        )
+
+    def _identity(self, entry_point: Kustomization) -> tuple[str, str]:
+        """Return a name and a path that distinguish a unit from others of its directory."""
+        if entry_point.source is None:
+            return entry_point.directory, entry_point.directory
+        siblings = [
+            other
+            for other in self._entry_points
+            if other.directory == entry_point.directory and other is not entry_point
+        ]
+        name = f"{entry_point.directory} + {entry_point.root.path}"
+        if any(sibling.root.path == entry_point.root.path for sibling in siblings):
+            name += f":{entry_point.source.application}"
+        return name, entry_point.root.path if siblings else entry_point.directory
 
 
 def _omitted(
-    discovered: Discovery, tops: Sequence[Kustomization], loader: Loader
+    discovered: Discovery, entry_points: Sequence[Kustomization], loader: Loader
 ) -> Iterator[ClaimedFile]:
     """Yield the files beside a kustomization that no kustomization uses."""
-    layers = {layer for top in tops for layer in loader.closure(top)}
+    layers = {layer for entry_point in entry_points for layer in loader.closure(entry_point)}
     used = {path for layer in layers for path in (*layer.files, *layer.includes)}
-    directories = {x.directory for x in layers if x.includes and not x.error}
+    directories = {layer.directory for layer in layers if layer.includes and not layer.error}
     for file in discovered.files:
         is_unused = file.path not in used and file.path not in discovered.named_files
         if is_unused and (posixpath.dirname(file.path) or ".") in directories:
             yield file
 
 
-def _inputs(top: Kustomization, loader: Loader) -> list[Text]:
-    paths = {path for layer in loader.closure(top) for path in (*layer.files, *layer.includes)}
+def _inputs(entry_point: Kustomization, loader: Loader) -> list[Text]:
+    paths = {
+        path for layer in loader.closure(entry_point) for path in (*layer.files, *layer.includes)
+    }
     texts = (read_or_none(loader.workspace, path) for path in sorted(paths) if loader.is_file(path))
     return [*filter(None, texts)]
 
 
-def _release_test(top: Kustomization, loader: Loader) -> Callable[[str], object]:
+def _release_test(entry_point: Kustomization, loader: Loader) -> Callable[[str], object]:
     """Return a test for Helm releases. Unpatched Argo CD applications remain units of their own."""
-    keys = (key for layer in loader.closure(top) for key in layer.root.entries)
+    keys = (key for layer in loader.closure(entry_point) for key in layer.root.entries)
     has_patches = any(key.startswith(("patches", "replacements", "transformers")) for key in keys)
     return (_ANY_RELEASE if has_patches else _FLUX_RELEASE).search
 
 
 def _replaced(
-    top: Kustomization, texts: Sequence[Text], build: Build, loader: Loader
+    entry_point: Kustomization, texts: Sequence[Text], build: Build, loader: Loader
 ) -> Iterator[tuple[str, str]]:
     """Yield the claims that a build replaces.
 
@@ -143,93 +220,103 @@ def _replaced(
     a patch of nothing, which would otherwise be hidden from the audit.
     """
     names = {name for resource in build.resources for name, _ in resource.names}
-    patches = {path for layer in loader.closure(top) for path in layer.files}
-    has_release = _release_test(top, loader)
+    patches = {path for layer in loader.closure(entry_point) for path in layer.files}
+    has_release = _release_test(entry_point, loader)
     releases = {text.path for text in texts if has_release(text.plain)}
     for text in texts:
-        may_hide = text.path in patches and not build.gaps and "selector" in text.plain
-        if may_hide and any(
-            root.get("spec", "selector") and root.word("metadata", "name") not in names
-            for root in yaml.roots(text)
-        ):
+        is_patch = text.path in patches
+        if is_patch and not build.gaps and _has_unbuilt_workload(text, names):
             continue
-        is_release = text.path in releases or (bool(releases) and text.path in patches)
-        for reader in _READERS if text.path not in loader.invalid else ():
-            if reader is not helm or is_release:
-                yield reader.NAME, text.path
-        # The rule files of a ConfigMap generator are read as they are.
-        is_built = build.resources and text.path not in loader.invalid
-        if is_built and not is_kustomization(text.path) and _MANIFEST_OR_PATCH.search(text.plain):
-            yield alerts.NAME, text.path
+        if text.path in loader.invalid:
+            continue
+        is_release = text.path in releases or (bool(releases) and is_patch)
+        for reader in _replaced_readers(text, build, is_release=is_release):
+            yield reader, text.path
 
 
-def _build(
-    top: Kustomization, loader: Loader, build: Build, siblings: Sequence[Kustomization]
-) -> list[tuple[str, SourceFile]]:
-    """Return the built manifests with their readers; a failure becomes the only gap.
+def _has_unbuilt_workload(patch: Text, built_names: set[str]) -> bool:
+    if "selector" not in patch.plain:
+        return False
+    return any(
+        root.get("spec", "selector") and root.word("metadata", "name") not in built_names
+        for root in yaml.roots(patch)
+    )
 
-    `siblings` are the other entry points with the same directory.
-    """
+
+def _replaced_readers(text: Text, build: Build, *, is_release: bool) -> Iterator[str]:
+    for reader in _READERS:
+        if reader is not helm or is_release:
+            yield reader.NAME
+    # The rule files of a ConfigMap generator are read as they are.
+    is_built = build.resources and not is_kustomization(text.path)
+    if is_built and _MANIFEST_OR_PATCH.search(text.plain):
+        yield alerts.NAME
+
+
+def _build(entry_point: Kustomization, loader: Loader, build: Build) -> list[_BuiltFile]:
+    """Run a build and return the files that readers claim; a failure becomes the only gap."""
     try:
-        building.run(top, loader, build)
+        building.run(entry_point, loader, build)
         # A kustomization can name the release of an operator.
-        layers = [Resource(layer.root) for layer in loader.closure(top)]
-        claimed = [*_claimed([*build.resources, *layers], _release_test(top, loader), build.budget)]
+        layers = [Resource(layer.root) for layer in loader.closure(entry_point)]
+        return [
+            *_claimed([*build.resources, *layers], _release_test(entry_point, loader), build.budget)
+        ]
     except (InputError, BudgetExceeded, RecursionError) as error:
         cause = error if isinstance(error, InputError) else InputError("it is too complex")
         message = f"does not build: {cause.message}"
         build.gaps = [InputError(message, path=cause.path, line=cause.line)]
         return []
-    path = top.root.path
-    name = top.directory
-    own = top.directory
-    if top.source:
-        name = f"{top.directory} + {path}"
-        if siblings:
-            own = path
-        if any(sibling.root.path == path for sibling in siblings):
-            name += f":{top.source.application}"
-    inputs = (text.path for text in _inputs(top, loader) if text.path != path)
-    unit = Unit(
-        name=name,
-        path=own,
-        files=(path, *sorted({file for _, _, files in claimed for file in files} - {path})),
-        uses_defaults=top.source is None and not _BASES.isdisjoint(top.directory.split("/")),
-        inherited=tuple(
-            file for file in inputs if local_paths.relative(file, own).startswith("../")
-        ),
-    )
-    return [(reader, SourceFile(text.path, text, unit=unit)) for reader, text, _ in claimed]
 
 
 def _claimed(
     resources: Sequence[Resource], is_release: Callable[[str], object], budget: Budget
-) -> Iterator[tuple[str, Text, set[str]]]:
-    """Yield the readers of each file's built resources, with the files that changed them."""
+) -> Iterator[_BuiltFile]:
+    """Yield the built resources of each file, once for each reader that claims them."""
+    references = _release_references(resources)
+    for path, group in _by_path(resources).items():
+        text = _searchable_text(path, group, budget)
+        content = text.content.encode(errors="replace")
+        name = path if is_kustomization(path) else f"{path}.yaml"
+        has_release = bool(is_release(text.content))
+        is_referenced = any((resource.kind, resource.name) in references for resource in group)
+        changed_by = {file for resource in group for file in resource.files}
+        for reader in _READERS:
+            is_claimed = reader.claims(name, content)
+            if reader is helm:
+                is_claimed = is_referenced or (has_release and is_claimed)
+            if is_claimed:
+                yield _BuiltFile(reader.NAME, text, changed_by)
+        if not is_kustomization(path) and alerts.claims(name, content):
+            yield _BuiltFile(alerts.NAME, text, set())
+
+
+def _by_path(resources: Sequence[Resource]) -> dict[str, list[Resource]]:
+    """Group the resources by their file, without the definitions of custom resources."""
     by_path: dict[str, list[Resource]] = {}
     for resource in resources:
         if resource.kind != "CustomResourceDefinition":
             by_path.setdefault(resource.root.path, []).append(resource)
-    references = {
-        (item.word("kind"), item.word("name"))
-        for resource in resources
-        if resource.kind == "HelmRelease" and (spec := resource.root.get("spec"))
-        for item in (*items(spec, "valuesFrom"), *filter(None, [spec.get("chartRef")]))
-    }
-    for path, group in by_path.items():
-        roots = tuple(resource.root for resource in group)
-        lines = [line for root in roots for line in _outline(root, "", budget)]
-        text = Text(path, "".join(lines), built=roots)
-        content = text.content.encode(errors="replace")
-        name = path if is_kustomization(path) else f"{path}.yaml"
-        has_release = is_release(text.content)
-        is_referenced = any((resource.kind, resource.name) in references for resource in group)
-        for reader in _READERS:
-            is_claimed = reader.claims(name, content)
-            if (is_referenced or (has_release and is_claimed)) if reader is helm else is_claimed:
-                yield reader.NAME, text, {file for resource in group for file in resource.files}
-        if not is_kustomization(path) and alerts.claims(name, content):
-            yield alerts.NAME, text, set()
+    return by_path
+
+
+def _release_references(resources: Sequence[Resource]) -> set[tuple[str, str]]:
+    """Return the kind and name of each resource that provides a HelmRelease's values or chart."""
+    references: set[tuple[str, str]] = set()
+    for resource in resources:
+        if resource.kind != "HelmRelease":
+            continue
+        nodes = items(resource.root.get("spec"), "valuesFrom")
+        if chart := resource.root.get("spec", "chartRef"):
+            nodes.append(chart)
+        references.update((node.word("kind"), node.word("name")) for node in nodes)
+    return references
+
+
+def _searchable_text(path: str, resources: Sequence[Resource], budget: Budget) -> Text:
+    roots = tuple(resource.root for resource in resources)
+    lines = [line for root in roots for line in _outline(root, "", budget)]
+    return Text(path, "".join(lines), built=roots)
 
 
 def _outline(node: tree_node.Node, key: str, budget: Budget) -> Iterator[str]:
@@ -246,15 +333,15 @@ def _outline(node: tree_node.Node, key: str, budget: Budget) -> Iterator[str]:
             yield from _outline(item, "-", budget)
 
 
-def _notices(top: Kustomization, build: Build, texts: Sequence[Text]) -> Iterator[Notice]:
-    path = top.root.path
-    has_charts = "helmCharts" in top.root or any(item.word("name") for item in build.unread)
-    advice = render_commands.kustomize(top.directory, has_charts)
+def _notices(entry_point: Kustomization, build: Build, texts: Sequence[Text]) -> Iterator[Notice]:
+    path = entry_point.root.path
+    has_charts = "helmCharts" in entry_point.root or any(item.word("name") for item in build.unread)
+    advice = render_commands.kustomize(entry_point.directory, has_charts)
     if build.gaps and any(_DEPLOYMENT.search(text.plain) for text in texts):
         gap = build.gaps[0]
-        place = "" if gap.path in ("", path) else f" ({gap.path}:{gap.line})"
-        line = 0 if place else gap.line
-        yield Notice("unreadable", path, line, joined("; ", (f"{gap.message}{place}", advice)))
+        location = "" if gap.path in ("", path) else f" ({gap.path}:{gap.line})"
+        line = 0 if location else gap.line
+        yield Notice("unreadable", path, line, joined("; ", (f"{gap.message}{location}", advice)))
         return
     changes_brokers = any(map(_is_for_brokers, build.unmatched))
     for item in build.unread:
@@ -281,27 +368,48 @@ def _is_for_brokers(change: tree_node.Node) -> bool:
 
 def _find_entry_points(discovered: Discovery, loader: Loader) -> list[Kustomization]:
     """Return the kustomizations at or around the discovered files that are entry points."""
+    local = _local_kustomizations(discovered, loader)
+    overlays = []
+    applied_directories = set()
+    for kustomization in _gitops_kustomizations(discovered, local, loader):
+        if _only_lists(kustomization):
+            applied_directories.add(kustomization.directory)
+        else:
+            overlays.append(kustomization)
+    overlay_directories = {overlay.directory for overlay in overlays}
+    applied_directories |= set(loader.workspace.declared.paths) - overlay_directories
+
+    candidates = [item for item in local if not _lists_environments(item, loader)]
+    bases = _mere_bases(candidates, overlays, loader)
+    entry_points = [
+        item for item in candidates if item not in bases or item.directory in applied_directories
+    ]
+    return entry_points + overlays
+
+
+def _local_kustomizations(discovered: Discovery, loader: Loader) -> list[Kustomization]:
     directories = {
         posixpath.dirname(file.path) or "."
         for file in discovered.files
         if is_kustomization(file.path)
     }
     directories.update(_owning_directories(discovered, loader))
-    local = [*filter(None, map(loader.kustomization, sorted(directories)))]
-    by_gitops = [*_gitops_kustomizations(discovered, local, loader)]
-    overlays = [item for item in by_gitops if not _only_lists(item)]
-    applied = {item.directory for item in by_gitops if _only_lists(item)}
-    applied |= {*loader.workspace.declared.paths} - {item.directory for item in overlays}
-    candidates = [item for item in local if not _lists_environments(item, loader)]
-    reached = {item: set(loader.closure(item)) for item in (*candidates, *overlays)}
-    used = {
-        base
-        for user, included in reached.items()
-        for base in included
-        if user not in reached.get(base, ())  # a cycle is built, and so reported
-        if user in overlays or not _is_other_environment(base, user)
-    }
-    return [item for item in candidates if item not in used or item.directory in applied] + overlays
+    return [*filter(None, map(loader.kustomization, sorted(directories)))]
+
+
+def _mere_bases(
+    candidates: Sequence[Kustomization], gitops_overlays: Sequence[Kustomization], loader: Loader
+) -> set[Kustomization]:
+    """Return the kustomizations that another one includes, and that are not deployed themselves."""
+    included = {item: set(loader.closure(item)) for item in (*candidates, *gitops_overlays)}
+    bases = set()
+    for user, layers in included.items():
+        for base in layers:
+            if user in included.get(base, ()):
+                continue  # A cycle is built, and so reported.
+            if user in gitops_overlays or not _is_other_environment(base, user):
+                bases.add(base)
+    return bases
 
 
 def _owning_directories(discovered: Discovery, loader: Loader) -> Iterator[str]:
@@ -362,8 +470,10 @@ def _lists_environments(kustomization: Kustomization, loader: Loader) -> bool:
 
 def _is_other_environment(base: Kustomization, user: Kustomization) -> bool:
     """Return whether a base is also deployed, as production is if staging is derived from it."""
-    own = _environment(base, user)
-    if not own or "base" in posixpath.basename(base.directory):
+    environment = _environment(base, user)
+    if not environment or "base" in posixpath.basename(base.directory):
         return False
     are_siblings = posixpath.dirname(base.directory) == posixpath.dirname(user.directory)
-    return are_siblings or (own == "production" and _environment(user, base) not in ("", own))
+    return are_siblings or (
+        environment == "production" and _environment(user, base) not in ("", environment)
+    )
