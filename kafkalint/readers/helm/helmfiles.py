@@ -6,12 +6,13 @@ https://helmfile.readthedocs.io/en/latest/
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from fnmatch import fnmatchcase
-from typing import Any
+from typing import Any, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
 from kafkalint.readers.helm import releases
@@ -21,7 +22,7 @@ from kafkalint.readers.interface import Workspace
 from kafkalint.readers.key_tables import key_table
 from kafkalint.syntax.go_templates.data import WrittenText, from_node
 from kafkalint.syntax.go_templates.evaluation import Evaluator
-from kafkalint.syntax.go_templates.syntax import TemplateError, parse
+from kafkalint.syntax.go_templates.syntax import Template, TemplateError, parse
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.source_map import Kind, Marks, without_marks
 from kafkalint.syntax.text import Lines, Text
@@ -37,59 +38,148 @@ _EXTERNAL = ("requiredEnv", "exec", "envExec", "fetchSecretValue")
 _ERRORS = (TemplateError, InputError, BudgetExceeded, RecursionError)
 
 
-class Helmfile:
-    """A helmfile with the helmfiles that it includes.
+class Outline(NamedTuple):
+    """What the sources of a helmfile show, up to the point where rendering them fails.
 
     Attributes:
-        releases: The releases of the charts for which `is_wanted` is true.
-        included: The paths of its bases and nested helmfiles.
-        failures: The environments that could not be rendered.
+        environments: The names of the environments, in the order of their definitions.
+        included: The paths of the bases and nested helmfiles.
+        chart_patterns: The directories of the charts, with * for computed parts.
         missing: The first base or nested helmfile that does not exist, or "".
-        names_kafka: Whether its source has a release or chart that is named after Kafka.
+        names_kafka: Whether a release or chart is named after Kafka.
         is_incomplete: Whether unavailable input may add releases.
-        chart_patterns: The directories of the charts in its source, with * for computed parts.
     """
 
-    def __init__(
-        self, path: str, workspace: Workspace, is_wanted: Callable[[ChartReference], bool]
-    ) -> None:
-        self.path = path
-        self.workspace = workspace
-        self.is_wanted = is_wanted
-        self.names_kafka = False
-        self.is_incomplete = False
-        self.chart_patterns: set[str] = set()
-        self.missing = ""
-        self.budget = Budget()
-        self.included: set[str] = set()
-        self.environments: dict[str, None] = {}
-        # The first run finds the names of the environments.
-        results = {_DEFAULT: self._evaluate(_DEFAULT)}
-        names = list(self.environments)
-        results = {name: self._evaluate(name) for name in names[: releases.MAX_RELEASES]} or results
-        self.failures = [name for name in names or results if results.get(name) is None]
-        defined = [release for result in results.values() for release in result or ()]
-        self.releases = list(releases.with_distinct_paths(defined))
+    environments: tuple[str, ...]
+    included: frozenset[str]
+    chart_patterns: frozenset[str]
+    missing: str
+    names_kafka: bool
+    is_incomplete: bool
+
+
+class Helmfile(Record):
+    """A helmfile and those that it includes, evaluated for all environments.
+
+    Attributes:
+        releases: The releases of the wanted charts, in the environments that could be rendered.
+        failures: The environments that could not be rendered.
+    """
+
+    path: str
+    releases: tuple[Release, ...]
+    failures: tuple[str, ...]
+    outline: Outline
 
     def may_release(self, directory: str) -> bool:
         """Return whether a part that was not evaluated may install the chart in `directory`."""
-        return bool(self.failures or self.is_incomplete) and any(
-            fnmatchcase(directory, pattern) for pattern in self.chart_patterns
-        )
+        if not self.failures and not self.outline.is_incomplete:
+            return False
+        return any(fnmatchcase(directory, pattern) for pattern in self.outline.chart_patterns)
 
-    def _evaluate(self, environment: str) -> list[Release] | None:
-        try:
-            return list(_State(self, self.path, environment, [], 0).releases())
-        except _ERRORS:
-            return None
+
+class _Run(NamedTuple):
+    """The inputs that a helmfile shares with its nested helmfiles, for one environment."""
+
+    root_path: str
+    environment: str
+    workspace: Workspace
+    is_wanted: Callable[[ChartReference], bool]
+    budget: Budget
+
+
+class _Evaluation(NamedTuple):
+    """The result for one environment. `releases` is None if it could not be rendered."""
+
+    releases: list[Release] | None
+    outline: Outline
+
+
+class _NestedHelmfile(NamedTuple):
+    path: str
+    overrides: Sequence[Layer]  # of its state values
+
+
+def evaluate(
+    path: str, workspace: Workspace, is_wanted: Callable[[ChartReference], bool]
+) -> Helmfile:
+    """Evaluate a helmfile for each of its environments, within one budget.
+
+    Only the charts for which `is_wanted` is true get releases. Invalid input raises no error, but
+    makes its environment one of the `failures`.
+    """
+    run = _Run(path, _DEFAULT, workspace, is_wanted, Budget())
+    # The first evaluation finds the names of the environments.
+    default = _evaluate_file(run, path)
+    environments = default.outline.environments
+    evaluations = {}
+    for name in environments[: releases.MAX_RELEASES]:
+        evaluations[name] = _evaluate_file(run._replace(environment=name), path)
+    outline = _merged_outline([default.outline, *(item.outline for item in evaluations.values())])
+    if not environments:
+        evaluations[_DEFAULT] = default
+
+    defined: list[Release] = []
+    failures = []
+    for name, evaluation in evaluations.items():
+        if evaluation.releases is None:
+            failures.append(name)
+        else:
+            defined += evaluation.releases
+    failures += environments[releases.MAX_RELEASES :]
+    return Helmfile(path, tuple(releases.with_distinct_paths(defined)), tuple(failures), outline)
+
+
+def _evaluate_file(
+    run: _Run, path: str, overrides: Sequence[Layer] = (), depth: int = 0
+) -> _Evaluation:
+    """Evaluate a helmfile and then its nested helmfiles, stopping at the first that fails."""
+    state = _State(run, path, overrides)
+    nested_outlines: list[Outline] = []
+
+    def result(defined: list[Release] | None) -> _Evaluation:
+        return _Evaluation(defined, _merged_outline([state.outline(), *nested_outlines]))
+
+    try:
+        state.load(depth)
+        if not state.has_environment():
+            return result([])
+        defined = list(state.releases())
+        for nested in state.nested_helmfiles():
+            evaluation = _evaluate_file(run, nested.path, nested.overrides, depth + 1)
+            nested_outlines.append(evaluation.outline)
+            if evaluation.releases is None:
+                return result(None)
+            defined += evaluation.releases
+    except _ERRORS:
+        return result(None)
+    return result(defined)
+
+
+def _merged_outline(outlines: Sequence[Outline]) -> Outline:
+    environments: dict[str, None] = {}
+    included: set[str] = set()
+    chart_patterns: set[str] = set()
+    for outline in outlines:
+        environments.update(dict.fromkeys(outline.environments))
+        included |= outline.included
+        chart_patterns |= outline.chart_patterns
+    return Outline(
+        environments=tuple(environments),
+        included=frozenset(included),
+        chart_patterns=frozenset(chart_patterns),
+        missing=next((outline.missing for outline in outlines if outline.missing), ""),
+        names_kafka=any(outline.names_kafka for outline in outlines),
+        is_incomplete=any(outline.is_incomplete for outline in outlines),
+    )
 
 
 class _Functions(Evaluator):
     """The template functions that helmfile adds to those of Helm, or defines differently."""
 
-    def __init__(self, definitions: Any, helmfile: Helmfile, directory: str) -> None:
-        super().__init__(definitions, helmfile.budget)
-        self._workspace = helmfile.workspace
+    def __init__(self, template: Template, run: _Run, directory: str) -> None:
+        super().__init__(template.definitions, run.budget)
+        self._workspace = run.workspace
         self._directory = directory
 
     def call(self, name: str, arguments: list[Any]) -> Any:
@@ -119,17 +209,16 @@ def _get(data: Any, path: str, default: Any) -> Any:
 
 
 class _State:
-    """One helmfile, rendered part by part for one environment."""
+    """One helmfile with its bases, rendered part by part for one environment.
 
-    def __init__(
-        self, helmfile: Helmfile, path: str, environment: str, overrides: list[Layer], depth: int
-    ) -> None:
-        self._helmfile = helmfile
+    Its methods raise the exceptions in `_ERRORS`, after which only `outline` is meaningful.
+    """
+
+    def __init__(self, run: _Run, path: str, overrides: Sequence[Layer]) -> None:
+        self._run = run
         self._path = path
         self._directory = posixpath.dirname(path)
-        self._environment = environment
         self._overrides = overrides
-        self._depth = depth
         self._marks = Marks()
         self._spec = releases.empty_values(path)
         self._parts: list[Mapping] = []
@@ -138,79 +227,126 @@ class _State:
         self._unavailable: list[Layer] = []  # the state values that could not be loaded
         self._uses_values = False
 
-    def releases(self) -> Iterator[Release]:
+        self._environments: dict[str, None] = {}
+        self._included: set[str] = set()
+        self._chart_patterns: set[str] = set()
+        self._missing = ""
+        self._names_kafka = False
+        self._is_incomplete = False
+
+    def load(self, depth: int) -> None:
+        """Render the helmfile, which is nested `depth` levels deep, and its bases."""
         self._load_values()
-        self._load(self._path, self._depth)
+        self._load_file(self._path, depth)
+
+    def has_environment(self) -> bool:
+        """Return whether it applies to the environment: all do, unless it defines its own."""
         declared = self._spec.mapping("environments")
-        if declared and self._environment not in (_DEFAULT, *declared.entries):
-            return
+        return declared is None or self._run.environment in (_DEFAULT, *declared.entries)
+
+    def releases(self) -> Iterator[Release]:
+        """Yield the enabled releases of the wanted charts, without those of nested helmfiles."""
         for item in self._items("releases"):
-            if isinstance(item, Mapping):
-                yield from self._release(self._with_inherited(item))
+            if not isinstance(item, Mapping):
+                continue
+            if release := self._release(self._with_inherited(item)):
+                yield release
+
+    def nested_helmfiles(self) -> Iterator[_NestedHelmfile]:
+        """Yield the files that `helmfiles` matches."""
         for item in self._items("helmfiles"):
             overrides = list(self._layers(item, "values", {}))
-            for path in self._glob(item.text if isinstance(item, Scalar) else item.word("path")):
-                self._helmfile.included.add(path)
-                state = _State(self._helmfile, path, self._environment, overrides, self._depth + 1)
-                yield from state.releases()
+            pattern = item.text if isinstance(item, Scalar) else item.word("path")
+            for path in self._glob(pattern):
+                self._included.add(path)
+                yield _NestedHelmfile(path, overrides)
+
+    def outline(self) -> Outline:
+        """Return what the sources have shown so far."""
+        return Outline(
+            environments=tuple(self._environments),
+            included=frozenset(self._included),
+            chart_patterns=frozenset(self._chart_patterns),
+            missing=self._missing,
+            names_kafka=self._names_kafka,
+            is_incomplete=self._is_incomplete,
+        )
 
     def _items(self, key: str) -> list[Node]:
         return [item for part in self._parts for item in part.sequence(key) or ()]
 
     def _glob(self, pattern: str) -> list[str]:
-        return releases.glob(
-            self._directory, pattern, self._helmfile.workspace, self._helmfile.budget
-        )
+        return releases.glob(self._directory, pattern, self._run.workspace, self._run.budget)
 
-    def _load(self, path: str, depth: int) -> None:
-        text = self._helmfile.workspace.read(path)
+    def _load_file(self, path: str, depth: int) -> None:
+        text = self._run.workspace.read(path)
         if text is None:
-            self._helmfile.missing = self._helmfile.missing or path
+            self._missing = path
         if text is None or depth > _MAX_DEPTH:
             raise TemplateError(f"{path} is missing or includes itself")
-        self._helmfile.names_kafka |= _KAFKA_CHART.search(text.content) is not None
-        self._helmfile.chart_patterns.update(
-            resolve(self._directory, f"{start}*" if tag else start)
-            for start, tag in _CHART.findall(text.content)
-        )
+        self._record_charts(text.content)
         line = 1
         for content in _PART_START.split(text.content):
-            # Before version 1, a part could use the values of the environments that it defines.
-            for block in _ENVIRONMENTS.finditer(content) if "{{" in content else ():
-                if "{{" not in block[0] and "*" not in block[0]:
-                    start = line + content.count("\n", 0, block.start())
-                    count = len(self._parts)
-                    self._add(releases.parse_values(Text(path, block[0], start)), depth)
-                    del self._parts[count:]
-            self._add(releases.parse_values(self._render(Text(path, content, line), {})), depth)
+            part = Text(path, content, line)
+            if "{{" in content:
+                self._preload_environments(part, depth)
+            self._add_part(releases.parse_values(self._render(part, {})), depth)
             line += content.count("\n")
 
-    def _add(self, part: Mapping, depth: int) -> None:
-        self._helmfile.budget.spend(20)
+    def _record_charts(self, source: str) -> None:
+        self._names_kafka |= _KAFKA_CHART.search(source) is not None
+        for literal_start, template_tag in _CHART.findall(source):
+            pattern = f"{literal_start}*" if template_tag else literal_start
+            self._chart_patterns.add(resolve(self._directory, pattern))
+
+    def _preload_environments(self, part: Text, depth: int) -> None:
+        """Load the values of the literal `environments` and `bases` of a part before rendering it.
+
+        Before version 1, a part could use the values of the environments that it defines.
+        """
+        for block in _ENVIRONMENTS.finditer(part.content):
+            if "{{" in block[0] or "*" in block[0]:
+                continue
+            line = part.line + part.content.count("\n", 0, block.start())
+            part_count = len(self._parts)
+            self._add_part(releases.parse_values(Text(part.path, block[0], line)), depth)
+            del self._parts[part_count:]  # The rendered part adds them again.
+
+    def _add_part(self, part: Mapping, depth: int) -> None:
+        self._run.budget.spend(20)
         for base in part.sequence("bases") or ():
             if isinstance(base, Scalar):
-                self._helmfile.included.add(path := resolve(self._directory, base.text))
-                self._load(path, depth + 1)
+                path = resolve(self._directory, base.text)
+                self._included.add(path)
+                self._load_file(path, depth + 1)
         self._parts.append(part)
         self._spec = merged(self._spec, part)
         if environments := part.mapping("environments"):
-            self._helmfile.environments.update(dict.fromkeys(environments.entries))
+            self._environments.update(dict.fromkeys(environments.entries))
         if environments or "values" in part:
             self._load_values()
 
     def _load_values(self) -> None:
-        owners = [*self._parts, *(p.get("environments", self._environment) for p in self._parts)]
-        layers = [layer for owner in owners if owner for layer in self._layers(owner, "values", {})]
+        """Merge the state values: those of the parts, of the environment, and the overrides."""
+        environments = [part.get("environments", self._run.environment) for part in self._parts]
+        layers: list[Layer] = []
+        for section in (*self._parts, *environments):
+            if section:
+                layers += self._layers(section, "values", {})
+
         values = releases.empty_values(self._path)
+        self._unavailable = []
         for layer in (*layers, *self._overrides):
-            values = merged(values, layer.values) if layer.values else values
-        self._unavailable = [layer for layer in (*layers, *self._overrides) if layer.values is None]
-        self._helmfile.is_incomplete |= bool(self._unavailable)
+            if layer.values is None:
+                self._unavailable.append(layer)
+            else:
+                values = merged(values, layer.values)
+        self._is_incomplete |= bool(self._unavailable)
         self._values = from_node(values, self._marks)
-        self._files = releases.layer_files(layers, self._helmfile.path, self._path)
+        self._files = releases.layer_files(layers, self._run.root_path, self._path)
 
     def _render(self, text: Text, release: dict[str, Any]) -> Text:
-        self._helmfile.budget.write(len(text.content))
+        self._run.budget.write(len(text.content))
         if "{{" not in text.content:
             return text
         self._uses_values |= "Values" in text.content
@@ -223,19 +359,19 @@ class _State:
         data = {
             "Values": self._values,
             "StateValues": self._values,
-            "Environment": {"Name": self._environment, "Values": self._values},
+            "Environment": {"Name": self._run.environment, "Values": self._values},
             "Release": release,
         }
-        functions = _Functions(template.definitions, self._helmfile, posixpath.dirname(text.path))
+        functions = _Functions(template, self._run, posixpath.dirname(text.path))
         content, places = self._marks.read(functions.render(template, data))
         return Text(text.path, content, places=places)
 
     def _word(self, text: str, release: dict[str, Any]) -> str:
         return self._render(Text(self._path, text), release).content
 
-    def _layers(self, owner: Node, key: str, release: dict[str, Any]) -> Iterator[Layer]:
-        handler = owner.word("missingFileHandler") or self._spec.word("missingFileHandler")
-        for item in owner.sequence(key) or ():
+    def _layers(self, section: Node, key: str, release: dict[str, Any]) -> Iterator[Layer]:
+        handler = section.word("missingFileHandler") or self._spec.word("missingFileHandler")
+        for item in section.sequence(key) or ():
             if isinstance(item, Mapping):
                 yield Layer("", item)
             elif isinstance(item, Scalar):
@@ -247,11 +383,12 @@ class _State:
 
     def _file(self, path: str, release: dict[str, Any]) -> Layer:
         try:
-            text = self._helmfile.workspace.read(path)
+            text = self._run.workspace.read(path)
             if text is None:
                 return Layer(path, None)
-            self._helmfile.budget.write(len(text.content))
-            text = self._render(text, release) if path.endswith(".gotmpl") else text
+            self._run.budget.write(len(text.content))
+            if path.endswith(".gotmpl"):
+                text = self._render(text, release)
             return Layer(path, releases.parse_values(text))
         except (TemplateError, InputError):
             return Layer(path, None)
@@ -265,37 +402,63 @@ class _State:
                 item = merged(template, item)
         return item
 
-    def _release(self, item: Mapping) -> Iterator[Release]:
+    def _release(self, item: Mapping) -> Release | None:
+        """Return the release of an item of `releases`; None if it is disabled or not wanted."""
         name = item.word("name")
         namespace = item.word("namespace")
         labels = from_node(item.get("labels"), self._marks) or {}
-        data = {"Name": name, "Namespace": namespace, "Labels": labels}
-        chart = self._chart(*(self._word(item.word(key), data) for key in ("chart", "version")))
-        self._helmfile.is_incomplete |= chart.directory is None and (
-            not chart.name or placeholder(chart.repository + chart.name) is not None
+        context = {"Name": name, "Namespace": namespace, "Labels": labels}
+        reference = self._word(item.word("chart"), context)
+        version = self._word(item.word("version"), context)
+        chart = self._chart(reference, version)
+        self._is_incomplete |= _is_unresolved(chart)
+        if not self._is_installed(item, context) or not self._run.is_wanted(chart):
+            return None
+
+        layers = self._release_layers(item, context)
+        environment = "" if self._run.environment == _DEFAULT else self._run.environment
+        title = f"{self._path}:{posixpath.join(environment, name)}"
+        unit = Unit(title, self._path, releases.layer_files(layers, *self._files), environment)
+        caveats = key_table("helmfile-release").caveats(item)
+        caveats += key_table("helmfile").caveats(self._spec)
+        return Release(
+            chart,
+            item.origin,
+            tuple(layers),
+            unit,
+            name=releases.literal_name(name),
+            namespace=releases.literal_name(namespace),
+            caveats=caveats,
         )
-        installed = self._word(item.word("installedTemplate") or item.word("installed"), data)
+
+    def _is_installed(self, item: Mapping, release: dict[str, Any]) -> bool:
+        installed = self._word(item.word("installedTemplate") or item.word("installed"), release)
         is_enabled = _get(self._values, item.word("condition"), True)
-        if installed == "false" or not is_enabled or not self._helmfile.is_wanted(chart):
-            return
-        layers = [*self._layers(item, "valuesTemplate", data), *self._layers(item, "values", data)]
+        return installed != "false" and bool(is_enabled)
+
+    def _release_layers(self, item: Mapping, release: dict[str, Any]) -> list[Layer]:
+        layers = list(self._layers(item, "valuesTemplate", release))
+        layers += self._layers(item, "values", release)
         for key in ("set", "setString"):
             for parameter in item.sequence(key) or ():
                 if value := parameter.get("value") or parameter.get("values"):
-                    layers.append(releases.parameter(parameter.word("name"), value, key != "set"))
-        layers += self._unavailable if self._uses_values else ()
-        environment = "" if self._environment == _DEFAULT else self._environment
-        title = f"{self._path}:{posixpath.join(environment, name)}"
-        unit = Unit(title, self._path, releases.layer_files(layers, *self._files), environment)
-        known_name, known_namespace = ("" if "{" in word else word for word in (name, namespace))
-        caveats = key_table("helmfile-release").caveats(item)
-        caveats += key_table("helmfile").caveats(self._spec)
-        yield Release(chart, item.origin, tuple(layers), unit, known_name, known_namespace, caveats)
+                    is_text = key == "setString"
+                    layers.append(releases.parameter(parameter.word("name"), value, is_text))
+        if self._uses_values:
+            layers += self._unavailable
+        return layers
 
     def _chart(self, reference: str, version: str) -> ChartReference:
         directory = resolve(self._directory, reference)
-        if reference and releases.is_chart(directory, self._helmfile.workspace):
+        if reference and releases.is_chart(directory, self._run.workspace):
             return ChartReference(directory=directory)
         alias, _, name = reference.rpartition("/")
         urls = {item.word("name"): item.word("url") for item in self._items("repositories")}
         return ChartReference(urls.get(alias, alias), name, version)
+
+
+def _is_unresolved(chart: ChartReference) -> bool:
+    """Return whether a chart is neither a local one nor has a name that the files determine."""
+    if chart.directory is not None:
+        return False
+    return not chart.name or placeholder(chart.repository + chart.name) is not None

@@ -133,12 +133,16 @@ class Release:
         """The first unavailable layer, unless it is something that no values file replaces."""
         if not _VALUES_SOURCE.search(self.missing):
             return []
-        files = [layer.name if layer.values is not None else "" for layer in self.layers]
-        available = (layer for layer in self.layers if layer.values is not None)
+        files = []
+        has_only_files = True
+        for layer in self.layers:
+            if layer.values is None:
+                files.append("")
+            else:
+                files.append(layer.name)
+                has_only_files &= layer.name.endswith((".yaml", ".yml"))
         # A declaration takes a local chart, and would lose inline values.
-        if self.chart.directory is None or not all(
-            x.name.endswith((".yaml", ".yml")) for x in available
-        ):
+        if self.chart.directory is None or not has_only_files:
             return [MissingInput(InputKind.FILE, self.missing)]
         return [
             MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.directory, tuple(files))
@@ -154,6 +158,11 @@ class Release:
         return self.chart.advice([*dict.fromkeys(files)], self.name, self.namespace, needs)
 
 
+def literal_name(name: str) -> str:
+    """Return the name of a release or namespace, or "" if a template or variable computes it."""
+    return "" if "{" in name else name
+
+
 def layer_files(layers: Sequence[Layer], *others: str) -> tuple[str, ...]:
     """Return `others` and the files of the available layers, without duplicates."""
     paths = (layer.values.path for layer in layers if layer.values is not None)
@@ -165,12 +174,14 @@ def with_distinct_paths(releases: Sequence[Release]) -> Iterator[Release]:
     uses = Counter(path for release in releases for path in release.unit.files)
     for release in releases:
         unit = release.unit
-        own = (path for path in unit.files if uses[path] == 1)
-        yield replace(release, unit=replace(unit, path=next(own, unit.name), entry=unit.files[0]))
+        exclusive_files = (path for path in unit.files if uses[path] == 1)
+        yield replace(
+            release, unit=replace(unit, path=next(exclusive_files, unit.name), entry=unit.files[0])
+        )
 
 
 def empty_values(path: str) -> Mapping:
-    """Return values without values."""
+    """Return an empty mapping that is located at the start of a file."""
     return Mapping(path, Span(1, 1, 1, 1))
 
 
@@ -257,19 +268,18 @@ class ValuesFiles:
         self._around = cache(self._candidates_in)
         self._load = cache(lambda path: load_layer(path, files))
 
-    def stacks(self, directory: str, defaults: Mapping, keys: set[str]) -> list[tuple[Layer, ...]]:
+    def stacks(
+        self, directory: str, defaults: Mapping, chart_keys: set[str]
+    ) -> list[tuple[Layer, ...]]:
         """Return each values file of a chart, preceded by the files that it extends.
 
-        `keys` are the top-level keys that the chart accepts. Raises BudgetExceeded.
+        `chart_keys` are the top-level keys that the chart accepts. Raises BudgetExceeded.
         """
-        paths = [*self._inside(directory, keys), *self._outside(directory, keys)]
+        paths = [*self._inside(directory, chart_keys), *self._outside(directory, chart_keys)]
         paths = [path for path in paths if _share_image(self._load(path).values, defaults)]
         if len(paths) > _MAX_FILES:
             raise BudgetExceeded(f"has more than {_MAX_FILES} values files")
-        bases = {
-            path: sorted((base for base in paths if _extends(path, base)), key=_specificity)
-            for path in paths
-        }
+        bases = {path: _bases(path, paths) for path in paths}
         shared = {base for group in bases.values() for base in group if _is_shared(base)}
         return [
             tuple(map(self._load, (*group, path)))
@@ -283,21 +293,20 @@ class ValuesFiles:
             return ()
         return values.entries.keys()
 
-    def _inside(self, directory: str, keys: set[str]) -> Iterator[str]:
+    def _inside(self, directory: str, chart_keys: set[str]) -> Iterator[str]:
         for path in self._files.below(directory):
             name = path.removeprefix(posixpath.join(directory, ""))
-            if name in ("values.yaml", "Chart.yaml", "requirements.yaml") or not _may_be_values(
-                name
-            ):
+            is_chart_file = name in ("values.yaml", "Chart.yaml", "requirements.yaml")
+            if is_chart_file or not _may_be_values(name):
                 continue
             if enclosing_chart(path, self._files) != directory:
                 continue
-            written = self._keys(path) if "/" not in name or _is_conventional(name) else ()
+            file_keys = self._keys(path) if "/" not in name or _is_conventional(name) else ()
             is_plainly_values = "values" in _words(name) and "/" not in name
-            if written and (is_plainly_values or not keys.isdisjoint(written)):
+            if file_keys and (is_plainly_values or not chart_keys.isdisjoint(file_keys)):
                 yield path
 
-    def _outside(self, directory: str, keys: set[str]) -> Iterator[str]:
+    def _outside(self, directory: str, chart_keys: set[str]) -> Iterator[str]:
         """Yield the files near the chart that are named after it, or after no other component."""
         chart = _subject(posixpath.basename(directory))
         siblings = self._files.directories(posixpath.dirname(directory))
@@ -308,13 +317,13 @@ class ValuesFiles:
                 subjects = {_subject(part) for part in parts.split("/")} - {()}
                 if chart not in subjects and not is_alone:
                     continue
-                written = self._keys(path)
-                accepted = keys.intersection(written)
-                is_about_kafka = "kafka" in accepted and len(accepted) == len(written)
+                file_keys = self._keys(path)
+                accepted = chart_keys.intersection(file_keys)
+                is_about_kafka = "kafka" in accepted and len(accepted) == len(file_keys)
                 is_related = chart in subjects or not subjects or is_about_kafka
                 # Charts share keys such as `image`, so we require a majority; stale keys rule out
                 # requiring all.
-                if is_related and 2 * len(accepted) > len(written):
+                if is_related and 2 * len(accepted) > len(file_keys):
                     yield path
 
     def _candidates_in(self, directory: str) -> list[str]:
@@ -323,22 +332,23 @@ class ValuesFiles:
             name = posixpath.basename(child)
             if _VALUES.intersection(_words(name)) or environment_of(name):
                 paths += self._files.below(child)
-        names = {path: path.removeprefix(posixpath.join(directory, "")) for path in paths}
-        return [
-            path
-            for path, name in names.items()
-            if _may_be_values(name) and _is_conventional(name)
-            if enclosing_chart(path, self._files) is None
-        ]
+        candidates = []
+        for path in dict.fromkeys(paths):
+            name = path.removeprefix(posixpath.join(directory, ""))
+            is_values = _may_be_values(name) and _is_conventional(name)
+            if is_values and enclosing_chart(path, self._files) is None:
+                candidates.append(path)
+        return candidates
 
 
 def ancestors(path: str, files: Files) -> Iterator[str]:
     """Yield the nearest directories above `path` within its repository."""
-    top = local_paths.absolute(repository_root(posixpath.join(path, "Chart.yaml"), files))
+    root = local_paths.absolute(repository_root(posixpath.join(path, "Chart.yaml"), files))
     for _ in range(_MAX_LEVELS_UP):
-        if not local_paths.absolute(path).startswith(f"{top}/"):
+        if not local_paths.absolute(path).startswith(f"{root}/"):
             return
-        yield (path := resolve(path, ".."))
+        path = resolve(path, "..")
+        yield path
 
 
 def names_deployment(stack: tuple[Layer, ...], directory: str) -> bool:
@@ -387,6 +397,11 @@ def _is_shared(path: str) -> bool:
 
 def _in_shared_directory(path: str) -> bool:
     return posixpath.basename(posixpath.dirname(path)) in _SHARED
+
+
+def _bases(path: str, candidates: Sequence[str]) -> list[str]:
+    """Return the files that a values file extends, the most general first."""
+    return sorted((base for base in candidates if _extends(path, base)), key=_specificity)
 
 
 def _extends(path: str, base: str) -> bool:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import cache
 from itertools import chain, islice, product
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from kafkalint.core import crashes, render_commands
 from kafkalint.core import paths as local_paths
@@ -25,6 +25,7 @@ from kafkalint.readers import helm
 from kafkalint.readers.helm import (
     chart_values,
     deployed_charts,
+    helmfiles,
     installations,
     installers,
     known_charts,
@@ -70,6 +71,13 @@ _PACKED = "no cluster could be read from this archive"
 
 
 class _Result(NamedTuple):
+    """An evaluated release.
+
+    Attributes:
+        known: The values of the known charts that it installs.
+        problems: The path and the reason for each template that is not fully rendered.
+    """
+
     release: Release
     rendered: RenderedChart
     known: list[ChartValues]
@@ -84,8 +92,8 @@ class _Result(NamedTuple):
     def alerting_rules(self) -> list[str]:
         return [text.content for text in self.rendered.texts.values() if "alert:" in text.content]
 
-    def fingerprint(self) -> list[Any]:
-        """Return what the release installs of Kafka, for comparison; empty if nothing."""
+    def fingerprint(self) -> list[object]:
+        """Return the Kafka manifests and values of the release, for comparison with another."""
         contents = (text.content for text in self.rendered.texts.values())
         fields = (field for values in self.known for field in (values.root, values.ensemble))
         return [
@@ -93,6 +101,14 @@ class _Result(NamedTuple):
             *(plain(field.node) for field in fields if field),
             *(entry.origin for values in self.known for entry in values.outside),
         ]
+
+
+class _UnknownValues(NamedTuple):
+    """Why a release may be deployed with other values, and the file that gets the notice."""
+
+    path: str
+    reason: Reason
+    hint: Reason
 
 
 @dataclass(frozen=True)
@@ -107,7 +123,7 @@ class Output(Rendering):
         switched_off: The directories of the charts whose values disable their Kafka dependency.
         unread: The unavailable values or incompletely rendered template of a unit.
         caveats: The open keys of the release of each unit.
-        installers: What passes values to Helm without being evaluated.
+        installers: The scripts and tools that pass values to Helm, but are not evaluated.
         without_brokers: The notice for each chart whose releases all omit its brokers, by the
             path of its Chart.yaml.
     """
@@ -190,13 +206,23 @@ class Output(Rendering):
                 message = joined("; ", (layered.reason, layered.hint))
                 yield Notice("unreadable", cluster.anchor.path, 0, message)
         archives = list(filter(is_kafka_archive, self.packed))
+        yield from self._charts_without_brokers(audited, archives)
+        yield from self._archives_without_cluster(audited, archives)
+
+    def _charts_without_brokers(
+        self, audited: Sequence[Cluster], archives: Sequence[str]
+    ) -> Iterator[Notice]:
         deployed = {path for cluster in audited if brokers(cluster) for path in cluster.files}
         for chart, notice in self.without_brokers.items():
             subcharts = posixpath.join(posixpath.dirname(chart), "charts/")
             has_archive = any(path.startswith(subcharts) for path in archives)
-            is_reported_below = has_archive and notice.path == chart
-            if deployed.isdisjoint((chart, notice.path)) and not is_reported_below:
+            is_reported_for_archive = has_archive and notice.path == chart
+            if deployed.isdisjoint((chart, notice.path)) and not is_reported_for_archive:
                 yield notice
+
+    def _archives_without_cluster(
+        self, audited: Sequence[Cluster], archives: Sequence[str]
+    ) -> Iterator[Notice]:
         audited_files = {path for cluster in audited for path in cluster.files}
         for path in archives:
             parent = path.rpartition("charts/")[0]
@@ -219,7 +245,9 @@ class Units:
         self._index = chart_index(files.read, files.below)
         self._known = KnownCharts(self._index, files, self._notices)
         self._values_files = releases.ValuesFiles(files)
-        self._has_server = cache(lambda at: local_charts.has_server(at, files.read, files.below))
+        self._has_server = cache(
+            lambda directory: local_charts.has_server(directory, files.read, files.below)
+        )
         self._installed: set[str] = set()
         self._searchable_characters = _MAX_INSTALLER_CHARACTERS
         self._helmfiles: list[Helmfile] = []
@@ -278,7 +306,9 @@ class Units:
     def _parents(self, directories: set[str]) -> Iterator[str]:
         """Yield the selected charts nearby that depend on these; they need not mention Kafka."""
         above = {
-            up for directory in directories for up in releases.ancestors(directory, self._files)
+            ancestor
+            for directory in directories
+            for ancestor in releases.ancestors(directory, self._files)
         }
         for chart in above.union(*map(self._files.directories, above)) - directories:
             path = posixpath.join(chart, "Chart.yaml")
@@ -290,11 +320,15 @@ class Units:
 
     def _above_selection(self) -> list[str]:
         paths = () if self._selection.is_exact else self._selection.paths
-        return sorted({up for path in paths for up in releases.ancestors(path, self._files)})
+        return sorted(
+            {ancestor for path in paths for ancestor in releases.ancestors(path, self._files)}
+        )
 
     def _nearby(self, directories: set[str]) -> Iterator[str]:
         """Yield the directories of possible charts for selected values that are outside a chart."""
-        for above in () if directories else self._above_selection():
+        if directories:
+            return
+        for above in self._above_selection():
             for name in ("", "charts", "helm"):
                 yield from self._files.directories(posixpath.join(above, name))
 
@@ -367,23 +401,18 @@ class Units:
                         yield replace(release, unit=unit)
 
     def _of_helmfiles(self, paths: Sequence[str]) -> Iterator[Release]:
-        helmfiles: list[Helmfile] = []
+        evaluated: list[Helmfile] = []
+        included: set[str] = set()
         for path in paths:
             with crashes.contained(self._notices, "reading what it installs", path):
-                helmfiles.append(Helmfile(path, self._files, self._is_wanted))
-        included = {path for file in helmfiles if not file.failures for path in file.included}
+                helmfile = helmfiles.evaluate(path, self._files, self._is_wanted)
+                evaluated.append(helmfile)
+                if not helmfile.failures:
+                    included |= helmfile.outline.included
         self._output.values_files.update(paths, included)
-        self._helmfiles = [file for file in helmfiles if file.path not in included]
+        self._helmfiles = [helmfile for helmfile in evaluated if helmfile.path not in included]
         for helmfile in self._helmfiles:
-            if (
-                helmfile.failures
-                and helmfile.names_kafka
-                and self._selection.includes(helmfile.path)
-            ):
-                reason = f"its environment '{helmfile.failures[0]}' cannot be rendered"
-                reason += f" without {helmfile.missing}" if helmfile.missing else ""
-                advice = render_commands.helmfile(helmfile.path, helmfile.failures[0])
-                self._report(helmfile.path, joined("; ", (reason, advice)))
+            self._report_failure(helmfile)
             for release in helmfile.releases:
                 if release.chart.directory is not None:
                     yield release
@@ -392,14 +421,27 @@ class Units:
                     self._output.values_files.update(release.unit.files)
                     self._add_clusters(release, [*installations.of_release(release, self._notices)])
 
+    def _report_failure(self, helmfile: Helmfile) -> None:
+        """Add a notice for the first failed environment of a selected helmfile with Kafka."""
+        if not helmfile.failures or not helmfile.outline.names_kafka:
+            return
+        if not self._selection.includes(helmfile.path):
+            return
+        environment = helmfile.failures[0]
+        reason = f"its environment '{environment}' cannot be rendered"
+        if helmfile.outline.missing:
+            reason += f" without {helmfile.outline.missing}"
+        advice = render_commands.helmfile(helmfile.path, environment)
+        self._report(helmfile.path, joined("; ", (reason, advice)))
+
     def _is_selected(self, release: Release) -> bool:
         selection = self._selection
         directory = release.chart.directory
         if selection.excluded.ignores(release.unit.path):
             return False
         if selection.is_exact:
-            own = [path for path in release.unit.files if not selection.excluded.ignores(path)]
-            return all(map(selection.includes, own))
+            included = [path for path in release.unit.files if not selection.excluded.ignores(path)]
+            return all(map(selection.includes, included))
         paths = [*release.unit.files]
         if directory is not None:
             parts = tuple(posixpath.join(directory, part) for part in ("templates/", "charts/"))
@@ -421,13 +463,13 @@ class Units:
         origin = self._known.defaults(directory).origin
         return Release(ChartReference(directory=directory), origin, tuple(stack), unit)
 
-    def _unread_release(self, result: _Result) -> tuple[str, Reason, Reason] | None:
-        """Return the file, the reason and the hint if the deployed values are not all known."""
+    def _unknown_values(self, result: _Result) -> _UnknownValues | None:
+        """Return why the deployed values are not all known, or None if they are."""
         release = result.release
         if release.missing:
             reason = phrase("chart.values-unavailable", source=release.missing)
             reason = reason.with_inputs(release.missing_inputs)
-            return release.origin.path, reason, phrase("advice.pass-values")
+            return _UnknownValues(release.origin.path, reason, phrase("advice.pass-values"))
         directory = release.chart.directory
         is_conventional = release.unit.uses_defaults or release.unit.values
         if directory is None or not is_conventional or self._selection.values:
@@ -436,42 +478,48 @@ class Units:
         hint = render_commands.helmfile(path) if path else self._known.advice(directory, [""])
         path = path or self._unevaluated_release(release, directory)
         if path and release.unit.uses_defaults:
-            return path, _unevaluated_reason(path), hint
+            return _UnknownValues(path, _unevaluated_reason(path), hint)
         path = path or self._differing_installer(result)
         if not path:
             return None
         # A notice on one of the cluster's own files is dropped once the cluster is declared.
-        own = release.unit.path if release.unit.values else posixpath.join(directory, "Chart.yaml")
-        return own, _unevaluated_reason(path), hint
+        cluster_file = (
+            release.unit.path if release.unit.values else posixpath.join(directory, "Chart.yaml")
+        )
+        return _UnknownValues(cluster_file, _unevaluated_reason(path), hint)
 
     def _unevaluated_release(self, release: Release, directory: str) -> str:
         """Return the file of an unevaluated release that may install a local chart, or ""."""
         description = self._index.description(directory)
-        name = description.word("name") if description else ""
+        chart_name = description.word("name") if description else ""
         comparable = {
             installer.path
             for installer in self._output.installers
             if release.unit.values and _installs(installer, release)
         }
-        for chart, path in self._unevaluated:
-            if chart.directory == directory and path in comparable:
+        for reference, path in self._unevaluated:
+            if reference.directory == directory and path in comparable:
                 continue  # `_differing_installer` compares its values with those of the release.
-            if chart.directory is not None:
-                pattern = chart.directory
-                actual = directory
-            elif chart.name and not chart_values.recognise(
-                chart.repository, chart.name, chart.version
-            ):
-                pattern, actual = posixpath.basename(chart.name), name  # a published copy
-            else:
-                continue
-            if pattern == UNRESOLVED:
-                text = read_or_none(self._files, path)
-                if text and name and name in text.plain:
-                    return path
-            elif fnmatchcase(actual, pattern.replace(UNRESOLVED, "*")):
+            if self._may_refer_to(reference, path, directory, chart_name):
                 return path
         return ""
+
+    def _may_refer_to(
+        self, reference: ChartReference, path: str, directory: str, chart_name: str
+    ) -> bool:
+        """Return whether a reference in the file `path` may mean the local chart in `directory`."""
+        if reference.directory is not None:
+            pattern = reference.directory
+            actual = directory
+        elif _may_be_published_copy(reference):
+            pattern = posixpath.basename(reference.name)
+            actual = chart_name
+        else:
+            return False
+        if pattern != UNRESOLVED:
+            return fnmatchcase(actual, pattern.replace(UNRESOLVED, "*"))
+        text = read_or_none(self._files, path)
+        return text is not None and bool(chart_name) and chart_name in text.plain
 
     def _differing_installer(self, result: _Result) -> str:
         """Return the file that installs a conventional release with another result, or ""."""
@@ -493,13 +541,13 @@ class Units:
         return ""
 
     def _add_chart(self, directory: str, declared: Sequence[Release]) -> None:
-        room = MAX_RELEASES
+        remaining = MAX_RELEASES
         try:
             for result in self._if_enabled(directory, self._results(directory, declared)):
-                if room:
-                    self._add(result._replace(known=result.known[:room]))
-                room -= len(result.known) or 1
-                if room < 0:
+                if remaining:
+                    self._add(result._replace(known=result.known[:remaining]))
+                remaining -= len(result.known) or 1
+                if remaining < 0:
                     self._report(posixpath.join(directory, "Chart.yaml"), _TOO_MANY)
                     break
             if declared:
@@ -520,7 +568,7 @@ class Units:
                 )
 
     def _if_enabled(self, directory: str, results: Iterator[_Result]) -> Iterator[_Result]:
-        """Yield the results; if none has brokers, with Kafka enabled where only defaults forbid."""
+        """Yield the results. If none has brokers, enable Kafka where only defaults disable it."""
         without_brokers: list[_Result] = []
         for result in islice(results, MAX_RELEASES + 1):
             if result.has_brokers:
@@ -545,42 +593,51 @@ class Units:
             return
         # Brokers that the values of a deployment switch off are known not to be deployed.
         uses_defaults = any(result.release.unit.uses_defaults for result in results)
-        is_unknown = uses_defaults or any(map(self._unread_release, results))
+        is_unknown = uses_defaults or any(map(self._unknown_values, results))
         advice = self._known.advice(directory, [""])
         message = joined(", or ", (_NO_BROKERS, advice))
         kind: NoticeKind = "unreadable" if is_unknown else "skipped"
         self._output.without_brokers[chart] = Notice(kind, source, 0, message)
 
     def _results(self, directory: str, declared: Sequence[Release]) -> Iterator[_Result]:
-        defaults = self._known.defaults(directory)
-        own = self._known.files(directory)
-        keys = {*defaults.entries, *(item.key for item in self._index.dependencies(directory))}
-        stacks = self._values_files.stacks(directory, defaults, keys)
+        """Yield a chart's releases: with the user's values, as declared, or else by convention."""
+        stacks = self._conventional_stacks(directory)
         used = {path for release in declared for path in release.unit.files[1:]}
         self._output.values_files.update(used, *map(releases.layer_files, stacks))
-        is_dependency = directory in self._known.enabled or any(
-            path.startswith(posixpath.join(directory, "templates/")) for path in self._installed
-        )
-        chosen = [
-            replace(release, unit=replace(release.unit, files=(*release.unit.files, *own)))
-            for release in declared
-        ]
+        is_dependency = self._is_installed_by_parent(directory)
         if self._selection.values or (directory or ".") in self._files.declared.paths:
-            self._output.values_files.update(self._selection.values)
-            if self._files.declared.variables or self._files.declared.var_files:
-                self._report(directory, "a chart takes no variables; declare files in `values`")
-            supplied = [releases.load_layer(path, self._files) for path in self._selection.values]
+            supplied = self._supplied_layers(directory)
             chosen = [] if is_dependency else [self._release(directory, supplied)]
         elif declared or is_dependency:
-            chosen += [
-                self._release(directory, stack)
-                for stack in stacks
-                if stack[-1].name not in used
-                and _is_undeclared(stack[-1].name, directory, declared)
-            ]
+            chart_files = self._known.files(directory)
+            chosen = [_with_files(release, chart_files) for release in declared]
+            for stack in stacks:
+                path = stack[-1].name
+                if path not in used and _is_undeclared(path, directory, declared):
+                    chosen.append(self._release(directory, stack))
         else:
             yield from self._by_convention(directory, stacks)
+            return
         yield from map(self._evaluate, filter(self._is_selected, chosen))
+
+    def _conventional_stacks(self, directory: str) -> list[tuple[Layer, ...]]:
+        defaults = self._known.defaults(directory)
+        chart_keys = set(defaults.entries)
+        chart_keys.update(dependency.key for dependency in self._index.dependencies(directory))
+        return self._values_files.stacks(directory, defaults, chart_keys)
+
+    def _is_installed_by_parent(self, directory: str) -> bool:
+        if directory in self._known.enabled:
+            return True
+        templates = posixpath.join(directory, "templates/")
+        return any(path.startswith(templates) for path in self._installed)
+
+    def _supplied_layers(self, directory: str) -> list[Layer]:
+        """Load the user's values files for a chart, and report any declared variables."""
+        self._output.values_files.update(self._selection.values)
+        if self._files.declared.variables or self._files.declared.var_files:
+            self._report(directory, "a chart takes no variables; declare files in `values`")
+        return [releases.load_layer(path, self._files) for path in self._selection.values]
 
     def _by_convention(self, directory: str, stacks: list[tuple[Layer, ...]]) -> Iterator[_Result]:
         """Yield a release for each values file, and the defaults if none may be for production.
@@ -594,20 +651,17 @@ class Units:
                 continue
             path = stack[-1].name
             result = evaluate(stack)
-            is_example = releases.is_example(path) and path not in self._selection.paths
-            if is_example and not result.has_brokers and evaluate(()).has_brokers:
+            is_named = path in self._selection.paths
+            is_example = releases.is_example(path) and not is_named
+            is_empty_example = is_example and not result.has_brokers
+            if is_empty_example and evaluate(()).has_brokers:
                 continue
-            is_deployment = path in self._selection.paths or releases.names_deployment(
-                stack, directory
-            )
-            if is_deployment or result.fingerprint() != evaluate(stack[:-1]).fingerprint():
-                environment = _environment(path, directory)
-                may_be_production = environment == "production" or (
-                    not environment and result.fingerprint()
-                )
-                if may_be_production and (result.has_brokers or not is_example):
-                    needs_defaults = False
-                yield result
+            is_deployment = is_named or releases.names_deployment(stack, directory)
+            if not is_deployment and result.fingerprint() == evaluate(stack[:-1]).fingerprint():
+                continue
+            if not is_empty_example and _may_be_production(result, path, directory):
+                needs_defaults = False
+            yield result
         if needs_defaults and self._is_selected(self._release(directory, ())):
             yield evaluate(())
 
@@ -632,8 +686,9 @@ class Units:
     def _add(self, result: _Result) -> None:
         release, chart, known, problems = result
         # Known charts make each value unknown that a missing layer may set.
-        unread = None if known and release.missing else self._unread_release(result)
-        self._add_clusters(release, known, unread[1] if unread and release.layers else NO_REASON)
+        unknown = None if known and release.missing else self._unknown_values(result)
+        unseen = unknown.reason if unknown and release.layers else NO_REASON
+        self._add_clusters(release, known, unseen)
         for path, problem in problems:
             advice = release.advice(self._known.prerequisites(chart.directory))
             self._report(
@@ -642,20 +697,24 @@ class Units:
             self._output.unread[release.unit] = UnreadInput(
                 phrase("template.partly-rendered", path=path), advice
             )
-        if unread and result.fingerprint():
-            path, reason, hint = unread
-            defaults = {*self._index.below(chart.directory), *chart.templates}
-            defaults.difference_update(releases.layer_files(release.layers))
-            sources = filter(None, map(self._index.read, chart.texts))
-            defaults.difference_update(text.path for text in sources if "{{" not in text.content)
+        if unknown and result.fingerprint():
             self._output.unread[release.unit] = UnreadInput(
-                reason, hint, default_files=frozenset(defaults)
+                unknown.reason, unknown.hint, default_files=self._default_files(result)
             )
-            self._report(path, joined("; ", (reason, hint)))
+            self._report(unknown.path, joined("; ", (unknown.reason, unknown.hint)))
         self._output.caveats[release.unit] = self._caveats(release)
         self._output.charts.append(chart)
         self._installed.update(chart.texts)
         self._add_manifests(result)
+
+    def _default_files(self, result: _Result) -> frozenset[str]:
+        """Return the files of a chart, except the release's values and templates without tags."""
+        chart = result.rendered
+        paths = {*self._index.below(chart.directory), *chart.templates}
+        paths.difference_update(releases.layer_files(result.release.layers))
+        sources = filter(None, map(self._index.read, chart.texts))
+        paths.difference_update(text.path for text in sources if "{{" not in text.content)
+        return frozenset(paths)
 
     def _caveats(self, release: Release) -> tuple[Caveat, ...]:
         caveats = release.caveats
@@ -709,6 +768,25 @@ def _configures_brokers(manifest: Text) -> bool:
     return workloads.SERVER_FILE in content or bool(known_dependencies.BROKER.search(content))
 
 
+def _may_be_published_copy(chart: ChartReference) -> bool:
+    """Return whether a chart of a repository is not a known one, so that it may be a local one."""
+    if not chart.name:
+        return False
+    return chart_values.recognise(chart.repository, chart.name, chart.version) is None
+
+
+def _with_files(release: Release, paths: Sequence[str]) -> Release:
+    return replace(release, unit=replace(release.unit, files=(*release.unit.files, *paths)))
+
+
+def _may_be_production(result: _Result, path: str, directory: str) -> bool:
+    """Return whether a values file is for production, or installs Kafka for no environment."""
+    environment = _environment(path, directory)
+    if environment:
+        return environment == "production"
+    return bool(result.fingerprint())
+
+
 def _unevaluated_reason(path: str) -> Reason:
     return phrase("chart.releases", path=path)
 
@@ -735,8 +813,8 @@ def _environment(path: str, directory: str) -> str:
 
 def _is_undeclared(path: str, directory: str, declared: Sequence[Release]) -> bool:
     """Return whether a values file is for a kind of environment that no release deploys."""
+    environment = _environment(path, directory)
+    if not environment:
+        return False
     names = (release.unit.environment or release.unit.path for release in declared)
-    return _environment(path, directory) not in {
-        "",
-        *(_environment(name, directory) for name in names),
-    }
+    return all(_environment(name, directory) != environment for name in names)
