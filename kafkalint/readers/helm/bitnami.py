@@ -249,7 +249,6 @@ def _authentication(
     if not any("SASL" in listener.protocol.or_else("SASL") for listener in listeners):
         return
     enabled = values.text("sasl.enabledMechanisms").or_else("").upper().split(",")
-    has_plain = "PLAIN" in enabled
     if "OAUTHBEARER" in enabled:
         for path, key in _OAUTH_KEYS.items():
             value = values.written(path)
@@ -257,25 +256,37 @@ def _authentication(
     paths = {purpose: path for path, purpose in _PURPOSES.items()}
     for spec in listeners:
         prefix = f"listener.name.{spec.name.lower()}."
-        wanted = values.written(f"listeners.{paths[spec.purpose]}.sslClientAuth")
-        if wanted is not None:
-            yield f"{prefix}ssl.client.auth", wanted
+        client_auth = values.written(f"listeners.{paths[spec.purpose]}.sslClientAuth")
+        if client_auth is not None:
+            yield f"{prefix}ssl.client.auth", client_auth
         if "SASL" not in spec.protocol.or_else(""):
             continue
         if "OAUTHBEARER" in enabled:
             handler = supplied(_TOKEN_VALIDATOR, values.place, _WHY)
             yield f"{prefix}oauthbearer.sasl.server.callback.handler.class", handler
-        path, user, mechanism = _SASL_USERS.get(spec.purpose, ("client.users", "user", ""))
-        if mechanism and (written := values.written(f"sasl.{path}")):
-            user = written.or_else("${user}")
-        used = (values.text(f"sasl.{mechanism}").or_else("") or "").lower() if mechanism else ""
-        modules = {"plain": "plain.PlainLoginModule"} if has_plain else {}
-        if used.startswith("scram"):
-            modules[used] = "scram.ScramLoginModule"
-        for name, module in modules.items():
-            text = _USERS.format(module=module, user=user)
-            place = values.field("sasl.client.users").place
-            yield f"{prefix}{name}.sasl.jaas.config", supplied(text, place, _WHY)
+        for mechanism, jaas_config in _jaas_configs(values, spec.purpose, enabled):
+            yield f"{prefix}{mechanism}.sasl.jaas.config", jaas_config
+
+
+def _jaas_configs(
+    values: ChartValues, purpose: ListenerPurpose, enabled_mechanisms: Sequence[str]
+) -> Iterator[tuple[str, Value[str]]]:
+    """Yield the JAAS configuration of a SASL listener for each mechanism, in lower case."""
+    login_modules = {}
+    if "PLAIN" in enabled_mechanisms:
+        login_modules["plain"] = "plain.PlainLoginModule"
+    user = "user"
+    if purpose in _SASL_USERS:
+        user_key, user, mechanism_key = _SASL_USERS[purpose]
+        if configured_user := values.written(f"sasl.{user_key}"):
+            user = configured_user.or_else("${user}")
+        mechanism = (values.text(f"sasl.{mechanism_key}").or_else("") or "").lower()
+        if mechanism.startswith("scram"):
+            login_modules[mechanism] = "scram.ScramLoginModule"
+
+    origin = values.field("sasl.client.users").place
+    for mechanism, module in login_modules.items():
+        yield mechanism, supplied(_USERS.format(module=module, user=user), origin, _WHY)
 
 
 def _paths(values: ChartValues, role: str, *names: str) -> list[str]:

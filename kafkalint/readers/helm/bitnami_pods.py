@@ -153,7 +153,8 @@ def _labels(values: ChartValues, role: str) -> dict[str, str]:
         "app.kubernetes.io/managed-by": "Helm",
     }
     # Older charts put `commonLabels` on the StatefulSet only.
-    for path in ("commonLabels", f"{role}podLabels") if role else ("podLabels",):
+    paths = ("commonLabels", f"{role}podLabels") if role else ("podLabels",)
+    for path in paths:
         for name, label in values.field(path).texts().items():
             labels[name] = label.or_else("${label}")
     labels["app.kubernetes.io/component"] = _COMPONENTS[role]

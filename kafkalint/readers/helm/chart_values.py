@@ -55,16 +55,20 @@ BUNDLE_KEY = "kafka"
 """The key of the Kafka values in the parent chart."""
 
 
-def merged(base: Mapping, over: Mapping) -> Mapping:
+def merged(base: Mapping, overrides: Mapping) -> Mapping:
     """Merge values as Helm does: mappings recursively, anything else by replacement."""
-    both = Mapping(over.path, over.span)
-    both.entries = dict(base.entries)
-    for key, entry in over.entries.items():
-        below = both.entries.get(key)
-        if below and isinstance(below.value, Mapping) and isinstance(entry.value, Mapping):
-            entry = Entry(below.key, merged(below.value, entry.value), below.via)
-        both.entries[key] = entry
-    return both
+    result = Mapping(overrides.path, overrides.span)
+    result.entries = dict(base.entries)
+    for key, entry in overrides.entries.items():
+        overridden = result.entries.get(key)
+        if (
+            overridden
+            and isinstance(overridden.value, Mapping)
+            and isinstance(entry.value, Mapping)
+        ):
+            entry = Entry(overridden.key, merged(overridden.value, entry.value), overridden.via)
+        result.entries[key] = entry
+    return result
 
 
 def with_indexed_items(values: Mapping) -> Mapping:
@@ -152,19 +156,19 @@ class ChartValues(NamedTuple):
         value = self._or_default(path, self.field(path).boolean())
         return value.map(bool) if not value.is_absent else Value(False, value.origins)
 
-    def _or_default(self, path: str, written: Value[T]) -> Value[T]:
-        if not written.is_absent:
-            return written
+    def _or_default(self, path: str, value: Value[T]) -> Value[T]:
+        if not value.is_absent:
+            return value
         if self.unseen:
-            return unknown(self.unseen, *written.origins)
-        held = [default for default in self.chart.defaults(path) if default is not None]
-        if len(held) > 1:
+            return unknown(self.unseen, *value.origins)
+        defaults = [default for default in self.chart.defaults(path) if default is not None]
+        if len(defaults) > 1:
             reason = phrase("chart.default-by-version", source=self.chart.title)
-            return unknown(reason, *written.origins)
-        if not held:
-            return absent(*written.origins)
-        reason = input_defaults_to(self.chart.title, path, _as_written(held[0]))
-        return Value(held[0], written.origins, Provenance.PLATFORM, reason)
+            return unknown(reason, *value.origins)
+        if not defaults:
+            return absent(*value.origins)
+        reason = input_defaults_to(self.chart.title, path, _as_written(defaults[0]))
+        return Value(defaults[0], value.origins, Provenance.PLATFORM, reason)
 
     def properties(self, *paths: str) -> dict[str, Value[str]]:
         """Return the Kafka settings in the mappings or properties text at `paths`."""
@@ -191,17 +195,17 @@ class ChartValues(NamedTuple):
             keeps = known(True, *keeps.origins)  # the subcharts enable persistence by default
         kept_by: Value[StorageKind] = keeps.map(lambda is_kept: "volume" if is_kept else "pod")
         volume = self.field(f"{role}persistence")
-        place = self.field(enabled).place
+        origin = self.field(enabled).place
         size = volume.get("size").quantity()
-        kind = volume.get("storageClass").text()
+        storage_class = volume.get("storageClass").text()
         if size.is_absent:
             default_size = self.text(f"{role}persistence.size")
             size = default_size.map(lambda quantity: in_bytes(quantity) or 0)
         claim = volume.get("existingClaim").text()
         claim = claim if claim.or_else("") else absent(claim.origins[0])
         if kept_by.data == "pod" or not claim.is_absent:
-            size = absent(place)  # It only applies to the claims that the chart creates.
-        return DirectorySpec(path, place, kept_by, size, kind, claim=claim)
+            size = absent(origin)  # It only applies to the claims that the chart creates.
+        return DirectorySpec(path, origin, kept_by, size, storage_class, claim=claim)
 
     @property
     def place(self) -> Origin:
@@ -252,16 +256,20 @@ def commands(script: Text) -> Iterator[Command]:
         if chart is not None:
             line += script.content.count("\n", counted, command.start(1))
             counted = command.start(1)
-            place = script.path, Span(line, 1, line, 1)
-            values = Mapping(*place)
-            pairs = (
-                pair for groups in _SET.findall(command[1]) for pair in "".join(groups).split(",")
-            )
-            for path, equals, text in (pair.partition("=") for pair in pairs):
-                if equals:  # of `--set a.b=1,c=2`
-                    value = Scalar(*place, text.strip("\"'"))
-                    values = merged(values, nested(path.split("."), value))
+            values = _set_values(command[1], script.path, Span(line, 1, line, 1))
             yield Command(chart, tuple(_FILE.findall(command[1])), values)
+
+
+def _set_values(arguments: str, path: str, span: Span) -> Mapping:
+    """Return the values of the options such as `--set a.b=1,c=2`, located at their command."""
+    values = Mapping(path, span)
+    for alternatives in _SET.findall(arguments):
+        for assignment in "".join(alternatives).split(","):
+            key, equals, text = assignment.partition("=")
+            if equals:
+                value = Scalar(path, span, text.strip("\"'"))
+                values = merged(values, nested(key.split("."), value))
+    return values
 
 
 def _resolve_variable(text: str, assigned: dict[str, str]) -> str:
@@ -271,19 +279,39 @@ def _resolve_variable(text: str, assigned: dict[str, str]) -> str:
 
 def role_definition(values: ChartValues, role: str) -> Definition:
     """Return the shared values and those of `role`, a prefix such as "broker." or ""."""
-    chart = values.chart
-    scope = role if role.startswith(_SUBCHARTS) else ""
+    subchart = role if role.startswith(_SUBCHARTS) else ""
+    fields = _with_storage(_changed_values(values, role), values.directory(role, ""), role)
+    if values.chart.oldest == values.chart.newest:
+        fields["version"] = known(values.chart.title, values.place)
+    name = _full_name(values, subchart)
+    return Definition("chart", name, values.namespace, fields, bool(values.unseen))
+
+
+def _changed_values(values: ChartValues, role: str) -> dict[str, Value[str]]:
+    """Return the values that apply to a role and differ from the chart's default, by path."""
+    is_subchart = role.startswith(_SUBCHARTS)
     fields = {}
     for path, value in flatten(values.root.node).items():
-        is_own = path.startswith(role or "global.")
-        is_shared = path.startswith("global.") or not (scope or path.startswith(_ROLES))
-        defaults = [str(default).lower() for default in chart.defaults(path)]
-        if (is_own or is_shared) and value.data and defaults != [value.data.lower()]:
+        is_for_role = bool(role) and path.startswith(role)
+        is_shared = path.startswith("global.") or not (is_subchart or path.startswith(_ROLES))
+        if not is_for_role and not is_shared:
+            continue
+        text = value.or_else("")
+        defaults = [str(default).lower() for default in values.chart.defaults(path)]
+        if text and defaults != [text.lower()]:
             fields[path] = value
-    volume = values.directory(role, "")
-    has_template = volume.kept_by.data != "pod" and volume.claim.is_absent
+    return fields
+
+
+def _with_storage(
+    fields: dict[str, Value[str]], volume: DirectorySpec, role: str
+) -> dict[str, Value[str]]:
+    """Return the fields with the storage values that take effect, all under "persistence."."""
+    fields = dict(fields)
+    has_template = volume.kept_by.or_else("volume") != "pod" and volume.claim.is_absent
     # The chart renders these values into a claim template only if it creates the volumes.
-    for path in [path for path in fields if path.startswith(f"{role}persistence.")]:
+    persistence_paths = [path for path in fields if path.startswith(f"{role}persistence.")]
+    for path in persistence_paths:
         value = fields.pop(path)
         if has_template or path.endswith((".existingClaim", ".mountPath")):
             fields[path.removeprefix(role)] = value
@@ -291,14 +319,20 @@ def role_definition(values: ChartValues, role: str) -> Definition:
     if has_template and volume.size.is_known:
         fields["persistence.size"] = volume.size.map(str)
     for path in ("global.storageClass", "global.defaultStorageClass"):
-        if (storage_class := fields.pop(path, None)) and has_template:
+        storage_class = fields.pop(path, None)
+        if storage_class and has_template:
             fields.setdefault("persistence.storageClass", storage_class)
-    if chart.oldest == chart.newest:
-        fields["version"] = known(chart.title, values.place)
-    suffix = values.field(f"{scope}nameOverride").word or scope.rstrip(".") or "kafka"
-    name = values.name if suffix in values.name else values.name and f"{values.name}-{suffix}"
-    name = values.field(f"{scope}fullnameOverride").word or name
-    return Definition("chart", name, values.namespace, fields, bool(values.unseen))
+    return fields
+
+
+def _full_name(values: ChartValues, subchart: str) -> str:
+    """Return the name of the resources of a chart or subchart; "" if the release's is unknown."""
+    if full_name := values.field(f"{subchart}fullnameOverride").word:
+        return full_name
+    chart_name = values.field(f"{subchart}nameOverride").word or subchart.rstrip(".") or "kafka"
+    if not values.name or chart_name in values.name:
+        return values.name
+    return f"{values.name}-{chart_name}"
 
 
 class Bundle(NamedTuple):
@@ -307,15 +341,17 @@ class Bundle(NamedTuple):
     chart: Chart
     values: dict[str, Any]
 
-    def complete(self, written: Mapping | None, around: Origin) -> tuple[Mapping, Origin]:
+    def complete(
+        self, parent_values: Mapping | None, parent_origin: Origin
+    ) -> tuple[Mapping, Origin]:
         """Return the merged Kafka values and their location, given the parent's values."""
-        entry = written.entries.get(BUNDLE_KEY) if written else None
-        place = entry.origin if entry else around
-        defaults = _to_node(self.values, place)
+        entry = parent_values.entries.get(BUNDLE_KEY) if parent_values else None
+        origin = entry.origin if entry else parent_origin
+        defaults = _to_node(self.values, origin)
         assert isinstance(defaults, Mapping)
-        below = entry.value if entry else None
-        values = merged(defaults, below) if isinstance(below, Mapping) else defaults
-        return with_globals(values, written), place
+        kafka_values = entry.value if entry else None
+        values = merged(defaults, kafka_values) if isinstance(kafka_values, Mapping) else defaults
+        return with_globals(values, parent_values), origin
 
 
 def find_bundle(repository: str, name: str, version: str) -> Bundle | None:
@@ -323,18 +359,22 @@ def find_bundle(repository: str, name: str, version: str) -> Bundle | None:
     for bundle in json_table("charts", "bundles.json")["bundles"]:
         if name == bundle["name"] and bundle["repository"] in repository:
             newest = charts.chart(charts.BITNAMI, version).newest
-            since = [x for x in bundle["versions"] if charts.parts(x["since"]) <= newest]
-            if since:
-                return Bundle(charts.chart(charts.BITNAMI, since[-1]["kafka"]), since[-1]["values"])
+            reached = [
+                entry for entry in bundle["versions"] if charts.parts(entry["since"]) <= newest
+            ]
+            if reached:
+                return Bundle(
+                    charts.chart(charts.BITNAMI, reached[-1]["kafka"]), reached[-1]["values"]
+                )
     return None
 
 
-def _to_node(data: Any, place: Origin) -> Node:
-    """Convert plain data to a YAML node located at `place`."""
-    span = place.span or Span(1, 1, 1, 1)
+def _to_node(data: Any, origin: Origin) -> Node:
+    """Convert plain data to a YAML node located at `origin`."""
+    span = origin.span or Span(1, 1, 1, 1)
     if not isinstance(data, dict):
-        return Scalar(place.path, span, str(data).lower() if isinstance(data, bool) else str(data))
-    mapping = Mapping(place.path, span)
+        return Scalar(origin.path, span, str(data).lower() if isinstance(data, bool) else str(data))
+    mapping = Mapping(origin.path, span)
     for key, item in data.items():
-        mapping.entries[key] = Entry(Scalar(place.path, span, key), _to_node(item, place))
+        mapping.entries[key] = Entry(Scalar(origin.path, span, key), _to_node(item, origin))
     return mapping

@@ -88,13 +88,15 @@ class ChartIndex:
         return self._has_part(directory) or any(map(self._has_part, self.used_by(directory)))
 
     def _has_cluster_part(self, directory: str) -> bool:
-        # Many charts share a library, and few of them use its helpers for topics or users.
-        return any(
-            (_CLUSTER if "/_" in path else _CLUSTER_PART).search(text.plain)
-            for path in self.files(directory)
-            if path.endswith((".yaml", ".yml", ".tpl")) and (text := self.read(path))
-            if has_keyword(text.plain, ("kafka", "zookeeper", "cp-server"))
-        )
+        for path in self.files(directory):
+            text = self.read(path) if path.endswith((".yaml", ".yml", ".tpl")) else None
+            if text is None or not has_keyword(text.plain, ("kafka", "zookeeper", "cp-server")):
+                continue
+            # Many charts share a library, and few of them use its helpers for topics or users.
+            evidence = _CLUSTER if "/_" in path else _CLUSTER_PART
+            if evidence.search(text.plain):
+                return True
+        return False
 
     def _files(self, directory: str) -> list[str]:
         files = self.below(directory)
@@ -110,53 +112,65 @@ class ChartIndex:
         return description.word(key) if description else ""
 
     def _dependencies(self, directory: str) -> list[Dependency]:
-        start = posixpath.join(directory, "charts/")
-        vendored = {
-            self._word(chart, "name") or posixpath.basename(chart): chart
-            for path in self.below(directory)
-            if path.startswith(start) and path[len(start) :].split("/")[1:] == ["Chart.yaml"]
-            if path in self.files(directory)
-            for chart in [posixpath.dirname(path)]
-        }
-        owners = [
-            self.description(directory, name)
-            for name in ("Chart.yaml", "requirements.yaml")
-            if self.mentions(directory, name, "dependencies")
-        ]
-        items = [x for owner in filter(None, owners) for x in owner.sequence("dependencies") or ()]
-        vendored = self._archives(directory, items) | vendored
-        declared = [
-            Dependency(
-                item.word("alias") or name,
-                vendored.get(name) or self._locate(item, directory),
-                from_node(item, Marks()),
-            )
-            for item in items
-            if (name := item.word("name"))
-        ]
-        used = {dependency.directory for dependency in declared}
-        implicit = [Dependency(name, at, {}) for name, at in vendored.items() if at not in used]
-        return list({item.key: item for item in (*implicit, *declared)}.values())
+        """Return the declared dependencies, and the undeclared subcharts in `charts/`."""
+        unpacked = self._unpacked_subcharts(directory)
+        entries = self._dependency_entries(directory)
+        vendored = self._packed_subcharts(directory, entries) | unpacked
+        declared = []
+        for entry in entries:
+            if name := entry.word("name"):
+                location = vendored.get(name) or self._locate(entry, directory)
+                key = entry.word("alias") or name
+                declared.append(Dependency(key, location, from_node(entry, Marks())))
 
-    def _archives(self, directory: str, declared: Sequence[Node]) -> dict[str, str]:
-        """Return the packed subcharts by name, except known charts.
+        declared_directories = {dependency.directory for dependency in declared}
+        by_key = {}
+        for name, subchart in vendored.items():
+            if subchart not in declared_directories:
+                by_key[name] = Dependency(name, subchart, {})
+        for dependency in declared:
+            by_key[dependency.key] = dependency
+        return list(by_key.values())
+
+    def _dependency_entries(self, directory: str) -> list[Node]:
+        entries: list[Node] = []
+        for name in ("Chart.yaml", "requirements.yaml"):
+            if not self.mentions(directory, name, "dependencies"):
+                continue
+            if description := self.description(directory, name):
+                entries += description.sequence("dependencies") or ()
+        return entries
+
+    def _unpacked_subcharts(self, directory: str) -> dict[str, str]:
+        """Return the chart directories directly in `charts/`, by the name of the chart."""
+        prefix = posixpath.join(directory, "charts/")
+        subcharts = {}
+        for path in self.below(directory):
+            if not path.startswith(prefix):
+                continue
+            is_description = path.removeprefix(prefix).split("/")[1:] == ["Chart.yaml"]
+            if is_description and path in self.files(directory):
+                subchart = posixpath.dirname(path)
+                name = self._word(subchart, "name") or posixpath.basename(subchart)
+                subcharts[name] = subchart
+        return subcharts
+
+    def _packed_subcharts(self, directory: str, entries: Sequence[Node]) -> dict[str, str]:
+        """Return the archives in `charts/` by the name of the chart, except known charts.
 
         The data for a known chart also covers its start scripts, which rendering leaves unread.
         """
-        references = [[x.word(key) for key in ("repository", "name", "version")] for x in declared]
-        known = {
-            x[1] for x in references if chart_values.recognise(*x) or chart_values.find_bundle(*x)
-        }
-        if known:  # The data for Bitnami's Kafka also covers its ZooKeeper as a sibling.
-            known |= {x[1] for x in references if x[1] == "zookeeper" and "bitnami" in x[0]}
-        return {
-            name: path
-            for path in self.below(directory)
-            if path.endswith(".tgz")
-            and posixpath.dirname(path) == posixpath.join(directory, "charts")
-            if path in self.files(directory) and (name := self._word(path, "name"))
-            if name not in known
-        }
+        known_names = _known_chart_names(entries)
+        subcharts_directory = posixpath.join(directory, "charts")
+        archives = {}
+        for path in self.below(directory):
+            is_archive = path.endswith(".tgz") and posixpath.dirname(path) == subcharts_directory
+            if not is_archive or path not in self.files(directory):
+                continue
+            name = self._word(path, "name")
+            if name and name not in known_names:
+                archives[name] = path
+        return archives
 
     def _locate(self, dependency: Node, parent: str) -> str | None:
         """Find a chart by its path, or else the nearest one with its name and version."""
@@ -166,16 +180,14 @@ class ChartIndex:
             directory = _join(parent, repository.removeprefix("file://"))
             return directory if self.description(directory) else None
         for charts in self._namesakes(repository, dependency.word("name"), parent):
-            located = [
-                directory
-                for directory in charts
-                if meets(
-                    constraint.replace(" - ", " "), self._word(directory, "version").split("-")[0]
-                )
-            ]
-            if located:
-                return located[0] if len(located) == 1 else None
+            matching = [chart for chart in charts if self._has_version(chart, constraint)]
+            if matching:
+                return matching[0] if len(matching) == 1 else None
         return None
+
+    def _has_version(self, directory: str, constraint: str) -> bool:
+        version = self._word(directory, "version").split("-")[0]
+        return meets(constraint.replace(" - ", " "), version)
 
     def other_releases(self, directory: str) -> Iterator[tuple[Dependency, str]]:
         """Yield each absent dependency that is another release of a local chart, and that chart."""
@@ -191,19 +203,19 @@ class ChartIndex:
         """Yield the local charts with the name of a dependency, in ever wider directories."""
         if _PUBLIC_REPOSITORY.search(repository):
             return
-        around = parent
+        search_root = parent
         for _ in range(_SEARCH_LEVELS):
-            charts = self._by_name(around).get(name, ())
+            charts = self._by_name(search_root).get(name, ())
             yield [
                 chart
                 for chart in charts
                 if local_paths.absolute(chart) != local_paths.absolute(parent)
             ]
-            around = _join(around, "..")
+            search_root = _join(search_root, "..")
 
-    def _charts_by_name(self, around: str) -> dict[str, list[str]]:
+    def _charts_by_name(self, search_root: str) -> dict[str, list[str]]:
         charts: dict[str, list[str]] = {}
-        for directory, name in map(posixpath.split, self.below(around)):
+        for directory, name in map(posixpath.split, self.below(search_root)):
             if name == "Chart.yaml":
                 charts.setdefault(self._word(directory, "name"), []).append(directory)
         return charts
@@ -211,6 +223,23 @@ class ChartIndex:
 
 chart_index = lru_cache(maxsize=1)(ChartIndex)
 """Returns the index of a workspace, which all its charts and releases share."""
+
+
+def _known_chart_names(entries: Sequence[Node]) -> set[str]:
+    """Return the names of the entries of `dependencies` that the data of known charts covers."""
+    names = set()
+    has_bitnami_zookeeper = False
+    for entry in entries:
+        repository = entry.word("repository")
+        name = entry.word("name")
+        reference = (repository, name, entry.word("version"))
+        if chart_values.recognise(*reference) or chart_values.find_bundle(*reference):
+            names.add(name)
+        has_bitnami_zookeeper |= name == "zookeeper" and "bitnami" in repository
+    # The data for Bitnami's Kafka also covers its ZooKeeper as a sibling.
+    if names and has_bitnami_zookeeper:
+        names.add("zookeeper")
+    return names
 
 
 def _join(directory: str, path: str) -> str:
@@ -238,11 +267,11 @@ def imported_values(dependency: Dependency, values: dict[str, Any]) -> Iterator[
         yield imported
 
 
-def with_unknown_defaults(written: dict[str, object], path: str) -> DependencyValues:
+def with_unknown_defaults(values: dict[str, object], path: str) -> DependencyValues:
     """Return the values of an absent dependency, given those that its parents set at `path`."""
     entries: dict[str, object] = {}
     unset = set(_NAME_OVERRIDES)
-    for key, value in written.items():
+    for key, value in values.items():
         if value is None:  # Null deletes a default.
             unset.add(key)
         elif isinstance(value, dict):
@@ -275,22 +304,24 @@ def _ignored_files(
     text = load(path) if path in files else None
     lines = [line.strip() for line in text.plain.splitlines()] if text else []
     patterns = [line for line in lines if line and line[0] != "#"]
-
     if not patterns:
         return frozenset()
 
-    def matches(name: str, pattern: str) -> bool:
-        glob = pattern.strip("/")
-        parts = name.split("/")
-        parts = parts[:-1] if pattern.endswith("/") else parts
-        candidates = (
-            ["/".join(parts[: glob.count("/") + 1])] if "/" in pattern.rstrip("/") else parts
-        )
-        return any(fnmatchcase(candidate, glob) for candidate in candidates)
+    ignored = set()
+    for file in files:
+        name = local_paths.relative(file, directory)
+        if any(_is_ignored_by(pattern, name) for pattern in patterns):
+            ignored.add(file)
+    return frozenset(ignored)
 
-    return frozenset(
-        path
-        for path in files
-        for name in [local_paths.relative(path, directory)]
-        if any(matches(name, pattern) for pattern in patterns)
-    )
+
+def _is_ignored_by(pattern: str, name: str) -> bool:
+    """Return whether a line of `.helmignore` matches a path that is relative to the chart."""
+    glob = pattern.strip("/")
+    components = name.split("/")
+    if pattern.endswith("/"):  # It matches only directories.
+        components.pop()
+    is_anchored = "/" in pattern.rstrip("/")
+    if is_anchored:
+        return fnmatchcase("/".join(components[: glob.count("/") + 1]), glob)
+    return any(fnmatchcase(component, glob) for component in components)

@@ -15,6 +15,7 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin
 from kafkalint.model import Unit
 from kafkalint.model.kubernetes.objects import Field, root
 from kafkalint.readers.helm import releases
@@ -73,14 +74,14 @@ def read(
             if resource.kind == "HelmRelease":
                 defined += _flux_release(field, text.path, workspace, is_wanted, built)
             elif resource.kind == "Application":
-                defined += _argo_releases(field, text.path, workspace, is_wanted, local_charts)
+                application = _Application(field, text.path, workspace)
+                defined += application.releases(is_wanted, local_charts)
             elif resource.kind == "ApplicationSet" and (spec := field.get("spec").node):
                 for node in ApplicationSet(spec, workspace, budget).applications():
                     budget.spend(200)  # for its values files
-                    application = Field(resource, node, node.origin)
-                    defined += _argo_releases(
-                        application, text.path, workspace, is_wanted, local_charts
-                    )
+                    generated = Field(resource, node, node.origin)
+                    application = _Application(generated, text.path, workspace)
+                    defined += application.releases(is_wanted, local_charts)
     except BudgetExceeded as problem:
         message = f"this application set {problem}; check the chart with --values"
         if defined or "kafka" in text.plain:
@@ -100,7 +101,7 @@ def _flux_release(
     resource: Field, path: str, workspace: Workspace, is_wanted: Filter, built: Sequence[Text]
 ) -> Iterator[Release]:
     spec = resource.get("spec")
-    top = releases.repository_root(path, workspace)
+    repository_root = releases.repository_root(path, workspace)
     source = spec.get("chart", "spec")
     namespace = resource.get("metadata", "namespace").word
 
@@ -108,17 +109,19 @@ def _flux_release(
         return _find_resource(reference, namespace, workspace, built)
 
     name = source.get("chart").word
-    layers = []
     chart = ChartReference(source.get("sourceRef", "name").word, name, source.get("version").word)
     if source.get("sourceRef", "kind").word == "GitRepository":
-        chart = chart._replace(directory=resolve(top, name))
+        chart = chart._replace(directory=resolve(repository_root, name))
     elif spec.get("chartRef").is_filled and (oci := referenced(spec.get("chartRef"))):
         repository, _, name = oci.get("spec", "url").word.rpartition("/")
         chart = ChartReference(repository, name, oci.get("spec", "ref", "tag").word)
     if not is_wanted(chart):
         return
-    for item in source.get("valuesFiles").items() if chart.directory is not None else ():
-        layers += _file(item.word, top, top, source.get("ignoreMissingValuesFiles"), workspace)
+    layers = []
+    if chart.directory is not None:
+        is_optional = source.get("ignoreMissingValuesFiles")
+        for item in source.get("valuesFiles").items():
+            layers += _file(item.word, repository_root, repository_root, is_optional, workspace)
     layers += [_values_from(item, referenced(item)) for item in spec.get("valuesFrom").items()]
     layers += _inline(spec)
     target = spec.get("targetNamespace").word
@@ -129,56 +132,76 @@ def _flux_release(
     yield Release(chart, source.place, tuple(layers), unit, name, target or namespace, caveats)
 
 
-def _argo_releases(
-    resource: Field,
-    path: str,
-    workspace: Workspace,
-    is_wanted: Filter,
-    local_charts: Collection[str],
-) -> Iterator[Release]:
-    spec = resource.get("spec")
-    top = releases.repository_root(path, workspace)
-    name = resource.get("metadata", "name").word
-    namespace = spec.get("destination", "namespace")
-    has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
-    for source in spec.get("sources").items() or [spec.get("source")]:
-        helm = source.get("helm")
+class _Application:
+    """An Argo CD Application that the file `path` defines or generates."""
+
+    def __init__(self, resource: Field, path: str, workspace: Workspace) -> None:
+        self._resource = resource
+        self._path = path
+        self._workspace = workspace
+        self._root = releases.repository_root(path, workspace)
+        self._name = resource.get("metadata", "name").word
+        self._has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
+
+    def releases(self, is_wanted: Filter, local_charts: Collection[str]) -> Iterator[Release]:
+        """Yield a release for each source with a wanted chart."""
+        spec = self._resource.get("spec")
+        for source in spec.get("sources").items() or [spec.get("source")]:
+            chart = self._chart(source, local_charts)
+            if is_wanted(chart):
+                yield self._release(source, chart)
+
+    def _chart(self, source: Field, local_charts: Collection[str]) -> ChartReference:
+        name = _with_parameters(source.get("chart"))
+        if self._has_unresolved_patch and source.is_absent:
+            name = UNRESOLVED
         source_path = _with_parameters(source.get("path"))
-        chart_name = _with_parameters(source.get("chart"))
-        if has_unresolved_patch and source.is_absent:
-            chart_name = UNRESOLVED
-        chart = ChartReference(
-            source.get("repoURL").word, chart_name, source.get("targetRevision").word
+        if source_path and not name:
+            return ChartReference(directory=resolve(self._root, source_path))
+        chart = ChartReference(source.get("repoURL").word, name, source.get("targetRevision").word)
+        directory = _local_source(chart, local_charts, self._workspace)
+        return chart if directory is None else ChartReference(directory=directory)
+
+    def _release(self, source: Field, chart: ChartReference) -> Release:
+        layers = self._source_layers(source, chart)
+        caveats = key_table("argo-source").caveats(source.node)
+        for overrides in self._overrides(chart):
+            layers += _argo_layers(Field(self._resource.owner, overrides, source.place).get("helm"))
+            caveats += key_table("argo-source").caveats(overrides)
+        name = source.get("helm").get("releaseName").word or self._name
+        namespace = self._resource.get("spec").get("destination", "namespace").word
+        return Release(
+            chart,
+            source.place,
+            tuple(layers),
+            _unit(self._resource, self._path, namespace, layers),
+            name=releases.literal_name(name),
+            namespace=releases.literal_name(namespace),
+            caveats=caveats,
         )
-        directory = resolve(top, source_path)
-        if source_path and not chart.name:
-            chart = ChartReference(directory=directory)
-        elif (original := _local_source(chart, local_charts, workspace)) is not None:
-            directory = original
-            chart = ChartReference(directory=directory)
-        if not is_wanted(chart):
-            continue
+
+    def _source_layers(self, source: Field, chart: ChartReference) -> list[Layer]:
+        directory = chart.directory
+        if directory is None:
+            directory = resolve(self._root, _with_parameters(source.get("path")))
+        helm = source.get("helm")
+        is_optional = helm.get("ignoreMissingValueFiles")
         layers: list[Layer] = []
         for item in helm.get("valueFiles").items():
-            layers += _file(
-                item.word, directory, top, helm.get("ignoreMissingValueFiles"), workspace
-            )
+            layers += _file(item.word, directory, self._root, is_optional, self._workspace)
         layers += _argo_layers(helm)
-        if has_unresolved_patch or source.get("plugin").is_filled:
+        if self._has_unresolved_patch or source.get("plugin").is_filled:
             layers.append(Layer(UNRESOLVED, None))
-        caveats = key_table("argo-source").caveats(source.node)
-        if chart.directory is not None:
-            for suffix in ("", f"-{name}"):  # Argo CD writes overrides back to these files
-                overrides = resolve(directory, f".argocd-source{suffix}.yaml")
-                if held := releases.load_layer(overrides, workspace).values:
-                    layers += _argo_layers(Field(resource.owner, held, source.place).get("helm"))
-                    caveats += key_table("argo-source").caveats(held)
-        names = (helm.get("releaseName").word or name, namespace.word)
-        unit = _unit(resource, path, namespace.word, layers)
-        known_name, known_namespace = ("" if "{" in word else word for word in names)
-        yield Release(
-            chart, source.place, tuple(layers), unit, known_name, known_namespace, caveats
-        )
+        return layers
+
+    def _overrides(self, chart: ChartReference) -> Iterator[Mapping]:
+        """Yield the files in a local chart to which Argo CD writes overrides back."""
+        if chart.directory is None:
+            return
+        for suffix in ("", f"-{self._name}"):
+            path = resolve(chart.directory, f".argocd-source{suffix}.yaml")
+            if overrides := releases.load_layer(path, self._workspace).values:
+                yield overrides
 
 
 def _local_source(
@@ -198,10 +221,10 @@ def _local_source(
     matches = set()
     for directory in directories:
         text = read_or_none(workspace, posixpath.join(directory, "Chart.yaml"))
-        described = yaml.mapping(text) if text and name in text.plain else None
-        if described is None or described.word("name") != name:
+        description = yaml.mapping(text) if text and name in text.plain else None
+        if description is None or description.word("name") != name:
             continue
-        if described.word("version").partition(".")[0] == chart.version.partition(".")[0]:
+        if description.word("version").partition(".")[0] == chart.version.partition(".")[0]:
             matches.add(directory)
     return matches.pop() if len(matches) == 1 else None
 
@@ -234,13 +257,13 @@ def _inline(field: Field) -> Iterator[Layer]:
 
 
 def _file(
-    name: str, directory: str, top: str, optional: Field, workspace: Workspace
+    name: str, directory: str, repository_root: str, is_optional: Field, workspace: Workspace
 ) -> list[Layer]:
     if not name or UNRESOLVED in name or "{{" in name:
         return [Layer(UNRESOLVED, None)]
     shared = _SOURCE_REFERENCE.match(name)
-    path = resolve(top, name[shared.end() :]) if shared else resolve(directory, name)
-    if optional.word == "true" and not releases.exists(path, workspace):
+    path = resolve(repository_root, name[shared.end() :]) if shared else resolve(directory, name)
+    if is_optional.word == "true" and not releases.exists(path, workspace):
         return []
     return [releases.load_layer(path, workspace)._replace(name=name)]
 
@@ -249,12 +272,12 @@ def _values_from(reference: Field, resource: Field | None) -> Layer:
     kind = reference.get("kind").word
     name = reference.get("name").word
     key = reference.get("valuesKey").word or "values.yaml"
-    held = resource.get(_DATA.get(kind, ""), key).node if resource else None
-    if not isinstance(held, Scalar):
+    content = resource.get(_DATA.get(kind, ""), key).node if resource else None
+    if not isinstance(content, Scalar):
         return Layer(f"{kind} {name}", None)
     if target := reference.get("targetPath").word:
-        return releases.parameter(target, held)
-    return Layer(name, yaml.mapping(held.embedded_text()))
+        return releases.parameter(target, content)
+    return Layer(name, yaml.mapping(content.embedded_text()))
 
 
 def _find_resource(
@@ -264,9 +287,11 @@ def _find_resource(
     kind = reference.get("kind").word
     name = reference.get("name").word
     paths = workspace.list(posixpath.dirname(reference.place.path))
-    beside = (read_or_none(workspace, path) for path in paths if path.endswith((".yaml", ".yml")))
-    for text in (*built, *beside):
-        for resource in objects.read(text).objects if text and name in text.plain else ():
+    siblings = (read_or_none(workspace, path) for path in paths if path.endswith((".yaml", ".yml")))
+    for text in (*built, *siblings):
+        if text is None or name not in text.plain:
+            continue
+        for resource in objects.read(text).objects:
             is_near = not namespace or resource.namespace in ("", namespace)
             if (resource.kind, resource.name) == (kind, name) and is_near:
                 return root(resource)
@@ -295,27 +320,24 @@ class ApplicationSet:
         if template is None:
             return
         for generator in self._spec.sequence("generators") or ():
-            own_template = _with_generator_template(template, generator)
+            generator_template = _with_generator_template(template, generator)
             for parameters in self._generate(generator):
-                yield self._patched(self._substitute(own_template, parameters), parameters)
+                yield self._patched(self._substitute(generator_template, parameters), parameters)
 
     def _patched(self, application: Node, parameters: Parameters) -> Node:
         """Apply `templatePatch`; if it cannot be evaluated, the values become unresolved."""
-        written = self._spec.scalar("templatePatch")
-        if written is None or not isinstance(application, Mapping):
+        template_patch = self._spec.scalar("templatePatch")
+        if template_patch is None or not isinstance(application, Mapping):
             return application
-        if not _SOURCE_KEY.search(written.text):
+        if not _SOURCE_KEY.search(template_patch.text):
             return application
-        rendered = without_marks(self._render(written.text, parameters))
-        patch = yaml.mapping(Text(written.path, rendered if rendered.strip() else "{}"))
+        rendered = without_marks(self._render(template_patch.text, parameters))
+        patch = yaml.mapping(Text(template_patch.path, rendered if rendered.strip() else "{}"))
         if patch is not None:
-            for node in patch.all():
-                node.move(written.origin)
-                for entry in node if isinstance(node, Mapping) else ():
-                    entry.key.move(written.origin)
+            _move_all(patch, template_patch.origin)
             application = merged(application, patch)
         if patch is None or UNRESOLVED in rendered or isinstance(parameters, _Incomplete):
-            return merged(application, nested([_UNRESOLVED_PATCH], written))
+            return merged(application, nested([_UNRESOLVED_PATCH], template_patch))
         return application
 
     def _generate(self, generator: Node) -> Iterator[Parameters]:
@@ -342,7 +364,8 @@ class ApplicationSet:
             self._budget.write(len(text.content) if text else 0)
             location = self._path_parameters(*posixpath.split(path))
             for document in yaml.roots(text):
-                for item in document if isinstance(document, tree_node.Sequence) else (document,):
+                items = document.items if isinstance(document, tree_node.Sequence) else [document]
+                for item in items:
                     yield {**_parameters(item), "path": location}
 
     def _matches(self, git: Mapping, key: str) -> list[str]:
@@ -351,15 +374,19 @@ class ApplicationSet:
         for item in git.sequence(key) or ():
             pattern = item.word("path").replace(UNRESOLVED, "*")
             paths = releases.glob(
-                self._root, pattern, self._workspace, self._budget, key != "files"
+                self._root, pattern, self._workspace, self._budget, directories=key != "files"
             )
-            (excluded if item.word("exclude") == "true" else included).update(paths)
+            if item.word("exclude") == "true":
+                excluded.update(paths)
+            else:
+                included.update(paths)
         return sorted(included - excluded)
 
     def _path_parameters(self, directory: str, filename: str) -> Parameters:
         path = local_paths.relative(directory, self._root)
         names = {"basename": posixpath.basename(path), "filename": filename}
-        names |= {f"{k}Normalized": _NOT_IN_NAMES.sub("-", v.lower()) for k, v in names.items()}
+        for key, name in list(names.items()):
+            names[f"{key}Normalized"] = _NOT_IN_NAMES.sub("-", name.lower())
         return {"path": path, "segments": path.split("/"), **names}
 
     def _substitute(self, node: Node, parameters: Parameters) -> Node:
@@ -392,7 +419,8 @@ class ApplicationSet:
         of_path = _PARAMETER_OF_PATH.fullmatch(name)
         if of_path and isinstance(parameters.get("path"), dict):
             name = f"path.segments.{of_path[1]}" if of_path[1] else "path.path"
-        for key in [name] if name in parameters else name.split("."):
+        keys = [name] if name in parameters else name.split(".")
+        for key in keys:
             if isinstance(value, list):
                 value = {str(index): item for index, item in enumerate(value)}
             value = value.get(key) if isinstance(value, dict) else None
@@ -403,10 +431,21 @@ class ApplicationSet:
 
 def _with_generator_template(template: Mapping, generator: Node) -> Mapping:
     """Return the template with the fields that a generator's own template overrides."""
-    for entry in generator if isinstance(generator, Mapping) else ():
-        if own := entry.value.mapping("template"):
-            return merged(template, own)
+    if not isinstance(generator, Mapping):
+        return template
+    for entry in generator:
+        if overrides := entry.value.mapping("template"):
+            return merged(template, overrides)
     return template
+
+
+def _move_all(tree: Node, origin: Origin) -> None:
+    """Locate every node and key of a tree at `origin`."""
+    for node in tree.all():
+        node.move(origin)
+        if isinstance(node, Mapping):
+            for entry in node:
+                entry.key.move(origin)
 
 
 def _parameters(node: Node | None) -> Parameters:

@@ -73,12 +73,12 @@ def find(
         is_resource = declared or file.text.built or _RESOURCE.search(file.text.plain)
         if not is_resource and not releases.is_chart(directory, workspace):
             directories.setdefault(directory, []).append(file)
-    for directory, together in sorted(directories.items()):
-        installations = _Directory(directory, workspace, notices).installations(together)
+    for directory, directory_files in sorted(directories.items()):
+        installations = _Directory(directory, workspace, notices).installations(directory_files)
         yield from islice(installations, MAX_RELEASES)
         if next(installations, None) is not None:
             message = f"only the first {MAX_RELEASES} installations in this directory are checked"
-            notices.append(Notice("unreadable", together[0].path, 0, message))
+            notices.append(Notice("unreadable", directory_files[0].path, 0, message))
 
 
 def is_evaluated_script(path: str, directory: str) -> bool:
@@ -87,18 +87,19 @@ def is_evaluated_script(path: str, directory: str) -> bool:
 
 
 def values_for(
-    chart: Chart | None, written: Mapping, place: Origin, *beside: str
+    chart: Chart | None, raw_values: Mapping, origin: Origin, *chart_files: str
 ) -> Iterator[ChartValues]:
     """Yield the values bound to `chart` if its version is known or follows from the keys."""
     if chart is not None and not chart.is_dated:
-        chart = charts.infer_from_keys(written.entries) or _infer_generation(written)
+        chart = charts.infer_from_keys(raw_values.entries) or _infer_generation(raw_values)
     if chart is None:
         return
-    files = tuple(dict.fromkeys((place.path, written.path, *beside)))
+    files = tuple(dict.fromkeys((origin.path, raw_values.path, *chart_files)))
     is_private = chart.name == charts.PRIVATE
-    for part in private_charts.brokers(written) if is_private else [written]:
+    parts = private_charts.brokers(raw_values) if is_private else [raw_values]
+    for part in parts:
         owner = KubernetesObject("", "", "kafka", "", {}, {}, part)
-        yield ChartValues(chart, Field(owner, part, part.origin if is_private else place), files)
+        yield ChartValues(chart, Field(owner, part, part.origin if is_private else origin), files)
 
 
 def is_kafka(reference: ChartReference) -> bool:
@@ -112,25 +113,25 @@ def is_kafka(reference: ChartReference) -> bool:
 
 def bind(
     reference: ChartReference,
-    written: Mapping,
-    place: Origin,
+    raw_values: Mapping,
+    origin: Origin,
     notices: list[Notice],
     advice: Reason,
-    *beside: str,
+    *chart_files: str,
 ) -> list[ChartValues]:
     """Bind values to the referenced chart, adding a notice for an unknown Kafka chart."""
     repository, name, version, _ = reference
     chart = chart_values.recognise(repository, name, version) if name else None
     if bundle := chart_values.find_bundle(repository, name, version):
         chart = bundle.chart
-        written, place = bundle.complete(written, place)
-        if written.word("enabled").lower() == "false":
+        raw_values, origin = bundle.complete(raw_values, origin)
+        if raw_values.word("enabled").lower() == "false":
             return []
     if chart is None and name == "kafka":
-        chart = _infer_chart(written, version)  # a mirror of the chart
-    bound = list(values_for(chart, written, place, *beside))
+        chart = _infer_chart(raw_values, version)  # a mirror of the chart
+    bound = list(values_for(chart, raw_values, origin, *chart_files))
     if is_broker_chart(name) and not bound:
-        notices.append(unknown_chart(place, advice))
+        notices.append(unknown_chart(origin, advice))
     return bound
 
 
@@ -155,37 +156,40 @@ def in_release(values: ChartValues, release: Release) -> ChartValues:
     )
 
 
-def unknown_chart(place: Origin, advice: Reason) -> Notice:
+def unknown_chart(origin: Origin, advice: Reason) -> Notice:
     """Return the notice for a Kafka chart whose templates and defaults are unavailable."""
     message = joined("; ", (REMOTE_CHART, advice))
-    return Notice("unreadable", place.path, place.line, message)
+    return Notice("unreadable", origin.path, origin.line, message)
 
 
-def _infer_chart(written: Mapping, version: str = "") -> Chart | None:
+def _infer_chart(raw_values: Mapping, version: str = "") -> Chart | None:
     """Infer the chart from the keys of its values, preferring the newest generation.
 
     A different image or foreign keys indicate a private chart.
     """
-    if any(_has(written, f"{_CP_KAFKA}.{key}") for key in _CP_BROKER_KEYS):
+    if any(_has(raw_values, f"{_CP_KAFKA}.{key}") for key in _CP_BROKER_KEYS):
         return charts.chart(charts.CONFLUENT)
-    repository = written.word("image", "repository")
+    repository = raw_values.word("image", "repository")
     family = images.recognise(repository)
     is_other = family.name not in _IMAGES if family else bool(repository)
-    if is_other or charts.is_foreign(written.entries) or private_charts.nests_settings(written):
+    if (
+        is_other
+        or charts.is_foreign(raw_values.entries)
+        or private_charts.nests_settings(raw_values)
+    ):
         return _PRIVATE
-    generation = _infer_generation(written)
+    generation = _infer_generation(raw_values)
     if generation is None:
         return _PRIVATE
     return charts.chart(charts.BITNAMI, version) if version else generation
 
 
-def _infer_generation(written: Mapping) -> Chart | None:
+def _infer_generation(raw_values: Mapping) -> Chart | None:
     """Return the newest generation of bitnami/kafka that the values identify, if any."""
-    matching = [
-        within
-        for within, marks in charts.generations().values()
-        if any(_has(written, mark) for mark in marks)
-    ]
+    matching = []
+    for version_range, marks in charts.generations().values():
+        if any(_has(raw_values, mark) for mark in marks):
+            matching.append(version_range)
     if not matching:
         return None
     oldest = max(first for first, _ in matching)
@@ -193,10 +197,10 @@ def _infer_generation(written: Mapping) -> Chart | None:
     return charts.chart(charts.BITNAMI, within=(oldest, newest))
 
 
-def _defines_identifying_keys(defaults: Mapping, written: Mapping) -> bool:
+def _defines_identifying_keys(defaults: Mapping, raw_values: Mapping) -> bool:
     """Return whether a chart's defaults have each key by which values resemble bitnami/kafka's."""
     marks = (mark for _, names in charts.generations().values() for mark in names)
-    identifying = [mark for mark in marks if _has(written, mark)]
+    identifying = [mark for mark in marks if _has(raw_values, mark)]
     return bool(identifying) and all(_has(defaults, mark) for mark in identifying)
 
 
@@ -207,8 +211,8 @@ def _marks() -> re.Pattern[str]:
     return regex(rf"(?m)^\s*+[\"']?(?:{keys})[\"']?:")
 
 
-def _has(written: Mapping, path: str) -> bool:
-    return written.entry(*path.split(".")) is not None
+def _has(raw_values: Mapping, path: str) -> bool:
+    return raw_values.entry(*path.split(".")) is not None
 
 
 class _Directory:
@@ -229,9 +233,11 @@ class _Directory:
                 yield from _stacked(command.chart, layers, command.values)
                 pending = {path: text for path, text in pending.items() if path not in paths}
         for text in pending.values():
-            written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
-            if written is not None:
-                yield from self._standalone(text, written)
+            raw_values = (
+                yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
+            )
+            if raw_values is not None:
+                yield from self._standalone(text, raw_values)
 
     def _kustomized_chart(self, values_path: str) -> ChartReference | None:
         for path in filter(is_kustomization, self._workspace.list(self._path)):
@@ -241,49 +247,47 @@ class _Directory:
                     return ChartReference(chart.word("repo"), chart.word("name"))
         return None
 
-    def _says_kafka(self, text: Text, written: Mapping) -> bool:
+    def _mentions_kafka(self, text: Text, raw_values: Mapping) -> bool:
         location = local_paths.relative(
             text.path, local_paths.parent(self._workspace.repository(text.path))
         )
-        names = (location, written.word("image", "repository"))
+        names = (location, raw_values.word("image", "repository"))
         return any(map(_KAFKA_NAME.search, names)) or bool(_CHART_NAME.search(text.plain))
 
-    def _standalone(self, text: Text, written: Mapping) -> list[ChartValues]:
+    def _standalone(self, text: Text, raw_values: Mapping) -> list[ChartValues]:
         path = text.path
         named = self._kustomized_chart(text.path)
         if named and not is_kafka(named):
             return []
         advice = (named or ChartReference()).advice([path])
         names_chart = bool(named or _CHART_NAME.search(text.plain))
-        is_local = self._has_local_chart_for(written, names_chart=names_chart)
-        chart = _PRIVATE if is_local else _infer_chart(written)
+        is_local = self._has_local_chart_for(raw_values, names_chart=names_chart)
+        chart = _PRIVATE if is_local else _infer_chart(raw_values)
         # A public chart is inferred from generic keys, a private one from broker properties.
-        if chart is not _PRIVATE and not named and not self._says_kafka(text, written):
+        if chart is not _PRIVATE and not named and not self._mentions_kafka(text, raw_values):
             self._notices.append(Notice("skipped", path, 0, joined("", (_UNNAMED, advice))))
             return []
-        bound = list(_stacked(chart, [Layer(path, written)], releases.empty_values(path)))
-        overrides = written.mapping(_OVERRIDES) if not bound and not is_local else None
+        bound = list(_stacked(chart, [Layer(path, raw_values)], releases.empty_values(path)))
+        overrides = raw_values.mapping(_OVERRIDES) if not bound and not is_local else None
         if overrides and any(map(private_charts.is_broker_only, overrides.entries)):
-            self._notices.append(unknown_chart(written.origin, advice))
+            self._notices.append(unknown_chart(raw_values.origin, advice))
         return bound
 
-    def _has_local_chart_for(self, written: Mapping, *, names_chart: bool) -> bool:
+    def _has_local_chart_for(self, raw_values: Mapping, *, names_chart: bool) -> bool:
         """Return whether these values are those of a local chart.
 
         That chart defines all of their top-level keys. For a chart of Kafka, the keys that would
         identify a public chart are enough, unless the values name that one (`names_chart`).
         """
         for directory in self._workspace.rendered():
-            described, base = (
-                _chart_file(self._workspace.read(posixpath.join(directory, name)))
-                for name in ("Chart.yaml", _BASE)
-            )
-            if not base or not described:
+            description = _chart_file(self._workspace.read(posixpath.join(directory, "Chart.yaml")))
+            defaults = _chart_file(self._workspace.read(posixpath.join(directory, _BASE)))
+            if not defaults or not description:
                 continue
-            is_likely = not names_chart and is_broker_chart(described.word("name"))
-            has_all_keys = written.entries.keys() <= base.entries.keys()
-            if has_all_keys or (is_likely and _defines_identifying_keys(base, written)):
-                return upstream_chart(described) is None
+            is_likely = not names_chart and is_broker_chart(description.word("name"))
+            has_all_keys = raw_values.entries.keys() <= defaults.entries.keys()
+            if has_all_keys or (is_likely and _defines_identifying_keys(defaults, raw_values)):
+                return upstream_chart(description) is None
         return False
 
     @cached_property
@@ -295,13 +299,13 @@ class _Directory:
     def _commands(self) -> dict[tuple[str, ...], Command]:
         """The first Helm command that uses each list of values files."""
         by_files: dict[tuple[str, ...], Command] = {}
-        room = MAX_SCRIPTS
+        remaining = MAX_SCRIPTS
         for path in self._scripts:
             script = self._read(posixpath.basename(path))
             if script is None:
                 continue
-            room -= len(script.content)
-            if room < 0:
+            remaining -= len(script.content)
+            if remaining < 0:
                 message = "the scripts of this directory are too long to search for Helm's commands"
                 self._notices.append(Notice("unreadable", path, 0, message))
                 break
@@ -332,7 +336,9 @@ class _Directory:
         return read_or_none(self._workspace, self._join(name))
 
 
-def _stacked(chart: Chart | None, layers: Sequence[Layer], over: Mapping) -> Iterator[ChartValues]:
+def _stacked(
+    chart: Chart | None, layers: Sequence[Layer], overrides: Mapping
+) -> Iterator[ChartValues]:
     available = [layer.values for layer in layers if layer.values is not None]
     unseen = next(
         (as_reason(f"{name} cannot be parsed") for name, values in layers if values is None),
@@ -340,18 +346,22 @@ def _stacked(chart: Chart | None, layers: Sequence[Layer], over: Mapping) -> Ite
     )
     if available:
         paths = tuple(layer.name for layer in layers)
-        written = reduce(merged, available)
+        raw_values = reduce(merged, available)
         unit = Unit(" + ".join(paths), paths[-1], paths)
-        both = merged(written, over) if over.path != written.path else written
+        all_values = (
+            merged(raw_values, overrides) if overrides.path != raw_values.path else raw_values
+        )
         yield from (
             values._replace(unit=unit, unseen=unseen)
-            for values in values_for(chart, chart_values.with_indexed_items(both), written.origin)
+            for values in values_for(
+                chart, chart_values.with_indexed_items(all_values), raw_values.origin
+            )
         )
 
 
-def upstream_chart(described: Mapping) -> Chart | None:
+def upstream_chart(description: Mapping) -> Chart | None:
     """Return the public chart that a Chart.yaml was copied from, if any."""
-    sources = described.sequence("sources") or ()
-    pages = [described.word("home"), *(getattr(item, "text", "") for item in sources)]
-    version = described.word("version")
+    sources = description.sequence("sources") or ()
+    pages = [description.word("home"), *(getattr(item, "text", "") for item in sources)]
+    version = description.word("version")
     return next(filter(None, (chart_values.recognise(page, "", version) for page in pages)), None)

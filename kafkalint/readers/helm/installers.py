@@ -77,8 +77,10 @@ class Installer:
 
     def adds_to(self, paths: Sequence[str]) -> bool:
         """Return whether it passes other values than those of these files."""
-        others = [name for name in self.files if not any(_may_be(name, path) for path in paths)]
-        return bool(others or self.inline)
+        for name in self.files:
+            if not any(_may_be(name, path) for path in paths):
+                return True
+        return bool(self.inline)
 
     def layers(self, expected: Sequence[Layer], chart: str, workspace: Workspace) -> list[Layer]:
         """Return its values, in which a name with a variable stands for an `expected` file."""
@@ -232,15 +234,25 @@ def _of_mapping(release: Mapping) -> Installer:
     files = [name for key in VALUES_FILE_KEYS for name in _texts(release.get(key))]
     inline = [Layer("", release.mapping(key)) for key in _INLINE_KEYS if key in release]
     inline += [Layer("", None) for key in _UNPARSED_KEYS if key in release]
+    inline += _mapping_parameters(release)
+    return _installer(release.path, " ".join(_texts(release)), files, inline)
+
+
+def _mapping_parameters(release: Mapping) -> Iterator[Layer]:
+    """Yield the single values that a release sets, in a mapping or in Argo CD's `parameters`."""
     for key in _PARAMETER_KEYS:
         for entry in release.mapping(key) or ():
-            inline += _parameter(release.path, entry.key.text, "".join(_texts(entry.value)))
-    if "parameters" in release and release.sequence("parameters") is None:
-        inline.append(Layer("", None))
-    for item in release.sequence("parameters") or ():
+            yield from _parameter(release.path, entry.key.text, "".join(_texts(entry.value)))
+    if "parameters" not in release:
+        return
+    parameters = release.sequence("parameters")
+    if parameters is None:
+        yield Layer("", None)
+        return
+    for item in parameters:
         name = "".join(_texts(item.get("name"))) or "*"
-        inline += _parameter(release.path, name, "".join(_texts(item.get("value"))) or "*")
-    return _installer(release.path, " ".join(_texts(release)), files, inline)
+        value = "".join(_texts(item.get("value"))) or "*"
+        yield from _parameter(release.path, name, value)
 
 
 def _texts(node: Node | None) -> list[str]:

@@ -6,6 +6,7 @@ import posixpath
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
+from typing import NamedTuple
 
 from kafkalint.core.limits import Budget
 from kafkalint.core.notices import Notice
@@ -35,6 +36,15 @@ _CONDITION = regex(r"\{\{-? ?if ([^{}]{1,300})")
 _VALUE = regex(r"(?<!not )\.Values\.([\w.]+)")
 
 
+class _Installation(NamedTuple):
+    """A local chart within one release: its Chart.yaml, merged values and enabled dependencies."""
+
+    directory: str
+    description: Mapping
+    values: Mapping
+    dependencies: list[Dependency]
+
+
 class KnownCharts:
     """Binds the values of local charts to the known charts that they install."""
 
@@ -50,53 +60,74 @@ class KnownCharts:
         self.switched_off: set[str] = set()  # the charts in which some release disables Kafka
 
     def installed(
-        self, directory: str, over: Mapping, rendered: RenderedChart, budget: Budget, depth: int = 0
+        self,
+        directory: str,
+        overrides: Mapping,
+        rendered: RenderedChart,
+        budget: Budget,
+        depth: int = 0,
     ) -> Iterator[ChartValues]:
         """Yield the known charts that one release installs. Raises BudgetExceeded."""
-        described = self._index.description(directory)
-        if described is None or depth > _MAX_DEPTH or not self.may_install(directory):
+        description = self._index.description(directory)
+        if description is None or depth > _MAX_DEPTH or not self.may_install(directory):
             return
-        values = (
-            merged(self.defaults(directory), over) if over.entries else self.defaults(directory)
-        )
-        files = self.files(directory)
-        budget.spend(sum(1 for _ in values.all()) + len(self._index.dependencies(directory)))
-        data = from_node(values, Marks())
-        enabled = [
-            d for d in self._index.dependencies(directory) if is_enabled(d, data, data.get("tags"))
-        ]
-        if any(map(is_kafka, self._index.dependencies(directory))) and not any(
-            map(is_kafka, enabled)
-        ):
-            self.switched_off.add(directory)
+        values = self.defaults(directory)
+        if overrides.entries:
+            values = merged(values, overrides)
+        enabled = self._enabled_dependencies(directory, values, budget)
+        installation = _Installation(directory, description, values, enabled)
         for dependency in enabled:
-            local = dependency.directory
-            if local is None or (
-                chart_values.recognise(*_reference(dependency)) and not rendered.has(local)
-            ):
-                replaced = frozenset() if local is None else rendered.templates_of(local)
-                for bound in self._dependency(dependency, directory, values, described):
-                    ensemble = _sibling_ensemble(bound, enabled, values)
-                    yield bound._replace(ensemble=ensemble, replaced_templates=replaced)
-            else:
-                self.enabled.add(local)
-                below = values.mapping(dependency.key) or releases.empty_values(values.path)
-                yield from self.installed(
-                    local, with_globals(below, values), rendered, budget, depth + 1
-                )
-        name = described.word("name")
-        if "kafka" in name and not rendered.has(directory):
-            chart = installations.upstream_chart(described) or (
-                _PRIVATE if name == "kafka" else None
-            )
-            if chart is _PRIVATE and _renders_brokers(rendered, directory):
-                return
-            copies = list(installations.values_for(chart, values, values.origin, *files))
-            if chart is _PRIVATE and not copies and not enabled and not rendered.texts:
-                advice = self.advice(directory)
-                self._notices.append(installations.unknown_chart(described.origin, advice))
-            for copy in copies:
-                yield copy._replace(replaced_templates=rendered.templates_of(directory))
+            subchart = dependency.directory
+            if subchart is None or _is_unrendered_known_chart(dependency, subchart, rendered):
+                yield from self._known_dependency(installation, dependency, rendered)
+                continue
+            self.enabled.add(subchart)
+            subchart_values = values.mapping(dependency.key) or releases.empty_values(values.path)
+            subchart_values = with_globals(subchart_values, values)
+            yield from self.installed(subchart, subchart_values, rendered, budget, depth + 1)
+        if "kafka" in description.word("name") and not rendered.has(directory):
+            yield from self._copied_chart(installation, rendered)
+
+    def _enabled_dependencies(
+        self, directory: str, values: Mapping, budget: Budget
+    ) -> list[Dependency]:
+        """Return the dependencies that the values enable, and record if Kafka is not among them."""
+        dependencies = self._index.dependencies(directory)
+        budget.spend(sum(1 for _ in values.all()) + len(dependencies))
+        data = from_node(values, Marks())
+        enabled = [item for item in dependencies if is_enabled(item, data, data.get("tags"))]
+        if any(map(is_kafka, dependencies)) and not any(map(is_kafka, enabled)):
+            self.switched_off.add(directory)
+        return enabled
+
+    def _known_dependency(
+        self, parent: _Installation, dependency: Dependency, rendered: RenderedChart
+    ) -> Iterator[ChartValues]:
+        """Yield the values of a dependency, with its ensemble and the templates they replace."""
+        replaced: frozenset[str] = frozenset()
+        if dependency.directory is not None:
+            replaced = rendered.templates_of(dependency.directory)
+        for bound in self._bind_dependency(parent, dependency):
+            ensemble = _sibling_ensemble(bound, parent.dependencies, parent.values)
+            yield bound._replace(ensemble=ensemble, replaced_templates=replaced)
+
+    def _copied_chart(
+        self, installation: _Installation, rendered: RenderedChart
+    ) -> Iterator[ChartValues]:
+        """Yield the values of a Kafka chart that is not fully rendered, as those of a known one."""
+        directory, description, values, dependencies = installation
+        chart = installations.upstream_chart(description)
+        if chart is None and description.word("name") == "kafka":
+            chart = _PRIVATE
+        if chart is _PRIVATE and _renders_brokers(rendered, directory):
+            return
+        files = self.files(directory)
+        copies = list(installations.values_for(chart, values, values.origin, *files))
+        if chart is _PRIVATE and not copies and not dependencies and not rendered.texts:
+            advice = self.advice(directory)
+            self._notices.append(installations.unknown_chart(description.origin, advice))
+        for copy in copies:
+            yield copy._replace(replaced_templates=rendered.templates_of(directory))
 
     def advice(self, directory: str, values: Sequence[str] = ()) -> Reason:
         """Return the advice to check the output of Helm for a local chart."""
@@ -114,28 +145,27 @@ class KnownCharts:
         source = self._source(directory)
         return "PrometheusRule" in source or "- alert:" in source
 
-    def _dependency(
-        self, dependency: Dependency, directory: str, values: Mapping, described: Mapping
+    def _bind_dependency(
+        self, parent: _Installation, dependency: Dependency
     ) -> Iterator[ChartValues]:
+        directory, description, values, _ = parent
         key = dependency.key
         reference = _reference(dependency)
-        if not reference[0].startswith(_REMOTE) and not chart_values.recognise(*reference):
-            return
-        below = values.mapping(key)
-        origin = values.entries[key].origin if below else described.origin
-        below = with_globals(below or releases.empty_values(origin.path), values)
         chart = releases.ChartReference(*reference)
-        is_default = origin.path in self.files(directory)
-        advice = self.advice(directory, [] if is_default else [origin.path])
+        if not chart.repository.startswith(_REMOTE) and not chart_values.recognise(*reference):
+            return
+        subchart_values = values.mapping(key)
+        origin = values.entries[key].origin if subchart_values else description.origin
+        subchart_values = subchart_values or releases.empty_values(origin.path)
+        subchart_values = with_globals(subchart_values, values)
+        files = self.files(directory)
+        advice = self.advice(directory, [] if origin.path in files else [origin.path])
         for bound in installations.bind(
-            chart, below, origin, self._notices, advice, *self.files(directory)
+            chart, subchart_values, origin, self._notices, advice, *files
         ):
-            is_bundled = chart_values.find_bundle(*reference) is not None
-            marks = (
-                [chart_values.BUNDLE_KEY]
-                if is_bundled
-                else charts.identifying_paths(bound.chart.name)
-            )
+            marks: Collection[str] = [chart_values.BUNDLE_KEY]
+            if chart_values.find_bundle(*reference) is None:
+                marks = charts.identifying_paths(bound.chart.name)
             yield bound._replace(key=key, outside=tuple(self._outside(directory, values, marks)))
 
     def _outside(self, directory: str, values: Mapping, marks: Collection[str]) -> Iterator[Entry]:
@@ -159,12 +189,19 @@ class KnownCharts:
     def _may_install(self, directory: str) -> bool:
         for chart in (directory, *self._index.used_by(directory)):
             is_named = self._index.mentions(chart, "Chart.yaml", "kafka")
-            described = self._index.description(chart) if is_named else None
-            if (described and "kafka" in described.word("name")) or any(
-                map(is_kafka, self._index.dependencies(chart))
-            ):
+            description = self._index.description(chart) if is_named else None
+            if description and "kafka" in description.word("name"):
+                return True
+            if any(map(is_kafka, self._index.dependencies(chart))):
                 return True
         return False
+
+
+def _is_unrendered_known_chart(
+    dependency: Dependency, directory: str, rendered: RenderedChart
+) -> bool:
+    is_known = chart_values.recognise(*_reference(dependency)) is not None
+    return is_known and not rendered.has(directory)
 
 
 def _renders_brokers(rendered: RenderedChart, directory: str) -> bool:
@@ -189,33 +226,40 @@ def _sibling_ensemble(
 ) -> Field | None:
     """Return the values of the bitnami/zookeeper dependency whose Service the brokers use."""
     servers = kafka.field("externalZookeeper.servers")
-    written = plain(servers.node) or []
-    addresses = written.split(",") if isinstance(written, str) else written
+    raw_servers = plain(servers.node) or []
+    addresses = raw_servers.split(",") if isinstance(raw_servers, str) else raw_servers
     hosts = [str(address).rpartition("}}")[2].partition(":")[0] for address in addresses]
-    for sibling in siblings if hosts else ():
+    if not hosts:
+        return None
+    for sibling in siblings:
         repository, name, _ = _reference(sibling)
         if name != "zookeeper" or "bitnami" not in repository or sibling.directory is not None:
             continue
-        entry = values.entry(sibling.key)
-        service = values.word(sibling.key, "fullnameOverride")
-        suffix = f"-{values.word(sibling.key, 'nameOverride') or sibling.key}"
-        # Outside the release's namespace, a Service of the same name is another ensemble.
-        names = [host.removesuffix("-headless") for host in hosts]
-        if all(name == service if service else name.endswith(suffix) for name in names):
+        if all(_is_service_of(sibling, host, values) for host in hosts):
+            entry = values.entry(sibling.key)
             origin = entry.origin if entry else servers.place
             return Field(servers.owner, values.mapping(sibling.key), origin)
     return None
 
 
+def _is_service_of(dependency: Dependency, host: str, values: Mapping) -> bool:
+    # Outside the release's namespace, a Service of the same name is another ensemble.
+    service = host.removesuffix("-headless")
+    if full_name := values.word(dependency.key, "fullnameOverride"):
+        return service == full_name
+    chart_name = values.word(dependency.key, "nameOverride") or dependency.key
+    return service.endswith(f"-{chart_name}")
+
+
 def switched_on(release: Release, defaults: Mapping, index: ChartIndex) -> Iterator[Release]:
     """Yield the release with each condition for Kafka met that only the defaults leave false."""
     for paths in _conditions(release.chart.directory or "", index):
-        layers = {
-            path: releases.parameter(path, Scalar(node.path, node.span, "true"))
-            for path in paths
-            if isinstance(node := defaults.get(*path.split(".")), Scalar) and node.text == "false"
-            if release.values.get(*path.split(".")) is None
-        }
+        layers = {}
+        for path in paths:
+            keys = path.split(".")
+            default = defaults.scalar(*keys)
+            if default and default.text == "false" and release.values.get(*keys) is None:
+                layers[path] = releases.parameter(path, Scalar(default.path, default.span, "true"))
         if layers:
             unit = replace(release.unit, enabled_by=tuple(layers))
             yield replace(release, layers=(*layers.values(), *release.layers), unit=unit)
@@ -234,12 +278,13 @@ def broker_sources(directory: str, index: ChartIndex) -> Iterator[str]:
 
 
 def _conditions(directory: str, index: ChartIndex) -> Iterator[Sequence[str]]:
+    """Yield the paths of the values that guard each Kafka dependency and broker template."""
     for dependency in filter(is_kafka, index.dependencies(directory)):
         yield str(dependency.entry.get("condition") or "").replace(" ", "").split(",")
     for path in index.below(directory):
-        text = (
-            index.read(path) if path.startswith(posixpath.join(directory, "templates/")) else None
-        )
+        if not path.startswith(posixpath.join(directory, "templates/")):
+            continue
+        text = index.read(path)
         if text and BROKER.search(text.content):
             header = text.content.partition("apiVersion")[0]
             yield _VALUE.findall(" ".join(_CONDITION.findall(header)))

@@ -107,7 +107,7 @@ CutShort = Callable[[str, str], None]
 
 
 class _Chart(NamedTuple):
-    """A chart and the values that it is rendered with; `inner` are those that it depends on.
+    """A chart with the values that it is rendered with, and its enabled subcharts.
 
     A chart that is not `is_rendered` only provides values and named templates.
     """
@@ -117,12 +117,12 @@ class _Chart(NamedTuple):
     description: dict[str, Any]
     values: dict[str, Any]
     files: Sequence[str]
-    inner: tuple[_Chart, ...]
+    subcharts: tuple[_Chart, ...]
     is_rendered: bool
 
     def all(self) -> Iterator[_Chart]:
         """Yield the subcharts depth first, then this chart."""
-        for chart in self.inner:
+        for chart in self.subcharts:
             yield from chart.all()
         yield self
 
@@ -164,8 +164,8 @@ class RenderedChart(NamedTuple):
     def templates_of(self, directory: str) -> frozenset[str]:
         """Return the templates of the manifests of the chart or subchart in `directory`."""
         start = posixpath.join(directory, "templates/")
-        own = (path for path in self.templates if path.startswith(start))
-        return frozenset(filter(_is_manifest, own))
+        paths = (path for path in self.templates if path.startswith(start))
+        return frozenset(filter(_is_manifest, paths))
 
 
 def render(
@@ -213,6 +213,11 @@ def has_server(directory: str, load: Load, below: List) -> bool:
     return any(map(_names_server, texts)) or any(map(index.installs_kafka, used))
 
 
+def _without_subcharts(files: Sequence[str], directory: str) -> list[str]:
+    prefix = posixpath.join(directory, "charts/")
+    return [path for path in files if not path.startswith(prefix)]
+
+
 def _is_manifest(path: str) -> bool:
     return not posixpath.basename(path).startswith("_") and not path.endswith(_NOTES)
 
@@ -255,16 +260,16 @@ class _Sources:
     def __init__(self, index: ChartIndex, directory: str) -> None:
         self.index = index
         paths = sorted(path for path in index.files(directory) if _TEMPLATE.search(f"/{path}"))
-        self._own, marks = _parsed(tuple(filter(None, map(index.read, paths))))
+        self._templates, marks = _parsed(tuple(filter(None, map(index.read, paths))))
         self.marks = marks.copy()
         self.template = cache(self._template)
         self.values = cache(self._values)
 
     def _template(self, path: str) -> Template | None:
-        if path not in self._own and (text := self.index.read(path)):
+        if path not in self._templates and (text := self.index.read(path)):
             with suppress(TemplateError):
                 return parse(text.content, _marker(text, self.marks))
-        return self._own.get(path)
+        return self._templates.get(path)
 
     def _values(self, directory: str, name: str = "values.yaml") -> dict[str, Any]:
         path = posixpath.join(directory, name)
@@ -304,26 +309,26 @@ class _Renderer:
                 texts[path] = Text(path, content, places=places)
         return texts
 
-    def _release(self, directory: str, over: dict[str, Any]) -> dict[str, str]:
-        self._tags = merged(self._sources.values(directory), over).get("tags")
+    def _release(self, directory: str, overrides: dict[str, Any]) -> dict[str, str]:
+        self._tags = merged(self._sources.values(directory), overrides).get("tags")
         name = str(self._sources.values(directory, "Chart.yaml").get("name", ""))
-        charts = list(self._chart((directory,), name, over).all())
+        charts = list(self._chart((directory,), name, overrides).all())
         definitions = self._definitions(charts)
-        first = Evaluator(definitions, self._budget)
-        later = Evaluator(definitions, Budget(), True)
+        installer = Evaluator(definitions, self._budget)
+        upgrader = Evaluator(definitions, Budget(), True)
         outputs: dict[str, list[str]] = {}  # aliases render a template several times
         for chart in charts:
             self.used.update(chart.templates)
             if not chart.is_rendered:
                 continue
             data = self._data(chart, _INSTALL)
-            next_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
+            upgrade_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
             for path in filter(_is_manifest, chart.templates):
-                data["Template"] = next_data["Template"] = {
+                data["Template"] = upgrade_data["Template"] = {
                     "Name": chart.named(path),
                     "BasePath": f"{chart.name}/templates",
                 }
-                output, problem = self._output(path, (first, data), (later, next_data))
+                output, problem = self._output(path, (installer, data), (upgrader, upgrade_data))
                 outputs.setdefault(path, []).append(output)
                 if problem:
                     self._report(chart, path, problem)
@@ -333,20 +338,21 @@ class _Renderer:
         self, path: str, install: tuple[Evaluator, Any], upgrade: tuple[Evaluator, Any]
     ) -> tuple[str, str]:
         """Return a template's marked output and the reason why it is incomplete, if it is."""
-        (first, data), (later, next_data) = install, upgrade
+        installer, data = install
+        upgrader, upgrade_data = upgrade
         template = self._sources.template(path)
         if template is None:
             self.failed.add(path)
             return "", "it is not a valid template"
         try:
-            output = first.render(template, data)
-            missing = next(iter(first.missing), "")
+            output = installer.render(template, data)
+            missing = next(iter(installer.missing), "")
             with suppress(RefusedError):
-                upgraded = later.render(template, next_data)
+                upgraded = upgrader.render(template, upgrade_data)
                 kept = _rendered_resources(upgraded)
                 if len(kept) < len(_rendered_resources(output)):
                     # Keep the resources that are created unless `lookup` finds them.
-                    created = first.render(template, next_data)
+                    created = installer.render(template, upgrade_data)
                     upgraded = created if kept < _rendered_resources(created) else upgraded
                 self._apis.record(output, upgraded)
                 output = _common_output(output, upgraded)
@@ -354,9 +360,9 @@ class _Renderer:
         except (TemplateError, RecursionError) as problem:
             if isinstance(problem, RefusedError):  # It may insist on the API of its resources.
                 with suppress(TemplateError, RecursionError):
-                    self._apis.record("", later.render(template, next_data))
+                    self._apis.record("", upgrader.render(template, upgrade_data))
             self.failed.add(path)
-            return "", next(iter(first.missing), str(problem))
+            return "", next(iter(installer.missing), str(problem))
 
     def _report(self, chart: _Chart, path: str, problem: str) -> None:
         description = self._index.description(chart.directory)
@@ -379,81 +385,108 @@ class _Renderer:
         return definitions
 
     def _chart(
-        self, directories: tuple[str, ...], name: str, over: dict[str, Any], is_wanted: bool = True
+        self,
+        directories: tuple[str, ...],
+        name: str,
+        overrides: dict[str, Any],
+        is_wanted: bool = True,
     ) -> _Chart:
         """Load the last of a chain of dependent charts, with its enabled subcharts."""
         directory = directories[-1]
         if len(directories) > _MAX_DEPTH:
             raise BudgetExceeded("nests its dependencies too deeply")
-        description = {
-            **self._sources.values(directory, "Chart.yaml"),
-            "name": posixpath.basename(name),
-        }
-        for key in ("version", "appVersion"):  # text, even if written as numbers
-            description[key] = without_marks(text_of(description.get(key)))
-        description["isRoot"] = len(directories) == 1
+        description = self._description(directory, name, is_root=len(directories) == 1)
         is_library = description.get("type") == "library"
-        written = overlaid(merged({}, self._sources.values(directory)), over)
-        measure(written, self._budget)
-        values = copied(merged({}, written))
+        with_nulls = overlaid(merged({}, self._sources.values(directory)), overrides)
+        measure(with_nulls, self._budget)
+        values = copied(merged({}, with_nulls))
         files = self._index.files(directory)
         self._budget.spend(len(files))
-        inner = []
-        absent = []
+
+        subcharts = []
+        absent_keys = []
         imported: dict[str, Any] = {}
-        for dependency in self._index.dependencies(directory) if is_wanted or is_library else ():
-            if chart := self._subchart(dependency, directories, name, written):
-                values[dependency.key] = chart.values
-                inner.append(chart)
-                defaults = merged(
-                    self._sources.values(chart.directory),
-                    table(self._sources.values(directory).get(dependency.key)),
-                )
-                for exported in dependencies.imported_values(dependency, defaults):
-                    measure(exported, self._budget)
-                    imported = merged(copied(exported), imported)
-            elif dependency.directory is None and dependencies.is_enabled(
-                dependency, written, self._tags
-            ):
-                absent.append(dependency.key)
-        values = merged(imported, values) if imported else values
-        for key in absent:
-            with_nulls = overlaid(
-                table(self._sources.values(directory).get(key)), table(over.get(key))
-            )
-            passed = overlaid(with_nulls, {"global": table(written.get("global"))})
-            measure(passed, self._budget)
-            values[key] = dependencies.with_unknown_defaults(copied(passed), key)
-        start = posixpath.join(directory, "charts/")
-        own = [path for path in files if not path.startswith(start)]
+        declared = self._index.dependencies(directory) if is_wanted or is_library else []
+        for dependency in declared:
+            if subchart := self._subchart(dependency, directories, name, with_nulls):
+                values[dependency.key] = subchart.values
+                subcharts.append(subchart)
+                for exported in self._exported_values(dependency, subchart, directory):
+                    imported = merged(exported, imported)
+            elif self._is_enabled_but_absent(dependency, with_nulls):
+                absent_keys.append(dependency.key)
+        if imported:
+            values = merged(imported, values)
+        for key in absent_keys:
+            values[key] = self._absent_values(key, directory, overrides, with_nulls.get("global"))
+
+        is_rendered = is_wanted and not is_library
+        own_files = _without_subcharts(files, directory)
         return _Chart(
-            name, directory, description, values, own, tuple(inner), is_wanted and not is_library
+            name, directory, description, values, own_files, tuple(subcharts), is_rendered
         )
+
+    def _description(self, directory: str, name: str, *, is_root: bool) -> dict[str, Any]:
+        """Return the fields of a Chart.yaml as templates see them."""
+        description = dict(self._sources.values(directory, "Chart.yaml"))
+        description["name"] = posixpath.basename(name)
+        for key in ("version", "appVersion"):  # text, even if written as numbers
+            description[key] = without_marks(text_of(description.get(key)))
+        description["isRoot"] = is_root
+        return description
+
+    def _exported_values(
+        self, dependency: Dependency, subchart: _Chart, parent: str
+    ) -> Iterator[dict[str, Any]]:
+        """Yield copies of the defaults that the chart in `parent` imports from a subchart."""
+        defaults = merged(
+            self._sources.values(subchart.directory),
+            table(self._sources.values(parent).get(dependency.key)),
+        )
+        for exported in dependencies.imported_values(dependency, defaults):
+            measure(exported, self._budget)
+            yield copied(exported)
+
+    def _is_enabled_but_absent(self, dependency: Dependency, values: dict[str, Any]) -> bool:
+        if dependency.directory is not None:
+            return False
+        return dependencies.is_enabled(dependency, values, self._tags)
+
+    def _absent_values(
+        self, key: str, parent: str, overrides: dict[str, Any], global_values: object
+    ) -> DependencyValues:
+        """Return the values that the chart in `parent` passes to a dependency that is absent."""
+        with_nulls = overlaid(
+            table(self._sources.values(parent).get(key)), table(overrides.get(key))
+        )
+        passed = overlaid(with_nulls, {"global": table(global_values)})
+        measure(passed, self._budget)
+        return dependencies.with_unknown_defaults(copied(passed), key)
 
     def _subchart(
         self, dependency: Dependency, parents: tuple[str, ...], name: str, values: dict[str, Any]
     ) -> _Chart | None:
         key, directory, entry = dependency
         self._budget.spend()
-        over = table(values.get(key))
-        own = over if directory is None else overlaid(self._sources.values(directory), over)
-        if not dependencies.is_enabled(dependency, {**values, key: own}, self._tags):
+        overrides = table(values.get(key))
+        with_defaults = (
+            overrides if directory is None else overlaid(self._sources.values(directory), overrides)
+        )
+        if not dependencies.is_enabled(dependency, {**values, key: with_defaults}, self._tags):
             return None
         if directory is None:
             if "kafka" in key and str(entry.get("repository")).startswith("file://"):
                 reason = f"its dependency {key} is missing"
                 self.problems.append((posixpath.join(parents[-1], "Chart.yaml"), reason))
             return None
+        is_vendored = directory.startswith(posixpath.join(parents[-1], "charts/"))
         is_wanted = (
-            (
-                directory.startswith(posixpath.join(parents[-1], "charts/"))
-                and not directory.endswith(".tgz")
-            )
+            (is_vendored and not directory.endswith(".tgz"))
             or self._index.installs_kafka(directory)
-            or _SERVER_IMAGE.search(str(over)) is not None
+            or _SERVER_IMAGE.search(str(overrides)) is not None
         )
-        over = overlaid(over, {"global": table(values.get("global"))})
-        return self._chart((*parents, directory), f"{name}/charts/{key}", over, is_wanted)
+        overrides = overlaid(overrides, {"global": table(values.get("global"))})
+        return self._chart((*parents, directory), f"{name}/charts/{key}", overrides, is_wanted)
 
     def _data(self, chart: _Chart, release: dict[str, Any]) -> dict[str, Any]:
         """Return the template context of a chart for a release."""
@@ -465,7 +498,10 @@ class _Renderer:
             "Minor": _KUBERNETES.split(".")[1],
         }
         has_api = self._apis.is_certain if release is _INSTALL else self._apis.is_possible
-        subcharts = {inner.description["name"]: self._data(inner, release) for inner in chart.inner}
+        subcharts = {
+            subchart.description["name"]: self._data(subchart, release)
+            for subchart in chart.subcharts
+        }
         for key, values in chart.values.items():
             if isinstance(values, DependencyValues):
                 subcharts[key] = DependencyValues({"Values": values}, key, frozenset())
@@ -490,12 +526,12 @@ class _Renderer:
         @cache
         def get(path: str) -> str:
             text = self._index.read(f"{prefix}{path}") if f"{prefix}{path}" in known else None
-            written = WrittenText(text.content if text else "")
-            written.marked = written
+            content = WrittenText(text.content if text else "")
+            content.marked = content
             if text:
                 mark = _marker(text, self._marks)
-                written.marked = with_marks(text.content, 0, len(written), mark)
-            return written
+                content.marked = with_marks(text.content, 0, len(content), mark)
+            return content
 
         @cache
         def glob(pattern: str) -> dict[str, Any]:
@@ -546,8 +582,9 @@ def _common_line(marked: str, other: str) -> str:
         return ""
     # The label selects a Kafka by name, which may well be that of the namespace.
     is_reference = CLUSTER_LABEL in other and _OTHER_NAMESPACE in other
-    for invented, default in () if is_reference else _DEFAULT_NAMES.items():
-        other = other.replace(invented, default)
+    if not is_reference:
+        for invented, default in _DEFAULT_NAMES.items():
+            other = other.replace(invented, default)
     line = without_marks(marked)
     if line == other:
         return marked
@@ -568,9 +605,7 @@ def _with_open_blocks(marked: str) -> str:
     lines = marked.split("\n")
     plain = [without_marks(line) for line in lines]
     blocks = {
-        row: len(located[1])
-        for row, line in enumerate(plain)
-        if (located := _BLOCK.fullmatch(line))
+        row: len(match[1]) for row, line in enumerate(plain) if (match := _BLOCK.fullmatch(line))
     }
     if 0 in blocks.values():
         raise TemplateError("whole resources are unresolved")
@@ -584,7 +619,7 @@ def _with_open_blocks(marked: str) -> str:
 
 def _beside_items(rows: list[int], lines: list[str], blocks: dict[int, int]) -> set[int]:
     """Return the unresolved rows whose previous sibling, in the order given, is a list item."""
-    located = set()
+    in_list = set()
     levels: list[tuple[int, bool]] = []
     for row in rows:
         text = lines[row].lstrip(" ")
@@ -594,5 +629,5 @@ def _beside_items(rows: list[int], lines: list[str], blocks: dict[int, int]) -> 
         if row not in blocks:
             levels.append((indent, text.startswith("- ")))
         elif levels[-1:] == [(indent, True)]:
-            located.add(row)
-    return located
+            in_list.add(row)
+    return in_list

@@ -32,28 +32,28 @@ _OTHERS = ("topic", "producer", "consumer", "connect-worker")
 _SUPPLIED = frozenset({"broker.id", "node.id"})
 
 
-def brokers(written: Mapping) -> Iterator[Mapping]:
+def brokers(raw_values: Mapping) -> Iterator[Mapping]:
     """Yield the mappings within the values that configure brokers."""
-    if "kind" in written:
+    if "kind" in raw_values:
         return
-    if _has_settings(written) or (_has_pods(written) and nests_settings(written)):
-        yield written
+    if _has_settings(raw_values) or (_has_pods(raw_values) and nests_settings(raw_values)):
+        yield raw_values
         return
-    for entry in written:
+    for entry in raw_values:
         if isinstance(entry.value, Mapping):
             yield from brokers(entry.value)
 
 
-def nests_settings(written: Mapping) -> bool:
+def nests_settings(raw_values: Mapping) -> bool:
     """Return whether a child mapping has camelCase broker settings, unlike any public chart."""
-    parts = (entry.value for entry in written if isinstance(entry.value, Mapping))
+    parts = (entry.value for entry in raw_values if isinstance(entry.value, Mapping))
     return any(map(_has_settings, parts))
 
 
-def _has_pods(written: Mapping) -> bool:
+def _has_pods(raw_values: Mapping) -> bool:
     """Return whether the values configure Kafka pods rather than those of an application."""
-    is_other = "kafka" not in (written.word("image", "repository") or "kafka")
-    return not is_other and any(key in written for key in (*_COUNTS, "image", "persistence"))
+    is_other = "kafka" not in (raw_values.word("image", "repository") or "kafka")
+    return not is_other and any(key in raw_values for key in (*_COUNTS, "image", "persistence"))
 
 
 def _has_settings(mapping: Mapping) -> bool:
@@ -85,25 +85,33 @@ def nodes(values: ChartValues) -> Iterator[Node]:
 def _settings(field: Field) -> Iterator[tuple[str, Value[str]]]:
     """Yield the settings of each nested mapping that has a broker-only setting."""
     is_brokers = isinstance(field.node, Mapping) and _count_broker_only_keys(field.node) > 0
-    for name, inner in field.entries():
+    for name, child in field.entries():
         key = _names().get(name.lower())
         if is_brokers and key and key not in _SUPPLIED:
-            yield key, inner.text()
-        yield from _settings(inner)
+            yield key, child.text()
+        yield from _settings(child)
 
 
 def _listeners(field: Field) -> dict[str, Value[str]]:
     """Convert `listeners: {client: {port: 9092, protocol: PLAINTEXT}}` to Kafka settings."""
     if not isinstance(field.node, Mapping):
         return {} if field.is_absent else {"listeners": field.text()}
-    fields = field.entries()
-    used = {name.upper(): x for name, x in fields if x.get("enabled").boolean().or_else(True)}
-    if not used or any(x.get(k).is_absent for x in used.values() for k in ("port", "protocol")):
+    enabled = {}
+    for name, listener in field.entries():
+        if listener.get("enabled").boolean().or_else(True):
+            enabled[name.upper()] = listener
+    if not enabled:
         return {}
-    ports, protocols = (
-        [(name, listener.get(key).text()) for name, listener in used.items()]
-        for key in ("port", "protocol")
-    )
+
+    ports = []
+    protocols = []
+    for name, listener in enabled.items():
+        port = listener.get("port")
+        protocol = listener.get("protocol")
+        if port.is_absent or protocol.is_absent:
+            return {}
+        ports.append((name, port.text()))
+        protocols.append((name, protocol.text()))
     return {
         "listeners": join_pairs("://:", ports),
         "listener.security.protocol.map": join_pairs(":", protocols),
