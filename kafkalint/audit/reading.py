@@ -53,7 +53,7 @@ def read(unit: AuditUnit, options: Options, tracked: TrackedFiles) -> Parts:
     files = _workspace(unit, contents, boundary)
     if options.suppressions_from:
         # Untrusted expressions could reveal a value in pieces.
-        files.conceal(files.supplied_values().placeholders(only_private=True))
+        files.conceal(*files.supplied_values().placeholders(only_private=True))
 
     def environment_of_path(path: str) -> str:
         return configuration.environment_name(path) or environment_of(environment_word(path))

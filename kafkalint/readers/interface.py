@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import importlib
 import posixpath
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence, Set
 from dataclasses import dataclass, field
 from typing import NamedTuple, Protocol
 
@@ -88,10 +88,15 @@ class Workspace(Protocol):
     def named_files(self) -> frozenset[str]:
         """The single files on the command line or in a declaration."""
 
-    concealed: set[str]
-    """Values that the files declare as secrets and that must never be printed."""
-    sensitive_variables: set[str]
-    """The names of the variables that are declared as secrets, whether or not they are used."""
+    def conceal(self, *texts: str) -> None:
+        """Record values that the files declare as secrets and that must never be printed."""
+
+    @property
+    def concealed(self) -> Set[str]:
+        """The values that were passed to `conceal`."""
+
+    def mark_sensitive(self, variable: str) -> None:
+        """Record the name of a variable that is declared as a secret, even if it is unused."""
 
     def leave_out(self, path: str, problem: InputError) -> None:
         """Record that a file's values are ignored although other tools may load them.

@@ -7,7 +7,7 @@ Only regular files of limited size are read, because the paths come from untrust
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence, Set
 from copy import copy
 from typing import Any, NamedTuple
 
@@ -101,8 +101,8 @@ class Files:
         self._var_files = tuple(var_files)
         self._raw_variables = variables or {}
         self._variables = {name: mask(name, text) for name, text in self._raw_variables.items()}
-        self.concealed: set[str] = set()
-        self.sensitive_variables: set[str] = set()
+        self._concealed: set[str] = set()
+        self._sensitive_variables: set[str] = set()
 
     def with_scope(self, scope: ReadingScope) -> Files:
         """Return a view for readers. It shares the cache, notices and secrets of this workspace."""
@@ -222,9 +222,23 @@ class Files:
                 variables.append((name, text))
         return SuppliedValues(variables, self._var_files, self.var_file, self.is_withheld)
 
-    def conceal(self, texts: Iterable[str]) -> None:
+    def conceal(self, *texts: str) -> None:
         """Record values that must never be printed."""
-        self.concealed.update(texts)
+        self._concealed.update(texts)
+
+    @property
+    def concealed(self) -> Set[str]:
+        """The values that were passed to `conceal`."""
+        return self._concealed
+
+    def mark_sensitive(self, variable: str) -> None:
+        """Record the name of a variable that is declared as a secret, even if it is unused."""
+        self._sensitive_variables.add(variable)
+
+    @property
+    def sensitive_variables(self) -> Set[str]:
+        """The names that were passed to `mark_sensitive`."""
+        return self._sensitive_variables
 
 
 def as_utf8(content: bytes) -> bytes:

@@ -102,7 +102,7 @@ class Project:
         self.files.append(path)
         for name, value in scope.variables.items():
             if is_sensitive(name):
-                self.documents.workspace.concealed.add(value.text)
+                self.documents.workspace.conceal(value.text)
         services = root.entries.get("services")
         if services is not None:
             self.headings[path] = Origin(services.key.path, services.key.span, "services")
@@ -125,7 +125,7 @@ class Project:
         variables = self.scopes[node.path].variables
         for key, name in _ASSIGNED.findall(text):
             if name in variables and is_sensitive(key):
-                self.documents.workspace.concealed.add(variables[name].text)
+                self.documents.workspace.conceal(variables[name].text)
         value = self.interpolate(text, variables, node)
         is_literal = value.text in (text, text.replace("$$", "$"))
         provenance = Provenance.EXPLICIT if is_literal else Provenance.SUPPLIED

@@ -50,7 +50,7 @@ def load_stack(path: str, project: Mapping, workspace: Workspace) -> Stack | Non
     """
     program = _Program(path, project)
     resources = tuple(program.resources())
-    workspace.concealed.update(program.secrets)
+    workspace.conceal(*program.secrets)
     if not resources:
         return None
     name = project.word("name") or posixpath.basename(posixpath.dirname(path))

@@ -309,13 +309,13 @@ class Module(EvaluationContext):
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""
-        concealed = self.root.loader.workspace.concealed
+        workspace = self.root.loader.workspace
         for part in walk_values(value):
             data = part.known_part
             if isinstance(data, str):
-                concealed.add(data)
+                workspace.conceal(data)
             elif isinstance(data, dict):
-                concealed.update(data.keys())
+                workspace.conceal(*data)
 
     def secrets_in(self, texts: Iterable[str]) -> list[str]:
         """Return the registered secrets that occur in `texts`."""

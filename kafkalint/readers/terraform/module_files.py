@@ -94,7 +94,7 @@ def load(directory: str, paths: Sequence[str], workspace: Workspace) -> Configur
             configuration.declare(body, is_override(path))
     for name, block in configuration.variables.items():
         if declares_secret(block):
-            workspace.sensitive_variables.add(name)
+            workspace.mark_sensitive(name)
     for path in variable_files(paths):
         body = _read(path, workspace, configuration)
         if body is not None:

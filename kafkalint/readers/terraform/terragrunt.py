@@ -321,7 +321,7 @@ class _File(EvaluationContext):
                     value = self.value(attribute.value)
                     self._locals[name] = value.at((*value.origins, attribute.origin))
                     if is_sensitive(name) and isinstance(value.known_part, str):
-                        self._workspace.concealed.add(value.known_part)
+                        self._workspace.conceal(value.known_part)
         return self._locals[name] if root == "local" else elsewhere
 
     def file(self, path: str) -> Text | None:

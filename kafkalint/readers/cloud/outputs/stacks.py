@@ -74,7 +74,7 @@ def _clusters(files: Sequence[OutputsFile], workspace: Workspace) -> Reading:
             reading.clusters.extend(built.clusters)
             ignored = [name for name in ignored if name.origin not in built.used_properties]
             if built.sensitive_texts:
-                workspace.concealed.update(built.sensitive_texts - _public_texts(files))
+                workspace.conceal(*(built.sensitive_texts - _public_texts(files)))
         ignored += names.ignored
 
     for cluster in reading.clusters:
