@@ -8,6 +8,43 @@ Example:
 
 Paths are relative to the working directory. The findings and notices of a report are redacted.
 For verified edits, pass the result of `audit_with_sources` to `with_edits`.
+
+An audit has four stages:
+
+1. `units` discovers an `AuditUnit` (paths, inputs, context) for each declared cluster, for piped
+   input and for the other files.
+2. `reading` reads the `Parts` of one unit, from a workspace of its own that records the files used.
+3. `linking`, `commands` and `observers` join them into clusters with their nodes, ensembles,
+   topics, mirrors and alerts. Declared clusters replace discovered ones.
+4. `evaluation` produces the redacted report.
+
+No stage names a reader. The units are not fully independent:
+
+- **Undeclared files are one unit.** Whether a module, base, chart or property file is an entry
+  point depends on whether another one uses it, which readers learn only by evaluating that one. So
+  they find their entry points while they read.
+- **Kubernetes resources refer to each other by name**, from any directory, and so do brokers and
+  ZooKeeper. A declared unit gets those files as its explicit `context` (`Traits.context`).
+- **Linking needs every unit of a revision**, because an alert can select a cluster of any unit and
+  a declaration hides what it covers. It also attaches parts to their cluster, so two revisions
+  cannot share the parts of a unit.
+
+`addresses` locates findings in rendered input (docs/reference/rendered.md) by their resource.
+`drift` compares a running cluster with its files, and `pull_requests` the working tree with a base
+revision. `merging` combines the reports of `live --all`.
+
+`base_revision` audits a commit without a checkout: `disk.showing` puts its files
+(`workspace/commits.py`) in place of the working tree's. That works only because all access to
+audited files goes through `workspace/disk.py`. The whole base is audited, unless no changed file
+was used by the head or claimed in the base.
+
+If there is no cluster, `hints` fills `Report.hints` from the files that discovery saw
+(`readers/input_hints.py`). Hints are printed like notices, but are kept apart because they affect
+neither the exit status nor a comparison.
+
+To verify an edit, only the declared units and the discovered clusters with the edited files are
+read again. The language server reads the open file with its siblings, and the declared units at its
+path.
 """
 
 from kafkalint.audit.configuration import find as find_configuration

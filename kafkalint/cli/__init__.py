@@ -7,6 +7,15 @@
 70  a bug in kafkalint, and no findings in the rest of the report
 130 interrupted
 141 the output pipe was closed
+
+`next_commands.py` chooses the command with which the text report ends. It repeats the typed options
+that the other command accepts (`invocation.py`), and asks `fixes/editability.py` whether `fix` has
+anything to offer, which makes and proves no edit.
+
+Modules log at the level `DEBUG` below the logger `kafkalint`. `verbose.py` enables only that
+logger, and escapes each line. `core/log.py` states what a message may contain.
+`audit/log_messages.py` lists the files after linking, because a reader may load a file that
+discovery skipped, and takes clusters and notices from the redacted report.
 """
 
 from __future__ import annotations

@@ -3,6 +3,16 @@
 A reader is a module that implements `Source` and is listed in `_READERS`. Rule examples
 refer to it by its `NAME`. It may also define `TRAITS`. The modules in `_RENDERERS` run first,
 in order, and produce manifests for the others.
+
+Discovery learns the names and locations of a platform's files from `Traits.conventions`. Readers
+claim files by their bytes, and most import their parsing code only if they get a file.
+
+A `Unit` is an entry point with its inputs. Kustomize and Helm build the manifests of each unit with
+a source map, and the Kubernetes readers then read each unit separately. Terraform, Ansible and
+Compose evaluate their units themselves.
+
+Readers limit size, depth, aliases and evaluation steps. These limits are deterministic, except that
+the native HCL parser has a time limit for recovering from syntax errors.
 """
 
 from __future__ import annotations

@@ -2,6 +2,26 @@
 
 Formats are discovered by listing this package and imported on demand. Reports arrive already
 redacted (see `redaction`); source lines must be quoted through `_locations`.
+
+`_outline.py` arranges a report as plain data: what is broken, the matrix, the rows of the checklist
+with their violations, the other findings, the total and the verdict. The text report, Markdown and
+HTML print that `Outline`. An `Entry` is the findings of one rule and problem code; nothing else is
+grouped, and only findings are counted. `text/shortening.py` decides which entries of the default
+text report have a message and a fix.
+
+Texts are looked up by key, and stay English if they have no Korean. Rules have their Korean in
+their own files, requirements in `schemas/data/ko.yaml`, and everything else in
+`schemas/data/phrases.yaml`.
+
+Reporters call `say(key, **values)`. One audit can be written in two languages, so the other
+packages call `phrase(key, **values)`, which returns a reason, and a reporter passes that to
+`localize`.
+
+The names that kafkalint generates ("broker 1", "the data directory") are part of fingerprints and
+suppressions, so the model keeps them in English. `schemas/data/names.ko.yaml` lists their forms,
+and they are translated when they fill a Korean sentence. Add a form there when a reader generates a
+new kind of name. Commands, settings, locations and what the user wrote (`model/user_texts.py`) are
+not translated. Parser errors and most notices stay English.
 """
 
 from __future__ import annotations

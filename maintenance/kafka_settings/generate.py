@@ -2,11 +2,12 @@
 
     python maintenance/kafka_settings/generate.py [--cache DIRECTORY]
 
-Needs `mvn` and a JDK 17. The jars come by their Maven coordinates into Maven's own local
-repository, the class paths and answers into the cache; both are outside the checkout.
-Versions are those of `kafkalint.knowledge.versions`; add a new one there first. Each is the
-newest patch that Maven found when the cache was filled, so empty the cache after a patch release.
-The earlier patches are only asked which settings of brokers and topics they lack.
+This is one of the steps under "Adding a Kafka release" in CONTRIBUTING.md.
+
+It needs `mvn` and JDK 17. Maven stores the jars in its local repository, and the class paths and
+answers are cached outside the checkout. Each minor version in schemas/data/kafka/releases.json is
+read from the newest patch that Maven found when the cache was filled. The earlier patches are only
+asked which settings of brokers and topics they lack.
 """
 
 from __future__ import annotations

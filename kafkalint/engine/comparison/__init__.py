@@ -1,12 +1,29 @@
 """Comparison of the reports for two revisions of a repository: the base and the head.
 
-`Comparison` pairs their clusters and knows which of them changed. The modules build on it:
+`Comparison` pairs their clusters and knows which of them changed.
 
-- `states` decides what is running, stopped, refused or not deployed in each revision.
-- `matching` decides which findings of the head are new.
-- `additions` removes the migration steps from the fixes of what the head adds.
-- `coverage` finds the production clusters of which the head checks less than the base.
-- `transitions` derives the changes of running clusters, whose effects the rules evaluate.
+A `Transition` holds two models of one cluster. `pairing` pairs the clusters of two revisions. A
+cluster that joins several stacks is paired with every cluster that has one of them. `transitions`
+skips unchanged or unreadable ones. `effects` evaluates the rules of the group `changes` on each
+transition, and `acceptance` applies commit trailers to effects, findings and the gaps that make a
+check incomplete, and chooses the trailers that reports offer. `Report.changes` lists all effects
+(docs/reference/changes.md); certain harm is a finding too. A removed cluster is only in
+`Report.all_clusters`, and its locations have no lines.
+
+`states` gives each cluster of a revision its `State`, and lists the parts that do not exist.
+Readers supply the evidence: `Source.omitted_files` (`readers/kustomize/omissions.py`) and
+`SCALED_TO_ZERO`. A refusal follows from the findings: one of impact `broken` about the resource of
+the nodes that is at least high, or a critical one about a managed cluster. The problem code
+`name-invalid` means that its subject never existed. A transition carries both states, and its base
+has only the parts that exist. `scaling` decides which findings only a start or stop reveals.
+
+`additions` gives a finding the `new` text of its fix if the base lacks its cluster or its listener.
+
+A finding that several clusters share keeps the finding of each in `members`, so that it can be new
+in only one of them.
+
+`matching` decides which findings of the head are new, and `coverage` finds the production clusters
+of which the head checks less than the base.
 """
 
 from __future__ import annotations

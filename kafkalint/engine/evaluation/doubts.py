@@ -1,6 +1,6 @@
 """The reasons why the inputs do not prove the result of a rule.
 
-A report states only what the inputs prove. See "Values" in `docs/architecture.md`.
+A report states only what the inputs prove. See `UnreadInput` in `kafkalint.model`.
 """
 
 from __future__ import annotations

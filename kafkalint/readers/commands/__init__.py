@@ -3,6 +3,16 @@
 `invocations` parses a script. `overrides` and `topics` evaluate what a deployment runs. For every
 command, `effects` extracts the values that bear on the requirements, and `caveats` compares them
 with a cluster. `embedded` finds the scripts in any file.
+
+It claims no files, so a script never creates a cluster.
+
+1. The readers of containers, units and tasks build a `Script` for each command that the deployment
+   runs. Overrides become settings, and topic commands become topics. Each command also leaves a
+   `CommandEffect` in `Gaps.commands`: its values that bear on the requirements, without its text.
+2. Discovery notes the files that may hold commands. If there is a cluster, `audit/commands.py`
+   parses those with a keyword, skips the lines of step 1, and assigns each effect to its clusters.
+3. Effects become caveats only then, because a violation depends on the brokers' defaults and on the
+   configuration.
 """
 
 from __future__ import annotations

@@ -1,4 +1,18 @@
-"""Reader for `terraform output -json` and `pulumi stack output --json`."""
+"""Reader for `terraform output -json` and `pulumi stack output --json`.
+
+Reading them (docs/reference/outputs.md) takes three steps:
+
+1. `descriptions` assigns the values (`identification`) and names (`names`, `subjects`) of each file
+   to its clusters, and joins the files.
+2. `managed` and `self_managed` build a model from values, arguments and properties. `precedence`
+   compares the names with that model, and keeps those that count.
+3. `statements` adds them as settings and listeners. A self-managed cluster has one node, and its
+   size in `Cluster.layout`. A switch that is on changes no value: like a declaration, it only
+   decides an unknown requirement.
+
+`Source.outputs` marks these clusters: linking drops one that other files describe, its files are
+never quoted or edited, and it has no transition.
+"""
 
 from __future__ import annotations
 
