@@ -50,10 +50,10 @@ def fix_paths(
         fixed = reach_targets(
             audit_selected, audit_unfiltered, consent, requirements, options.is_new, is_preview
         )
-    aligned = {
-        path: keep_alignment(path, disk.content(path) if disk.exists(path) else b"", content)
-        for path, content in fixed.contents.items()
-    }
+    aligned = {}
+    for path, content in fixed.contents.items():
+        original = disk.content(path) if disk.exists(path) else b""
+        aligned[path] = keep_alignment(path, original, content)
     return fixed._replace(contents=aligned)
 
 

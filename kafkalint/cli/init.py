@@ -6,6 +6,7 @@ import json
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import chain
 
 import click
 
@@ -106,18 +107,24 @@ def _named(entries: Sequence[_Entry]) -> dict[str, _Entry]:
     """Name each entry by the shortest end of its path that no other has."""
     candidates = {entry: [*_candidate_names(entry)] for entry in entries}
     uses = Counter(name for names in candidates.values() for name in {*names})
-    return {
-        next((name for name in names if uses[name] == 1), f"{names[-1]}.{number}"): entry
-        for number, (entry, names) in enumerate(candidates.items(), 1)
-    }
+    by_name = {}
+    for number, (entry, names) in enumerate(candidates.items(), 1):
+        unique_names = (name for name in names if uses[name] == 1)
+        by_name[next(unique_names, f"{names[-1]}.{number}")] = entry
+    return by_name
 
 
 def _candidate_names(entry: _Entry) -> Iterator[str]:
-    parts = "/".join([str(entry.path), *entry.var_files[-1:], *entry.values[-1:]]).split("/")
-    words = [[x for x in _WORD.findall(part.lower()) if x not in _GENERIC] for part in parts]
-    words = [*filter(None, words)] or [["kafka"]]
-    for start in reversed(range(len(words))):
-        yield "-".join(dict.fromkeys(word for part in words[start:] for word in part))
+    """Yield names made of more and more of the entry's path, from its end."""
+    path = "/".join([str(entry.path), *entry.var_files[-1:], *entry.values[-1:]])
+    words_by_part = []
+    for part in path.lower().split("/"):
+        if words := [word for word in _WORD.findall(part) if word not in _GENERIC]:
+            words_by_part.append(words)
+    if not words_by_part:
+        yield "kafka"
+    for start in reversed(range(len(words_by_part))):
+        yield "-".join(dict.fromkeys(chain.from_iterable(words_by_part[start:])))
 
 
 def _fallback(entry: _Entry) -> _Entry:
@@ -140,31 +147,39 @@ def _changed(entries: Mapping[str, _Entry], report: Report) -> list[str]:
 
     def differs(name: str, before: Sequence[Cluster]) -> bool:
         ids = {cluster.id for cluster in before}
-        now = (x for x in after.clusters if x.configured.declaration == name or x.id in ids)
-        return _results(report, before) != _results(after, now)
+        matching = [
+            cluster
+            for cluster in after.clusters
+            if cluster.configured.declaration == name or cluster.id in ids
+        ]
+        return _results(report, before) != _results(after, matching)
 
-    return [name for name, x in entries.items() if x.is_active and differs(name, x.clusters)]
+    return [
+        name for name, entry in entries.items() if entry.is_active and differs(name, entry.clusters)
+    ]
 
 
 def _results(report: Report, clusters: Iterable[Cluster]) -> Counter[Hashable]:
-    return Counter(
-        (
-            report.environment_of(cluster).name,
-            *(row.status for row in report.checklist_of(cluster).values()),
-            frozenset((finding.rule.id, finding.code) for finding in report.findings_of(cluster)),
-        )
-        for cluster in clusters
-    )
+    """Count the clusters by their environment, requirement statuses and problems."""
+    results: Counter[Hashable] = Counter()
+    for cluster in clusters:
+        environment = report.environment_of(cluster).name
+        statuses = tuple(row.status for row in report.checklist_of(cluster).values())
+        findings = report.findings_of(cluster)
+        problems = frozenset((finding.rule.id, finding.code) for finding in findings)
+        results[environment, statuses, problems] += 1
+    return results
 
 
 def _render(entries: Mapping[str, _Entry], report: Report) -> str:
     lines = ["# The Kafka clusters of this repository. Correct what is marked as a guess.", ""]
-    lines += ["clusters:" if any(x.is_active for x in entries.values()) else "# clusters:"]
+    lines += ["clusters:" if any(entry.is_active for entry in entries.values()) else "# clusters:"]
     for name, entry in entries.items():
         prefix = "  " if entry.is_active else "  # "
         if not entry.is_active:
             lines += [f"{prefix}Left to discovery, because this entry would change its result:"]
-        lines += [f"{prefix}{_yaml(name)}:", *(f"{prefix}  {x}" for x in _keys(entry, report))]
+        lines += [f"{prefix}{_yaml(name)}:"]
+        lines += [f"{prefix}  {line}" for line in _keys(entry, report)]
     lines += ["", "fail-on: high  # lowest severity that fails a check"]
     lines += ["# discover: false  # audit only the clusters above"]
     alerts = tuple(notice.path for notice in report.notices if is_about_unattached_alerts(notice))

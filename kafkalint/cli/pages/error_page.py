@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN
@@ -27,8 +28,8 @@ _HARMLESS_PHRASES = regex(
 )
 """Phrases in error messages that mention credentials without containing any."""
 
-_MOST_ENTRIES = 5  # of one cause
-_MOST_LINES = 5  # that a fix writes
+_MAX_ENTRIES = 5  # findings shown for one cause
+_MAX_FIX_LINES = 5  # lines of a fix that are shown as they would be written
 
 
 def lines(
@@ -39,38 +40,54 @@ def lines(
     yield from paint.wrap(paint.text(error.title, "bold"), 0)
     yield _quoted(error, line, paint)
     yield from paint.wrap(error.meaning, 2)
-    present: list[str] = []
-    excluded: list[str] = []
-    possible: list[str] = []
-    shown: set[str] = set()  # findings: several causes may have one
-    for cause in error.causes:
-        findings = [
-            finding
-            for report in reports
-            for finding in report.findings
-            if cause.is_shown_by(finding, line)
-        ]
-        places = list(_finding_lines([f for f in findings if f.identity not in shown], paint))
-        shown.update(finding.identity for finding in findings)
-        if cause.is_advertised and not findings:
-            places += _advertised(line, reports, paint)
-            places += paint.wrap(f"→ {cause.advice}", 4, 6) if places else []
-        if places or findings:
-            present += places
-        elif not cause.advice and _is_excluded(cause, reports):
-            excluded += paint.wrap(f"✓ {cause.text}", 2, 4)
-        else:
-            possible += paint.wrap(cause.text, 2)
-            possible += paint.wrap(f"→ {cause.advice}", 4, 6) if cause.advice else []
-    unlinked = [finding for finding in broken(reports) if finding.identity not in shown]
-    yield from paint.titled(say("why.found"), present)
+
+    causes = _classify_causes(error, line, reports, paint)
+    unlinked = [finding for finding in broken(reports) if finding.identity not in causes.shown]
+    yield from paint.titled(say("why.found"), causes.present)
     yield from paint.titled(say("why.broken"), [*_finding_lines(unlinked, paint)])
-    yield from paint.titled(
-        say("why.also-possible") if present or unlinked else say("why.possible"), possible
-    )
-    yield from paint.titled(say("why.excluded"), excluded)
+    title = say("why.also-possible") if causes.present or unlinked else say("why.possible")
+    yield from paint.titled(title, causes.possible)
+    yield from paint.titled(say("why.excluded"), causes.excluded)
     yield from paint.titled(say("why.other-errors"), [f"  {other.title}" for other, _ in others])
     yield from _coverage(reports, paint)
+
+
+class _Causes(NamedTuple):
+    """The lines about the causes of an error, by section.
+
+    Attributes:
+        shown: The identities of the findings in `present`. Several causes may share a finding.
+    """
+
+    present: list[str]
+    possible: list[str]
+    excluded: list[str]
+    shown: set[str]
+
+
+def _classify_causes(
+    error: KnownError, line: str, reports: Sequence[Report], paint: Paint
+) -> _Causes:
+    causes = _Causes(present=[], possible=[], excluded=[], shown=set())
+    all_findings = [finding for report in reports for finding in report.findings]
+    for cause in error.causes:
+        if findings := [finding for finding in all_findings if cause.is_shown_by(finding, line)]:
+            unshown = [finding for finding in findings if finding.identity not in causes.shown]
+            causes.present.extend(_finding_lines(unshown, paint))
+            causes.shown.update(finding.identity for finding in findings)
+        elif cause.is_advertised and (listeners := [*_advertised(line, reports, paint)]):
+            causes.present.extend([*listeners, *_advice(cause, paint)])
+        elif cause.advice:
+            causes.possible.extend([*paint.wrap(cause.text, 2), *_advice(cause, paint)])
+        elif _is_excluded(cause, reports):
+            causes.excluded.extend(paint.wrap(f"✓ {cause.text}", 2, 4))
+        else:
+            causes.possible.extend(paint.wrap(cause.text, 2))
+    return causes
+
+
+def _advice(cause: PossibleCause, paint: Paint) -> list[str]:
+    return paint.wrap(f"→ {cause.advice}", 4, 6)
 
 
 def shown_findings(errors: Mapping[KnownError, str], report: Report) -> list[Finding]:
@@ -87,7 +104,11 @@ def shown_findings(errors: Mapping[KnownError, str], report: Report) -> list[Fin
 def broken(reports: Sequence[Report]) -> list[Finding]:
     """Return the findings about something that does not work now, except for low ones."""
     findings = (finding for report in reports for finding in report.findings)
-    return [f for f in findings if f.impact == "broken" and f.severity > Severity.LOW]
+    return [
+        finding
+        for finding in findings
+        if finding.impact == "broken" and finding.severity > Severity.LOW
+    ]
 
 
 def _coverage(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
@@ -101,10 +122,7 @@ def _coverage(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
     yield from paint.titled(say("why.not-checked"), unchecked)
     if not unchecked and not any(report.clusters for report in reports):
         yield ""
-        yield from paint.wrap(
-            say("why.no-deployment"),
-            0,
-        )
+        yield from paint.wrap(say("why.no-deployment"), 0)
 
 
 def unknown_error(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
@@ -116,25 +134,26 @@ def unknown_error(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
 def _finding_lines(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
     """Yield the location, message and fix of each group of findings."""
     listed = by_problem(findings)
-    for entry in listed[:_MOST_ENTRIES]:
+    for entry in listed[:_MAX_ENTRIES]:
         finding = entry.findings[0]
         origin = finding.locations[0]
-        place = f"{origin.path}:{origin.line}" if origin.line else origin.path or origin.logical
-        yield from paint.wrap(f"{visible_name(place)}  {finding.message}", 2, 4)
+        position = f"{origin.path}:{origin.line}" if origin.line else origin.path or origin.logical
+        yield from paint.wrap(f"{visible_name(position)}  {finding.message}", 2, 4)
         origins = (other for member in entry.findings for other in member.locations)
-        if related := _language.listed((location(o) for o in origins if o != origin), 3):
+        other_locations = (location(other) for other in origins if other != origin)
+        if related := _language.listed(other_locations, 3):
             yield from paint.wrap(
                 paint.text(say("finding.see-also", locations=related), "dim"), 4, 6
             )
         new_lines = added_assignments(finding)
-        if 0 < len(new_lines) <= _MOST_LINES:
+        if 0 < len(new_lines) <= _MAX_FIX_LINES:
             yield from (f"    → {visible(line)}" for line in new_lines)
         elif command := safe_command(finding):
             yield f"    → $ {visible(command)}"  # wrapping would split the command
         elif finding.short_fix:
             yield from paint.wrap(f"→ {finding.short_fix}", 4, 6)
-    if len(listed) > _MOST_ENTRIES:
-        yield f"  {say('why.more', count=len(listed) - _MOST_ENTRIES)}: kafkalint check"
+    if len(listed) > _MAX_ENTRIES:
+        yield f"  {say('why.more', count=len(listed) - _MAX_ENTRIES)}: kafkalint check"
 
 
 def _quoted(error: KnownError, line: str, paint: Paint) -> str:
@@ -171,5 +190,6 @@ def _is_excluded(cause: PossibleCause, reports: Sequence[Report]) -> bool:
     undecided = {undecided.rule.id for report in reports for undecided in report.undecided}
     passed = {passed.rule.id for report in reports for passed in report.passed}
     rules = {name.partition("/")[0] for name in cause.rules}
-    is_implied = any(f.matches(cause.rules) for report in reports for f in report.implied)
+    implied = (finding for report in reports for finding in report.implied)
+    is_implied = any(finding.matches(cause.rules) for finding in implied)
     return bool(passed & rules) and undecided.isdisjoint(rules) and not is_implied

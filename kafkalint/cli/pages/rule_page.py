@@ -57,8 +57,11 @@ def example_texts(rule: Rule, code: str) -> tuple[str, str]:
     If the example cannot be audited, the message is empty and the fix is only its summary.
     """
     report = examples.demonstrate(rule, code)
-    report = report and _language.localized(report)
-    for finding in (*report.findings, *report.changes) if report else ():
+    findings = []
+    if report:
+        report = _language.localized(report)
+        findings = [*report.findings, *report.changes]
+    for finding in findings:
         if finding.problem.code == code:
             edits = () if finding.fix_template.shows_configuration else changes(finding)
             assignments = dict.fromkeys(f"    {change.assignment}" for change in edits)
@@ -79,12 +82,12 @@ def _problem_list(rule: Rule, paint: Paint) -> Iterator[str]:
 
 
 def _facts(rule: Rule, problem: ProblemType, paint: Paint) -> Iterator[str]:
-    severities = " · ".join(
-        f"{name} {paint(severity.word, severity.word) if severity else 'off'}"
-        for name in ENVIRONMENTS
-        for severity in [problem.severity[name]]
-    )
-    yield f"  severity  {severities}"
+    severities = []
+    for environment in ENVIRONMENTS:
+        severity = problem.severity[environment]
+        word = paint(severity.word, severity.word) if severity else "off"
+        severities.append(f"{environment} {word}")
+    yield f"  severity  {' · '.join(severities)}"
     tier = "pedantic: runs with --pedantic or --select" if problem.is_pedantic else "default"
     yield f"  tier      {tier}"
     if problem.effect:
@@ -129,10 +132,10 @@ def requirement_lines(name: str, rules: Sequence[Rule], paint: Paint) -> Iterato
     yield from paint.titled(say("heading.unknown"), [*paint.wrap(unknown, 2), example])
     titles = {rule.id: rule.problem(language=_language.current()).title for rule in rules}
     width = max(map(len, requirement.rules))
-    listed = (f"{rule:{width}}  {titles[rule]}" for rule in requirement.rules)
-    yield from paint.titled(
-        say("heading.rules"), [x for line in listed for x in paint.wrap(line, 2, width + 4)]
-    )
+    rule_lines = []
+    for rule_id in requirement.rules:
+        rule_lines += paint.wrap(f"{rule_id:{width}}  {titles[rule_id]}", 2, width + 4)
+    yield from paint.titled(say("heading.rules"), rule_lines)
 
 
 def deployment_lines(rule: Rule, report: Report, paint: Paint) -> Iterator[str]:
@@ -168,7 +171,8 @@ def target_lines(name: str, fixed: Outcome, invocation: Invocation, paint: Paint
                 yield from paint.wrap(
                     f"{paint.text(label)}: {row.status_word}: {row.evidence}", 0, 2
                 )
-                yield from paint.prose(row.hint, 2) if not fixed.contents else ()
+                if not fixed.contents:
+                    yield from paint.prose(row.hint, 2)
     for path in sorted(fixed.contents):
         yield from ("", *paint.wrap(paint.text(path, "bold"), 0))
         for line in fixing.patch(fixed, path).content.decode(errors="replace").splitlines()[2:]:
@@ -230,30 +234,36 @@ def kind_lines(name: str, subject_class: type, paint: Paint) -> Iterator[str]:
     """Yield the description and fields of the subject kind `name`."""
     yield paint(name, "bold")
     lister = facts.SUBJECTS.get(name)
-    yield (
-        f"what a rule can check, with `for: {name}`"
-        if lister
-        else "part of the model that rules read"
-    )
+    if lister:
+        yield f"what a rule can check, with `for: {name}`"
+    else:
+        yield "part of the model that rules read"
     yield ""
-    for documented in (lister, subject_class):
-        for paragraph in (inspect.getdoc(documented) or "").split("\n\n") if documented else ():
-            yield from paint.wrap(_as_description(paragraph), 0)
-    every = checker.field_types(subject_class)
-    written = {field: every[field] for field in sorted(field_access.attributes(subject_class))}
-    derived = {field: every[field] for field in sorted(every.keys() - written.keys())}
-    width = max(map(len, every), default=0)
-    for title, fields in (("Fields", written), ("Derived fields", derived)):
+    if lister:
+        yield from _docstring_lines(lister, paint)
+    yield from _docstring_lines(subject_class, paint)
+
+    field_types = checker.field_types(subject_class)
+    attributes = sorted(field_access.attributes(subject_class))
+    derived = sorted(field_types.keys() - attributes)
+    width = max(map(len, field_types), default=0)
+    for title, fields in (("Fields", attributes), ("Derived fields", derived)):
         if fields:
             yield ""
             yield paint(title, "bold")
-        for field, kind in fields.items():
+        for field in fields:
+            field_type = field_types[field]
             meaning = _meaning(subject_class, field)
-            if members := kind.members or kind.item.members:
+            if members := field_type.members or field_type.item.members:
                 quoted = ", ".join(f'"{member}"' for member in members)
                 meaning = f"{meaning} Values: {quoted}.".lstrip()
-            text = f"{field:<{width}}  {kind}{': ' if meaning else ''}{meaning}"
+            text = f"{field:<{width}}  {field_type}{': ' if meaning else ''}{meaning}"
             yield from paint.wrap(text, 2, 4 + width)
+
+
+def _docstring_lines(documented: object, paint: Paint) -> Iterator[str]:
+    for paragraph in (inspect.getdoc(documented) or "").split("\n\n"):
+        yield from paint.wrap(_as_description(paragraph), 0)
 
 
 def _meaning(subject_class: type, field: str) -> str:

@@ -331,13 +331,11 @@ def _image_default_table(defaults: Iterable[ImageDefault], version: str, paint: 
         if default.text is not None and default.family.starts:
             note = "only if no variable sets a Kafka setting" if default.until_configured else ""
             rows.setdefault((_shown(default), note), []).append(_dated(default, version))
-    return table(
-        [
-            (text, f"{', '.join(images)}{f' ({note})' if note else ''}")
-            for (text, note), images in rows.items()
-        ],
-        paint,
-    )
+    cells = []
+    for (text, note), image_names in rows.items():
+        suffix = f" ({note})" if note else ""
+        cells.append((text, ", ".join(image_names) + suffix))
+    return table(cells, paint)
 
 
 def _shown(default: ImageDefault) -> str:
