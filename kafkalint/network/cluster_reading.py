@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from datetime import UTC, datetime
 from functools import cache, partial
-from typing import Any
+from typing import Any, Literal, NamedTuple
 
 from msgspec.structs import fields, replace
 
@@ -30,12 +30,45 @@ from kafkalint.readers.live.snapshot import Broker, Plain, Refusal, Snapshot, st
 THREADS = 12
 # Lets requests that time out at the deadline return their partial results.
 GRACE_SECONDS = 1.0
-_LONGEST = 2000  # characters of a connection error
+_MAX_ERROR_LENGTH = 2000  # characters of a connection error
 LATE = "the time limit was reached (--timeout)"
 
 Progress = Callable[[str], None]
-Fetch = Callable[..., Any]
-"""Returns partial snapshots, given a Reader, the cluster and its prerequisites' results."""
+TaskName = Literal[
+    "topics",
+    "groups",
+    "brokers",
+    "versions",
+    "quorum",
+    "log directories",
+    "ACLs",
+    "quotas",
+    "reassignments",
+    "topic settings",
+    "second look",
+    "members",
+    "offsets",
+    "end offsets",
+    "listeners",
+    "controllers",
+]
+
+
+class Task(NamedTuple):
+    """A part of the snapshot that is collected in a thread of its own.
+
+    Attributes:
+        name: Its name in the progress line, and in the refusal if the time limit ends it.
+        call: The request to which its failure is attributed.
+        fetch: Returns or yields partial snapshots, given a Reader, the cluster, and the last
+            snapshot of each prerequisite.
+        prerequisites: The tasks that must end first. They precede it in `_TASKS`.
+    """
+
+    name: TaskName
+    call: str
+    fetch: Callable[..., Snapshot | Iterable[Snapshot]]
+    prerequisites: tuple[TaskName, ...] = ()
 
 
 class UnreachableCluster(InputError):
@@ -49,7 +82,7 @@ def take(
     *,
     connect_seconds: float = connection.SECONDS,
     probe: bool = True,
-    tasks: Collection[str] = (),
+    tasks: Collection[TaskName] = (),
     progress: Progress = lambda text: None,
 ) -> Snapshot:
     """Take a possibly partial snapshot of a cluster.
@@ -67,7 +100,7 @@ def take(
         UnreachableCluster: No broker responds.
     """
     credential_redaction.redact_log(settings)
-    begun = Snapshot(
+    header = Snapshot(
         tool=f"kafkalint {__version__}",
         taken_at=datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),
         bootstrap=settings.bootstrap,
@@ -85,12 +118,14 @@ def take(
             beginning = pool.submit(reading.begin, connect_seconds)
             pending: dict[Future[Any], str] = {beginning: "connection"}
             while pending:
-                left = max(0.0, deadline + GRACE_SECONDS - time.monotonic())
-                ended = wait(pending, left, FIRST_COMPLETED).done
-                if not ended:
+                seconds_left = max(0.0, deadline + GRACE_SECONDS - time.monotonic())
+                finished = wait(pending, seconds_left, FIRST_COMPLETED).done
+                if not finished:
                     break
-                pending = {future: task for future, task in pending.items() if future not in ended}
-                if beginning in ended:
+                pending = {
+                    future: task for future, task in pending.items() if future not in finished
+                }
+                if beginning in finished:
                     pending = beginning.result()
                 progress(", ".join(pending.values()))
     finally:
@@ -100,27 +135,26 @@ def take(
         raise UnreachableCluster(f"{', '.join(settings.bootstrap)}: {LATE}")
     late = (Refusal(task, "cluster", "timeout", LATE) for task in pending.values())
     end = Snapshot(complete=not pending, refusals=tuple(late))
-    whole = merge_snapshots([begun, *reading.pieces, end])
+    whole = merge_snapshots([header, *reading.pieces, end])
     return with_incomplete_lists(credential_redaction.redact_snapshot(whole, settings))
 
 
-_TASKS: tuple[tuple[str, str, Fetch, tuple[str, ...]], ...] = (
-    ("topics", "Metadata", topic_metadata.fetch_placement, ()),
-    ("groups", "ListGroups", group_lag.fetch_groups, ()),
-    ("brokers", "DescribeConfigs", cluster_state.fetch_configs, ()),
-    ("versions", "ApiVersions", cluster_state.fetch_versions, ()),
-    ("quorum", "DescribeQuorum", cluster_state.fetch_quorum, ()),
-    ("log directories", "DescribeLogDirs", cluster_state.fetch_log_dirs, ()),
-    ("ACLs", "DescribeAcls", security.fetch_acls, ()),
-    ("quotas", "DescribeClientQuotas", security.fetch_quotas, ()),
-    ("reassignments", "ListPartitionReassignments", cluster_state.fetch_reassignments, ()),
-    ("topic settings", "DescribeConfigs", topic_metadata.fetch_configs, ("topics",)),
-    ("second look", "Metadata", topic_metadata.recheck_health, ("topics",)),
-    ("members", "DescribeGroups", group_lag.fetch_members, ("groups",)),
-    ("offsets", "OffsetFetch", group_lag.fetch_offsets, ("groups", "topics")),
-    ("end offsets", "ListOffsets", group_lag.fetch_end_offsets, ("topics",)),
+_TASKS = (
+    Task("topics", "Metadata", topic_metadata.fetch_placement),
+    Task("groups", "ListGroups", group_lag.fetch_groups),
+    Task("brokers", "DescribeConfigs", cluster_state.fetch_configs),
+    Task("versions", "ApiVersions", cluster_state.fetch_versions),
+    Task("quorum", "DescribeQuorum", cluster_state.fetch_quorum),
+    Task("log directories", "DescribeLogDirs", cluster_state.fetch_log_dirs),
+    Task("ACLs", "DescribeAcls", security.fetch_acls),
+    Task("quotas", "DescribeClientQuotas", security.fetch_quotas),
+    Task("reassignments", "ListPartitionReassignments", cluster_state.fetch_reassignments),
+    Task("topic settings", "DescribeConfigs", topic_metadata.fetch_configs, ("topics",)),
+    Task("second look", "Metadata", topic_metadata.recheck_health, ("topics",)),
+    Task("members", "DescribeGroups", group_lag.fetch_members, ("groups",)),
+    Task("offsets", "OffsetFetch", group_lag.fetch_offsets, ("groups", "topics")),
+    Task("end offsets", "ListOffsets", group_lag.fetch_end_offsets, ("topics",)),
 )
-"""The name, request, function and prerequisites of each task."""
 
 
 class _Reading:
@@ -133,7 +167,7 @@ class _Reading:
         call_seconds: float,
         probe_seconds: float,
         pool: ThreadPoolExecutor,
-        tasks: Collection[str],
+        tasks: Collection[TaskName],
     ) -> None:
         self.pieces: list[Snapshot] = []
         self._settings = settings
@@ -141,7 +175,7 @@ class _Reading:
         self._call_seconds = call_seconds
         self._probe_seconds = probe_seconds
         self._pool = pool
-        self._tasks = [task for task in _TASKS if not tasks or task[0] in tasks]
+        self._tasks = [task for task in _TASKS if not tasks or task.name in tasks]
         self._reader: Reader | None = None
 
     def close(self) -> None:
@@ -149,68 +183,72 @@ class _Reading:
             self._reader.close()
 
     def begin(self, connect_seconds: float) -> dict[Future[Any], str]:
-        """Connect, and start all tasks; raises UnreachableCluster."""
-        settings = self._settings
-        left = self._deadline - time.monotonic()
-        seconds = min(left, self._call_seconds, connect_seconds)
+        """Connect and start all tasks; return their names by future. Raises UnreachableCluster."""
+        reached = self._connect(connect_seconds)
+        brokers = tuple(
+            Broker(number, address.host, address.port)
+            for number, address in reached.brokers.items()
+        )
+        unreached = tuple(_unreached(reached))
+        advertised = Snapshot(brokers=brokers, refusals=unreached)
+        self.pieces.append(advertised)
+
         try:
-            reached = connection.connect(settings, seconds)
-        except connection.ConnectionProblem as problem:
-            message = credential_redaction.redact_error(problem.message, settings)
-            if len(message) > _LONGEST:
-                message = f"{message[:_LONGEST]}…"
-            remedy = credential_redaction.redact_error(problem.remedy, settings)
-            raise UnreachableCluster(message, remedy=remedy) from None
-        brokers = [
-            Broker(number, place.host, place.port) for number, place in reached.brokers.items()
-        ]
-        self.pieces.append(Snapshot(brokers=tuple(brokers), refusals=tuple(_unreached(reached))))
-        call = "Connect"
-        try:
-            settings = replace(settings, bootstrap=(str(reached.first),))
+            settings = replace(self._settings, bootstrap=(str(reached.first),))
             reader = Reader(settings, self._deadline, self._call_seconds, reached.reachable)
-            self._reader, call = reader, "DescribeCluster"
+        except Exception as error:
+            self._record_failure("Connect", error)
+            return {}
+        self._reader = reader
+
+        try:
             cluster = storable(cluster_state.describe(reader))
         except Exception as error:
-            self.pieces.append(Snapshot(refusals=(refusal(call, "cluster", error),)))
-            if call == "Connect":
-                return {}
-            cluster = self.pieces[0]
-        fenced = [broker.id for broker in cluster.brokers or () if broker.fenced]
-        refusals = (
-            Refusal("Connect", f"broker {number}", "unavailable", "the broker is fenced")
-            for number in fenced
-        )
-        self.pieces.append(replace(cluster, refusals=tuple(refusals)))
-        serving = tuple(  # deduplicate and keep the vetted addresses: the response may differ
-            replace(broker, host=place.host, port=place.port)
-            for number, broker in {b.id: b for b in cluster.brokers or ()}.items()
-            if number not in fenced and (place := reached.reachable.get(number))
-        )
+            self._record_failure("DescribeCluster", error)
+            cluster = advertised
+        self.pieces.append(replace(cluster, refusals=tuple(_fenced(cluster))))
+
+        serving = _serving_brokers(cluster, reached)
         reader.brokers = {broker.id: reached.reachable[broker.id] for broker in serving}
-        unreached = tuple(_unreached(reached))
         return self._submit_tasks(reader, replace(cluster, brokers=serving, refusals=unreached))
+
+    def _connect(self, connect_seconds: float) -> connection.ReachableBrokers:
+        seconds_left = self._deadline - time.monotonic()
+        seconds = min(seconds_left, self._call_seconds, connect_seconds)
+        try:
+            return connection.connect(self._settings, seconds)
+        except connection.ConnectionProblem as problem:
+            message = credential_redaction.redact_error(problem.message, self._settings)
+            if len(message) > _MAX_ERROR_LENGTH:
+                message = f"{message[:_MAX_ERROR_LENGTH]}…"
+            remedy = credential_redaction.redact_error(problem.remedy, self._settings)
+            raise UnreachableCluster(message, remedy=remedy) from None
+
+    def _record_failure(self, call: str, error: Exception) -> Snapshot:
+        piece = Snapshot(refusals=(refusal(call, "cluster", error),))
+        self.pieces.append(piece)
+        return piece
 
     def _submit_tasks(self, reader: Reader, cluster: Snapshot) -> dict[Future[Any], str]:
         """Submit all tasks and return their futures with their names."""
-        tasks: dict[str, Future[Snapshot]] = {}
-        selected = [*self._tasks]
+        tasks = [*self._tasks]
         if self._probe_seconds:
-            selected.append(("listeners", "Probe", self._probed, ("brokers",)))
+            tasks.append(Task("listeners", "Probe", self._probed, ("brokers",)))
         if self._settings.controllers:
             read = partial(self._read_controllers, self._settings.controllers)
-            selected.append(("controllers", "DescribeConfigs", read, ("brokers", "quorum")))
-        for task, call, fetch, before in selected:
-            prerequisites = [tasks[name] for name in before]
-            tasks[task] = self._pool.submit(
-                self._run_task, call, fetch, reader, cluster, prerequisites
+            tasks.append(Task("controllers", "DescribeConfigs", read, ("brokers", "quorum")))
+
+        futures: dict[TaskName, Future[Snapshot]] = {}
+        for task in tasks:
+            prerequisites = [futures[name] for name in task.prerequisites]
+            futures[task.name] = self._pool.submit(
+                self._run_task, task, reader, cluster, prerequisites
             )
-        return {future: task for task, future in tasks.items()}
+        return {future: name for name, future in futures.items()}
 
     def _run_task(
         self,
-        call: str,
-        fetch: Fetch,
+        task: Task,
         reader: Reader,
         cluster: Snapshot,
         prerequisites: Iterable[Future[Snapshot]],
@@ -222,12 +260,13 @@ class _Reading:
         inputs = [future.result() for future in prerequisites]
         piece = Snapshot()
         try:
-            learned = fetch(reader, cluster, *inputs)
-            for piece in (learned,) if isinstance(learned, Snapshot) else learned:
+            fetched = task.fetch(reader, cluster, *inputs)
+            if isinstance(fetched, Snapshot):
+                fetched = [fetched]
+            for piece in fetched:
                 self.pieces.append(storable(piece))
         except Exception as error:
-            piece = Snapshot(refusals=(refusal(call, "cluster", error),))
-            self.pieces.append(piece)
+            return self._record_failure(task.call, error)
         return piece
 
     def _read_controllers(self, settings: Settings, reader: Reader, *known: Snapshot) -> Snapshot:
@@ -245,6 +284,27 @@ class _Reading:
         )
         seconds = min(self._probe_seconds, self._call_seconds, reader.seconds_left)
         return probing.probe(listening, self._settings, seconds, tuple(reader.confirmed))
+
+
+def _fenced(cluster: Snapshot) -> Iterator[Refusal]:
+    for broker in cluster.brokers or ():
+        if broker.fenced:
+            yield Refusal("Connect", f"broker {broker.id}", "unavailable", "the broker is fenced")
+
+
+def _serving_brokers(cluster: Snapshot, reached: connection.ReachableBrokers) -> tuple[Broker, ...]:
+    """Return each unfenced, reachable broker once, at its vetted address.
+
+    The description of the cluster may repeat an ID, or give addresses that were not vetted.
+    """
+    brokers = cluster.brokers or ()
+    fenced = {broker.id for broker in brokers if broker.fenced}
+    serving = {}
+    for broker in brokers:
+        address = reached.reachable.get(broker.id)
+        if address and broker.id not in fenced:
+            serving[broker.id] = replace(broker, host=address.host, port=address.port)
+    return tuple(serving.values())
 
 
 def _unreached(reached: connection.ReachableBrokers) -> Iterator[Refusal]:
