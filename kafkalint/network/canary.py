@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import logging
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import closing
 from functools import partial
 from typing import Any
@@ -23,11 +23,13 @@ from kafkalint.network.client.sasl import TOKEN_LIFETIME, TokenProblem, bearer_t
 from kafkalint.network.client.single_connection import Address
 from kafkalint.network.credential_redaction import redact_error
 from kafkalint.readers.live.model.running_state import unreachable_brokers
-from kafkalint.readers.live.snapshot import Canary, CanaryRecord, Refusal, Snapshot, Topic
+from kafkalint.readers.live.snapshot import Canary, CanaryRecord, Group, Refusal, Snapshot, Topic
 
 _logger = logging.getLogger(__name__)
 
 _OFFSETS = "__consumer_offsets"
+_NO_LEADER = -1
+_CONSUMING_PROTOCOLS = ("consumer", "streams", "share", "")
 
 _POLL_SECONDS = 0.05
 _CAUSES = {
@@ -59,7 +61,7 @@ def with_canary(snapshot: Snapshot, settings: Settings, name: str, seconds: floa
         remedy = "Create a topic only for the canary, with one partition for each broker."
         raise UsageError(visible(f"--canary: topic {name} {objection}"), remedy=remedy)
     _check_addresses(snapshot, seconds)
-    down = unreachable_brokers(snapshot)
+    connection_errors = unreachable_brokers(snapshot)
     records = [CanaryRecord(part.id, part.leader) for part in topics[name].partitions]
     skipped = ""
     try:
@@ -74,16 +76,22 @@ def with_canary(snapshot: Snapshot, settings: Settings, name: str, seconds: floa
             skipped = f"nothing was read back, because the first consumer would create {_OFFSETS}"
     except NotStarted as reason:
         skipped = redact_error(f"nothing was written, because {reason}", settings)
-        records = [
-            replace(r, cause="unreachable", error=down[r.broker]) if r.broker in down else r
-            for r in records
-        ]
-    redacted = tuple(replace(r, error=redact_error(r.error, settings)) for r in records)
+        records = [_with_unreachable_leader(record, connection_errors) for record in records]
+    redacted = tuple(
+        replace(record, error=redact_error(record.error, settings)) for record in records
+    )
     refusals = (Refusal("Canary", "cluster", "error", skipped),) if skipped else ()
     return replace(snapshot, canary=Canary(name, redacted), refusals=snapshot.refusals + refusals)
 
 
+def _with_unreachable_leader(record: CanaryRecord, errors: Mapping[int, str]) -> CanaryRecord:
+    if record.broker in errors:
+        return replace(record, cause="unreachable", error=errors[record.broker])
+    return record
+
+
 def _objection(snapshot: Snapshot, topic: Topic | None) -> str:
+    """Return why the canary must not write to a topic, or ""."""
     if topic is None:
         return "does not exist, or could not be described"
     # Schema Registry and Connect read their compacted topics without a consumer group.
@@ -93,10 +101,14 @@ def _objection(snapshot: Snapshot, topic: Topic | None) -> str:
     if policy and "compact" in (policy.value or ""):
         return "is compacted, so it may hold the state of an application"
     for group in snapshot.groups or ():
-        has_committed = any(offset.topic == topic.name for offset in group.offsets or ())
-        if has_committed or any(topic.name in member.assignment for member in group.members or ()):
+        if _consumes(group, topic.name):
             return f"is read by consumer group {group.id}"
     return ""
+
+
+def _consumes(group: Group, topic_name: str) -> bool:
+    has_committed = any(offset.topic == topic_name for offset in group.offsets or ())
+    return has_committed or any(topic_name in member.assignment for member in group.members or ())
 
 
 def _check_addresses(snapshot: Snapshot, seconds: float) -> None:
@@ -108,21 +120,36 @@ def _check_addresses(snapshot: Snapshot, seconds: float) -> None:
             raise UsageError(f"--canary: broker {broker.id} advertises a link-local address")
 
 
-def _check_groups_complete(snapshot: Snapshot, offsets: Topic | None) -> None:
+def _check_groups_complete(snapshot: Snapshot, offsets_topic: Topic | None) -> None:
+    """Raise NotStarted unless the topics of every consumer group are known."""
     # Without Describe on the cluster, ListGroups silently omits groups.
     sees_all = snapshot.authorizer is False or "DESCRIBE" in (snapshot.authorized_operations or ())
-    unread = {r.scope for r in snapshot.refusals if r.call in ("Connect", "ListGroups")}
-    coordinators = {part.leader for part in offsets.partitions} if offsets else set()
-    if coordinators:
-        unread -= {f"broker {b.id}" for b in snapshot.brokers or () if b.id not in coordinators}
-    if snapshot.groups is None or unread or -1 in coordinators or not sees_all:
+    if snapshot.groups is None or not sees_all or _misses_coordinator(snapshot, offsets_topic):
         raise NotStarted("not all consumer groups could be listed")
     for group in snapshot.groups:
-        is_known = group.offsets is not None and (
-            group.members is not None or group.type == "streams"
-        )
-        if group.protocol_type in ("consumer", "streams", "share", "") and not is_known:
+        if group.protocol_type in _CONSUMING_PROTOCOLS and not _has_known_topics(group):
             raise NotStarted(f"the topics of group {group.id} are unknown")
+
+
+def _misses_coordinator(snapshot: Snapshot, offsets_topic: Topic | None) -> bool:
+    """Return whether a broker that may coordinate groups has not listed them.
+
+    The coordinators are the leaders of the offsets topic. If it is unknown, any broker may be one.
+    """
+    failed_scopes = {
+        refusal.scope for refusal in snapshot.refusals if refusal.call in ("Connect", "ListGroups")
+    }
+    if offsets_topic is None or not offsets_topic.partitions:
+        return bool(failed_scopes)
+    coordinators = {partition.leader for partition in offsets_topic.partitions}
+    for broker in snapshot.brokers or ():
+        if broker.id not in coordinators:
+            failed_scopes.discard(f"broker {broker.id}")
+    return bool(failed_scopes) or _NO_LEADER in coordinators
+
+
+def _has_known_topics(group: Group) -> bool:
+    return group.offsets is not None and (group.members is not None or group.type == "streams")
 
 
 class NotStarted(Exception):
@@ -187,7 +214,7 @@ class Client:
 
     def write(self, records: Sequence[CanaryRecord], cluster_id: str | None) -> list[CanaryRecord]:
         """Produce the records and return their outcomes. Raises NotStarted."""
-        self._connect({record.broker for record in records} - {-1}, cluster_id)
+        self._connect({record.broker for record in records} - {_NO_LEADER}, cluster_id)
         results: dict[CanaryRecord, CanaryRecord] = {}
 
         def report(record: CanaryRecord, error: Any, message: Any) -> None:
@@ -215,7 +242,9 @@ class Client:
     def read(self, records: Sequence[CanaryRecord]) -> list[CanaryRecord]:
         """Consume the written records without joining a group, and return all outcomes."""
         results = {record.partition: record for record in records}
-        pending = {r.partition: r.offset for r in records if r.offset is not None}
+        pending = {
+            record.partition: record.offset for record in records if record.offset is not None
+        }
         for partition in pending:
             results[partition] = replace(results[partition], cause="not-read", error="timed out")
         config = self._config | {"group.id": "kafkalint-canary", "enable.auto.commit": False}

@@ -7,6 +7,7 @@ import re
 import ssl
 from collections.abc import Collection
 from itertools import count
+from typing import Literal
 
 from kafkalint.core.visible import visible
 from kafkalint.network import offered_tls
@@ -24,13 +25,16 @@ _KUBERNETES_HOST = re.compile(rf"(?:({_LABEL})\.)?({_LABEL})\.({_LABEL})\.svc(?:
 _FIRST_LOCAL_PORT = 19092
 
 
+ConnectionFailure = Literal["timeout", "unavailable", "error"]
+
+
 class ConnectionProblem(Exception):
     """A connection failure with advice; `kind` is as in `snapshot.Refusal`.
 
     The message is escaped to one line, so that server text cannot pose as advice.
     """
 
-    def __init__(self, message: str, remedy: str = "", kind: str = "error") -> None:
+    def __init__(self, message: str, remedy: str = "", kind: ConnectionFailure = "error") -> None:
         super().__init__(message)
         self.message = visible(message)
         self.remedy = remedy

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import ssl
 import struct
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence, Set
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
@@ -66,7 +66,7 @@ _SILENCE = (TimeoutError, ClosedError, InvalidResponseError, ssl.SSLError, OSErr
 
 
 class Target(NamedTuple):
-    """An advertised listener; `protocol` is "" where the broker does not say."""
+    """An advertised listener; `protocol` is "" if the broker does not report it."""
 
     broker: int
     address: Address
@@ -74,51 +74,77 @@ class Target(NamedTuple):
     protocol: str = ""
 
 
+class _JmxTarget(NamedTuple):
+    broker: int
+    address: Address
+
+
+class _Targets(NamedTuple):
+    """Everything that could be probed, with the mapping of --connect-to applied."""
+
+    listeners: list[Target]
+    zookeepers: list[Address]
+    jmx: list[_JmxTarget]
+
+    @property
+    def configured_addresses(self) -> list[Address]:
+        """The addresses from the brokers' settings. Those of JMX are only guessed."""
+        return [*(target.address for target in self.listeners), *self.zookeepers]
+
+    @property
+    def addresses(self) -> list[Address]:
+        """All addresses, the configured ones first."""
+        return [*self.configured_addresses, *(target.address for target in self.jmx)]
+
+
 def probe(
     brokers: Sequence[Broker], settings: Settings, seconds: float, confirmed: Sequence[Address] = ()
 ) -> Snapshot:
     """Probe the listeners, ZooKeeper and JMX ports, allowing `seconds` per step."""
+    targets = _targets(brokers, settings)
+    if settings.connect_to:  # Outside the brokers' network, other addresses may be other machines.
+        allowed = frozenset(address for address in targets.addresses if address.via)
+        reason = "with --connect-to, only its addresses are probed"
+    else:
+        bootstrap = Address.of(settings.bootstrap[0])
+        hosts = [Address(broker.host, broker.port) for broker in brokers]
+        allowed = probeable(targets.addresses, bootstrap, hosts, seconds, confirmed)
+        reason = f"only broker hosts are probed, up to {MAX_PORTS} ports each"
+
+    results = _probe_allowed(targets, allowed, settings, seconds)
+    configured = dict.fromkeys(targets.configured_addresses)
+    left_out = [address for address in configured if address not in allowed]
+    return replace(results, refusals=tuple(_refusals(left_out, reason)))
+
+
+def _targets(brokers: Sequence[Broker], settings: Settings) -> _Targets:
     listeners = [
         target._replace(address=target.address.mapped(settings))
         for target in listener_targets(brokers, settings.protocol)
     ]
     zookeepers = [address.mapped(settings) for address in _zookeeper_targets(brokers)]
-    jmx = [(broker, address.mapped(settings)) for broker, address in _jmx_targets(listeners)]
-    addresses = [
-        *(target.address for target in listeners),
-        *zookeepers,
-        *(address for _, address in jmx),
-    ]
-    if settings.connect_to:  # outside the brokers' network, other addresses may be other machines
-        allowed = frozenset(address for address in addresses if address.via)
-        reason = "with --connect-to, only its addresses are probed"
-    else:
-        hosts = [Address(broker.host, broker.port) for broker in brokers]
-        allowed = probeable(addresses, Address.of(settings.bootstrap[0]), hosts, seconds, confirmed)
-        reason = f"only broker hosts are probed, up to {MAX_PORTS} ports each"
+    return _Targets(listeners, zookeepers, _jmx_targets(listeners, settings))
+
+
+def _probe_allowed(
+    targets: _Targets, allowed: Set[Address], settings: Settings, seconds: float
+) -> Snapshot:
+    probes = []
+    ports = []
     with ThreadPoolExecutor(THREADS) as pool:
-        probes = [
-            pool.submit(probe_listener, target, settings, seconds)
-            for target in listeners
-            if target.address in allowed
-        ]
-        others = [
-            pool.submit(_probe_zookeeper, address, seconds)
-            for address in zookeepers
-            if address in allowed
-        ]
-        others += [
-            pool.submit(_probe_jmx, broker, address, seconds)
-            for broker, address in jmx
-            if address in allowed
-        ]
-        tried: list[Probe] = [future.result() for future in probes]
-        answered: list[OpenPort] = [future.result() for future in others]
-    named = (*(target.address for target in listeners), *zookeepers)
-    left_out = [address for address in dict.fromkeys(named) if address not in allowed]
-    return Snapshot(
-        probes=tuple(tried), open_ports=tuple(answered), refusals=tuple(_refusals(left_out, reason))
-    )
+        for listener in targets.listeners:
+            if listener.address in allowed:
+                probes.append(pool.submit(probe_listener, listener, settings, seconds))
+        for address in targets.zookeepers:
+            if address in allowed:
+                ports.append(pool.submit(_probe_zookeeper, address, seconds))
+        for jmx in targets.jmx:
+            if jmx.address in allowed:
+                ports.append(pool.submit(_probe_jmx, jmx.broker, jmx.address, seconds))
+        return Snapshot(
+            probes=tuple(future.result() for future in probes),
+            open_ports=tuple(future.result() for future in ports),
+        )
 
 
 def _refusals(left_out: Sequence[Address], reason: str) -> Iterator[Refusal]:
@@ -129,16 +155,18 @@ def _refusals(left_out: Sequence[Address], reason: str) -> Iterator[Refusal]:
         yield Refusal("Probe", "cluster", "limit", text, count=len(left_out))
 
 
-def listener_targets(brokers: Iterable[Broker], spoken: str) -> tuple[Target, ...]:
-    """Return the advertised listeners; `spoken` is the protocol if settings are unavailable."""
-    return tuple(target for broker in brokers for target in _broker_targets(broker, spoken))
+def listener_targets(brokers: Iterable[Broker], client_protocol: str) -> tuple[Target, ...]:
+    """Return the advertised listeners; without settings, a broker has `client_protocol`."""
+    return tuple(
+        target for broker in brokers for target in _broker_targets(broker, client_protocol)
+    )
 
 
-def _broker_targets(broker: Broker, spoken: str) -> Iterator[Target]:
+def _broker_targets(broker: Broker, client_protocol: str) -> Iterator[Target]:
     endpoints = advertised_listeners(broker)
     protocols = listener_protocols(broker)
     if not endpoints:
-        yield Target(broker.id, Address(broker.host, broker.port), "", spoken)
+        yield Target(broker.id, Address(broker.host, broker.port), "", client_protocol)
     for name, host, port in endpoints:
         number = whole_number(port) or 0
         if 0 < number < 65536 and name not in controller_listener_names(broker):
@@ -152,18 +180,24 @@ def _zookeeper_targets(brokers: Iterable[Broker]) -> tuple[Address, ...]:
     for broker in brokers:
         text = broker_setting(broker, "zookeeper.connect").partition("/")[0]
         for part in filter(None, (part.strip() for part in text.split(","))):
-            host, _, port = part.rpartition(":")
-            host = host if port.isdecimal() else ""
-            addresses[
-                Address((host or part).strip("[]"), int(port) if host else ZOOKEEPER_PORT)
-            ] = None
+            addresses[_zookeeper_address(part)] = None
     return tuple(addresses)
 
 
-def _jmx_targets(targets: Iterable[Target]) -> tuple[tuple[int, Address], ...]:
-    """Return a broker ID and the conventional JMX address for each host."""
-    hosts = {target.address.host: target.broker for target in targets}
-    return tuple((broker, Address(host, JMX_PORT)) for host, broker in hosts.items())
+def _zookeeper_address(text: str) -> Address:
+    host, _, port = text.rpartition(":")
+    if host and port.isdecimal():
+        return Address(host.strip("[]"), int(port))
+    return Address(text.strip("[]"), ZOOKEEPER_PORT)
+
+
+def _jmx_targets(listeners: Iterable[Target], settings: Settings) -> list[_JmxTarget]:
+    """Return the conventional JMX address of each host."""
+    brokers_by_host = {listener.address.host: listener.broker for listener in listeners}
+    return [
+        _JmxTarget(broker, Address(host, JMX_PORT).mapped(settings))
+        for host, broker in brokers_by_host.items()
+    ]
 
 
 def _probe_zookeeper(address: Address, seconds: float) -> OpenPort:
@@ -226,7 +260,7 @@ def probe_listener(target: Target, settings: Settings, seconds: float) -> Probe:
         return replace(result, error="it speaks neither the Kafka protocol nor TLS")
     if encrypted:
         result = _with_encryption(result, target.address, settings, seconds)
-    return _with_login(result, target, encrypted, seconds)
+    return _with_authentication(result, target, encrypted, seconds)
 
 
 def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | None:
@@ -246,12 +280,12 @@ def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | 
 
 
 def _with_encryption(result: Probe, address: Address, settings: Settings, seconds: float) -> Probe:
-    taken = offered_tls.accepted(address, seconds)
+    accepted = offered_tls.accepted(address, seconds)
     trust = offered_tls.trust(address, settings, seconds)
     return replace(
         result,
-        tls_versions=taken.versions,
-        ciphers=taken.ciphers,
+        tls_versions=accepted.versions,
+        ciphers=accepted.ciphers,
         chain=offered_tls.chain(address, seconds),
         trusted=trust.trusted,
         trust_error=trust.error,
@@ -259,7 +293,7 @@ def _with_encryption(result: Probe, address: Address, settings: Settings, second
     )
 
 
-def _with_login(result: Probe, target: Target, encrypted: bool, seconds: float) -> Probe:
+def _with_authentication(result: Probe, target: Target, encrypted: bool, seconds: float) -> Probe:
     """Add the protocol, SASL mechanisms and anonymous access to a probe result."""
     mechanisms = offered_mechanisms(target.address, encrypted, seconds)
     if mechanisms is not None:
@@ -302,9 +336,9 @@ def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
     """Return the outcome of a real request from an anonymous client."""
     try:
         with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
-            known = wire.fetch_api_versions()
+            api_versions = wire.fetch_api_versions()
             wire.fetch(MetadataRequest(topics=[], allow_auto_topic_creation=False))
-            return _Service(True, operations=_operations(wire, known))
+            return _Service(True, operations=_operations(wire, api_versions))
     except ssl.SSLError as problem:
         wants = "certificate" in str(problem).lower() or "handshake failure" in str(problem).lower()
         return _Service(False, True) if wants else _Service(None)
@@ -315,11 +349,11 @@ def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
 
 
 def _operations(
-    wire: BrokerConnection, known: dict[int, tuple[int, int]]
+    wire: BrokerConnection, api_versions: dict[int, tuple[int, int]]
 ) -> tuple[str, ...] | None:
     """Return the cluster operations allowed anonymously; None before Kafka 2.8."""
     request = DescribeClusterRequest(include_cluster_authorized_operations=True)
-    if request.API_KEY not in known:
+    if request.API_KEY not in api_versions:
         return None
     try:
         answer = wire.fetch(request)

@@ -16,7 +16,7 @@ from copy import copy
 from enum import IntEnum
 from itertools import count
 from threading import Semaphore
-from typing import Any
+from typing import Any, Literal
 
 import kafka.errors as kafka_errors
 from kafka.admin import ACLOperation
@@ -62,6 +62,8 @@ TRIED = 3  # brokers to try for a request that any broker can serve
 MEDIATORS = 2  # brokers through which a controller request is sent
 MAX_BYTES = 128 << 20  # total response size; enough for a million partitions
 
+_ErrorKind = Literal["permission", "version", "timeout", "unavailable", "error"]
+
 _PERMISSION_ERRORS = (
     kafka_errors.TopicAuthorizationFailedError,
     kafka_errors.GroupAuthorizationFailedError,
@@ -79,7 +81,7 @@ _UNAVAILABLE_ERRORS = (
     kafka_errors.CoordinatorNotAvailableError,
     kafka_errors.CoordinatorLoadInProgressError,
 )
-_MAX_ERROR_LENGTH = 10_000  # characters of what a broker says
+_MAX_ERROR_LENGTH = 10_000  # characters of a broker's error message
 
 
 class Reader:
@@ -300,29 +302,29 @@ def combined_refusal(
     call: str, plural: str, errors: Iterable[tuple[str, BaseException]]
 ) -> list[Refusal]:
     """Return one refusal per distinct error, with `plural` as the scope of a group."""
-    alike: dict[tuple[str, str], list[tuple[str, BaseException]]] = {}
+    alike: dict[tuple[_ErrorKind, str], list[tuple[str, BaseException]]] = {}
     for scope, error in errors:
         alike.setdefault((_error_kind(error), _error_text(error)), []).append((scope, error))
-    return [
-        refusal(
-            call, refusals[0][0] if len(refusals) == 1 else plural, refusals[0][1], len(refusals)
-        )
-        for refusals in alike.values()
-    ]
+    refusals = []
+    for failures in alike.values():
+        first_scope, error = failures[0]
+        scope = first_scope if len(failures) == 1 else plural
+        refusals.append(refusal(call, scope, error, len(failures)))
+    return refusals
 
 
-def _error_kind(error: BaseException | None) -> str:
+def _error_kind(error: BaseException | None) -> _ErrorKind:
     cause = error.cause if isinstance(error, ApiError) else type(error)
-    for kind, classes in (
-        ("permission", _PERMISSION_ERRORS),
-        ("version", _VERSION_ERRORS),
-        ("timeout", _TIMEOUT_ERRORS),
-        ("unavailable", _UNAVAILABLE_ERRORS),
-    ):
-        if issubclass(cause, classes):
-            return kind
-    passing = isinstance(error, ApiError) and getattr(cause, "retriable", False)
-    return "unavailable" if passing else "error"
+    if issubclass(cause, _PERMISSION_ERRORS):
+        return "permission"
+    if issubclass(cause, _VERSION_ERRORS):
+        return "version"
+    if issubclass(cause, _TIMEOUT_ERRORS):
+        return "timeout"
+    is_retriable = isinstance(error, ApiError) and getattr(cause, "retriable", False)
+    if issubclass(cause, _UNAVAILABLE_ERRORS) or is_retriable:
+        return "unavailable"
+    return "error"
 
 
 def _error_text(error: BaseException | None) -> str:

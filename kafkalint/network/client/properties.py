@@ -180,23 +180,23 @@ def _resolve(key: str, entry: Entry) -> str:
     def refuse(message: str) -> NoReturn:
         raise UsageError(f"{key}: {message}", path=entry.path, line=entry.line)
 
-    def value(kind: str, rest: str) -> str:
-        if kind == "env":
-            if rest not in os.environ:
-                name, colon, _ = rest.partition(":")  # a default would be the secret itself
+    def value(provider: str, reference: str) -> str:
+        if provider == "env":
+            if reference not in os.environ:
+                name, colon, _ = reference.partition(":")  # a default would be the secret itself
                 refuse(f"{name} takes no default" if colon else f"the variable {name} is not set")
-            return os.environ[rest]
-        place, _, name = rest.rpartition(":")
-        if not place:
-            refuse(f"${{{kind}:…}} takes a path, a colon and a name")
-        if kind == "directory":
-            return _content(Path(place) / name, refuse).strip()
-        variables = _parse_file(place)
+            return os.environ[reference]
+        path, _, name = reference.rpartition(":")
+        if not path:
+            refuse(f"${{{provider}:…}} takes a path, a colon and a name")
+        if provider == "directory":
+            return _content(Path(path) / name, refuse).strip()
+        variables = _parse_file(path)
         if name not in variables:
-            refuse(f"'{name}' is not in {place}")
+            refuse(f"'{name}' is not in {path}")
         return variables[name].value
 
-    return _REFERENCE.sub(lambda variables: value(variables[1], variables[2]), entry.value)
+    return _REFERENCE.sub(lambda match: value(match[1], match[2]), entry.value)
 
 
 def _content(path: Path, refuse: Callable[[str], NoReturn]) -> str:

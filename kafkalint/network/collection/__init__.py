@@ -44,12 +44,12 @@ def query_brokers(
     return results, tuple(refusals)
 
 
-def configs_request(kind: int, names: Sequence[str], include_synonyms: bool) -> Any:
+def configs_request(resource_type: int, names: Sequence[str], include_synonyms: bool) -> Any:
     """Build a DescribeConfigs request; the broker name "" selects cluster-wide defaults."""
     resource = messages.DescribeConfigsRequest.DescribeConfigsResource
     return messages.DescribeConfigsRequest(
         resources=[
-            resource(resource_type=kind, resource_name=name, configuration_keys=None)
+            resource(resource_type=resource_type, resource_name=name, configuration_keys=None)
             for name in names
         ],
         include_synonyms=include_synonyms,
@@ -80,16 +80,14 @@ def config(
     synonyms: Iterable[Synonym] = (),
 ) -> Config:
     """Build a Config without secret values, even if the broker sent them."""
-    hidden = sensitive or _is_dropped(key, value)
-    kept = tuple(
-        Synonym(
-            other.name,
-            None if hidden or _is_dropped(other.name, other.value) else other.value,
-            other.source,
-        )
-        for other in synonyms
-    )
-    return Config(None if hidden else value, source, hidden, read_only, kept)
+    is_hidden = sensitive or _is_dropped(key, value)
+    kept = []
+    for synonym in synonyms:
+        if is_hidden or _is_dropped(synonym.name, synonym.value):
+            kept.append(Synonym(synonym.name, None, synonym.source))
+        else:
+            kept.append(synonym)
+    return Config(None if is_hidden else value, source, is_hidden, read_only, tuple(kept))
 
 
 def _is_dropped(key: str, value: str | None) -> bool:

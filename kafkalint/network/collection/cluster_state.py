@@ -44,9 +44,8 @@ QUORUM_RECHECK_SECONDS = FETCH_TIMEOUT_SECONDS + 2 * FETCH_WAIT_MS / 1000
 QUORUM_POLL_SECONDS = 0.25
 METADATA_TOPIC = "__cluster_metadata"
 
-LARGEST_REPLICAS = (
-    1000  # replicas of a log directory whose sizes are kept, beside those of Kafka's topics
-)
+LARGEST_REPLICAS = 1000
+"""The number of replica sizes kept for a log directory, besides those of internal topics."""
 
 
 def describe(reader: Reader) -> Snapshot:
@@ -102,10 +101,12 @@ def fetch_versions(reader: Reader, cluster: Snapshot) -> Snapshot:
     def read(broker: Broker, answer: Any) -> Broker:
         if answer.API_VERSION >= 3:
             features.append(_features(answer))
-        spoken = {enum_name(ApiKey, api.api_key): api for api in answer.api_keys}
+        supported = {enum_name(ApiKey, api.api_key): api for api in answer.api_keys}
         return Broker(
             broker.id,
-            api_versions={name: (api.min_version, api.max_version) for name, api in spoken.items()},
+            api_versions={
+                name: (api.min_version, api.max_version) for name, api in supported.items()
+            },
         )
 
     brokers, refusals = query_brokers(
@@ -180,12 +181,11 @@ def _describe_quorum(reader: Reader) -> Quorum:
 
 
 def _quorum(answer: Any, partition: Any) -> Quorum:
-    endpoints = {
-        node.node_id: tuple(
+    endpoints = {}
+    for node in getattr(answer, "nodes", None) or ():
+        endpoints[node.node_id] = tuple(
             Endpoint(listener.name, listener.host, listener.port) for listener in node.listeners
         )
-        for node in (getattr(answer, "nodes", None) or ())
-    }
     ends = [voter.log_end_offset for voter in partition.current_voters]
     end = max([*ends, partition.high_watermark], default=-1)
 
@@ -196,8 +196,8 @@ def _quorum(answer: Any, partition: Any) -> Quorum:
             str(getattr(replica, "replica_directory_id", None) or ""),
             offset,
             end - offset if offset >= 0 else None,
-            _moment(getattr(replica, "last_fetch_timestamp", None)),
-            _moment(getattr(replica, "last_caught_up_timestamp", None)),
+            _if_reported(getattr(replica, "last_fetch_timestamp", None)),
+            _if_reported(getattr(replica, "last_caught_up_timestamp", None)),
             endpoints.get(replica.replica_id, ()),
         )
 
@@ -210,8 +210,9 @@ def _quorum(answer: Any, partition: Any) -> Quorum:
     )
 
 
-def _moment(milliseconds: int | None) -> int | None:
-    return milliseconds if milliseconds is not None and milliseconds >= 0 else None
+def _if_reported(number: int | None) -> int | None:
+    """Return a time or a size; None for the negative number that stands for an unknown one."""
+    return number if number is not None and number >= 0 else None
 
 
 def fetch_reassignments(reader: Reader, cluster: Snapshot) -> Snapshot:
@@ -247,12 +248,12 @@ def fetch_configs(reader: Reader, cluster: Snapshot) -> Snapshot:
         lambda broker: configs_request(BROKER, [str(broker.id)], include_synonyms=True),
         lambda broker, answer: Broker(broker.id, configs=_only_configs(answer)),
     )
-    common = None
+    defaults = None
     try:
-        common = _only_configs(reader.fetch(configs_request(BROKER, [""], include_synonyms=True)))
+        defaults = _only_configs(reader.fetch(configs_request(BROKER, [""], include_synonyms=True)))
     except Exception as error:
         refusals += (refusal("DescribeConfigs", "cluster", error),)
-    return Snapshot(brokers=tuple(brokers), broker_defaults=common, refusals=refusals)
+    return Snapshot(brokers=tuple(brokers), broker_defaults=defaults, refusals=refusals)
 
 
 def _only_configs(answer: Any) -> dict[str, Config]:
@@ -282,8 +283,8 @@ def fetch_log_dirs(reader: Reader, cluster: Snapshot) -> Snapshot:
 def _log_dir(answer: Any, has_disk_sizes: bool) -> LogDir:
     error = kafka_errors.for_code(answer.error_code) if answer.error_code else None
     name = getattr(error, "message", "") or (error.__name__ if error else "")
-    disk = (answer.total_bytes, answer.usable_bytes) if has_disk_sizes else (-1, -1)
-    total, usable = (size if size >= 0 else None for size in disk)
+    total = _if_reported(answer.total_bytes) if has_disk_sizes else None
+    usable = _if_reported(answer.usable_bytes) if has_disk_sizes else None
     if name:
         return LogDir(answer.log_dir, name, total, usable)
     sizes = {
@@ -295,6 +296,6 @@ def _log_dir(answer: Any, has_disk_sizes: bool) -> LogDir:
     kept = {
         directory: size
         for directory, size in sizes.items()
-        if directory in largest or directory[:2] == "__"
+        if directory in largest or directory.startswith("__")
     }
     return LogDir(answer.log_dir, name, total, usable, sum(sizes.values()), len(sizes), kept)

@@ -72,7 +72,8 @@ def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:
         return query_brokers(reader, cluster.brokers or (), "ListGroups", lambda _: request, read)
 
     lists, refusals = ask()
-    if any(r.error == _LOADING for r in refusals) and reader.seconds_left > LOADING_SECONDS:
+    is_loading = any(failure.error == _LOADING for failure in refusals)
+    if is_loading and reader.seconds_left > LOADING_SECONDS:
         sleep(LOADING_SECONDS)
         lists, refusals = ask()
     groups = tuple({group.id: group for part in lists for group in part.groups or ()}.values())
@@ -82,8 +83,12 @@ def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:
 
 def _upper_snake_case(state: str) -> str:
     """Convert "PreparingRebalance" to "PREPARING_REBALANCE"."""
-    spaced = "".join(f"_{letter}" if letter.isupper() else letter for letter in state)
-    return spaced.lstrip("_").upper()
+    letters = []
+    for letter in state:
+        if letter.isupper():
+            letters.append("_")
+        letters.append(letter)
+    return "".join(letters).lstrip("_").upper()
 
 
 def fetch_members(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Iterator[Snapshot]:
@@ -120,12 +125,12 @@ def fetch_members(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
 
 def _batches(groups: Iterable[Group], request: Callable[[list[str]], Any]) -> Iterator[Batch]:
     """Yield batches of at most AT_ONCE groups of one coordinator, with their requests."""
-    of: dict[int | None, list[Group]] = {}
+    by_coordinator: dict[int | None, list[Group]] = {}
     for group in groups:
-        of.setdefault(group.coordinator, []).append(group)
-    for together in of.values():
-        for at in range(0, len(together), AT_ONCE):
-            batch = together[at : at + AT_ONCE]
+        by_coordinator.setdefault(group.coordinator, []).append(group)
+    for coordinated in by_coordinator.values():
+        for start in range(0, len(coordinated), AT_ONCE):
+            batch = coordinated[start : start + AT_ONCE]
             yield batch, request([group.id for group in batch])
 
 
@@ -178,16 +183,24 @@ def fetch_offsets(
     """Fetch the committed offsets and lag of each group."""
     groups = listing.groups or ()
     topics = placed.topics
-    committing = [g for g in groups if g.protocol_type in _COMMITTING and g.type != "share"]
+    committing = [
+        group for group in groups if group.protocol_type in _COMMITTING and group.type != "share"
+    ]
     requests = [*_offset_requests(committing, reader.speaks("OffsetFetch", 8))]
     committed = _fetch_batches(reader, "OffsetFetch", requests, _committed)
     if topics is None or not committed.groups:
         return committed
-    wanted = {(o.topic, o.partition) for group in committed.groups for o in group.offsets or ()}
-    times = (LATEST, EARLIEST, NEWEST)[: 3 if reader.speaks("ListOffsets", _WITH_NEWEST) else 2]
+    wanted = {
+        (offset.topic, offset.partition)
+        for group in committed.groups
+        for offset in group.offsets or ()
+    }
+    times = [LATEST, EARLIEST]
+    if reader.speaks("ListOffsets", _WITH_NEWEST):
+        times.append(NEWEST)
     records, refusals = _records_at(times, reader, wanted, topics)
 
-    def located(offset: Offset) -> Offset:
+    def with_lag(offset: Offset) -> Offset:
         end, start, last = (
             records.get((time, offset.topic, offset.partition))
             for time in (LATEST, EARLIEST, NEWEST)
@@ -204,26 +217,33 @@ def fetch_offsets(
             last.timestamp if last and last.timestamp >= 0 else None,
         )
 
-    with_lag = [Group(g.id, offsets=tuple(map(located, g.offsets or ()))) for g in committed.groups]
-    return Snapshot(groups=tuple(with_lag), refusals=(*committed.refusals, *refusals))
+    measured = [
+        Group(group.id, offsets=tuple(map(with_lag, group.offsets or ())))
+        for group in committed.groups
+    ]
+    return Snapshot(groups=tuple(measured), refusals=(*committed.refusals, *refusals))
 
 
 def fetch_end_offsets(reader: Reader, cluster: Snapshot, placed: Snapshot) -> Snapshot:
     """Fetch the end offsets of all topics. No rule needs them, so a failure is no refusal."""
     topics = (placed.topics or ()) if reader.speaks("ListOffsets") else ()
     wanted = {
-        (x.name, partition.id) for x in topics if not x.internal for partition in x.partitions
+        (topic.name, partition.id)
+        for topic in topics
+        if not topic.internal
+        for partition in topic.partitions
     }
     ends: dict[str, dict[int, int]] = {}
-    for (_, name, number), record in _records_at([LATEST], reader, wanted, topics)[0].items():
+    records, _refusals = _records_at([LATEST], reader, wanted, topics)
+    for (_, name, number), record in records.items():
         if (name, number) in wanted and record.offset >= 0:
             ends.setdefault(name, {})[number] = record.offset
     return Snapshot(topics=tuple(Topic(name, end_offsets=ends[name]) for name in ends) or None)
 
 
-def _offset_requests(groups: Sequence[Group], together: bool) -> Iterator[Batch]:
+def _offset_requests(groups: Sequence[Group], is_batched: bool) -> Iterator[Batch]:
     """Yield OffsetFetch requests: batched since Kafka 3.0, otherwise one per group."""
-    if together:
+    if is_batched:
         request_group = OffsetFetchRequest.OffsetFetchRequestGroup
         yield from _batches(
             groups,
@@ -255,14 +275,15 @@ def _records_at(
     times: Sequence[int], reader: Reader, wanted: Collection[Key], topics: Sequence[Topic]
 ) -> tuple[dict[tuple[int, str, int], Any], tuple[Refusal, ...]]:
     """Fetch partition offsets at each timestamp, skipping partitions without a leader."""
-    at: dict[int, dict[str, list[int]]] = {}
+    by_leader: dict[int, dict[str, list[int]]] = {}
     for topic in topics:
         for partition in topic.partitions:
             if partition.leader >= 0 and (topic.name, partition.id) in wanted:
-                at.setdefault(partition.leader, {}).setdefault(topic.name, []).append(partition.id)
-    queries = [(time, leader) for time in times for leader in at]
+                by_topic = by_leader.setdefault(partition.leader, {})
+                by_topic.setdefault(topic.name, []).append(partition.id)
+    queries = [(time, leader) for time in times for leader in by_leader]
     answers = reader.fetch_all(
-        [(leader, _list_offsets_request(at[leader], time)) for time, leader in queries]
+        [(leader, _list_offsets_request(by_leader[leader], time)) for time, leader in queries]
     )
     refusals = []
     records: dict[tuple[int, str, int], Any] = {}
@@ -278,22 +299,20 @@ def _records_at(
     return records, tuple(refusals)
 
 
-def _list_offsets_request(of: dict[str, list[int]], time: int) -> Any:
+def _list_offsets_request(partitions_by_topic: dict[str, list[int]], time: int) -> Any:
     topic = ListOffsetsRequest.ListOffsetsTopic
     partition = topic.ListOffsetsPartition
+    topics = []
+    for name, numbers in partitions_by_topic.items():
+        partitions = [
+            partition(partition_index=number, current_leader_epoch=-1, timestamp=time)
+            for number in numbers
+        ]
+        topics.append(topic(name=name, partitions=partitions))
     return ListOffsetsRequest(
         replica_id=-1,
         isolation_level=0,
-        topics=[
-            topic(
-                name=name,
-                partitions=[
-                    partition(partition_index=number, current_leader_epoch=-1, timestamp=time)
-                    for number in numbers
-                ],
-            )
-            for name, numbers in of.items()
-        ],
+        topics=topics,
         min_version=_WITH_NEWEST if time == NEWEST else 1,
     )
 

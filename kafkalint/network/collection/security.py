@@ -63,11 +63,9 @@ def fetch_quotas(reader: Reader, cluster: Snapshot) -> Snapshot:
     """Fetch all client quotas."""
     answer = reader.fetch(messages.DescribeClientQuotasRequest(components=[], strict=False))
     check(answer.error_code, answer.error_message)
-    quotas = [
-        Quota(
-            tuple(QuotaEntity(part.entity_type, part.entity_name) for part in entry.entity),
-            {quota.key: quota.value for quota in entry.values},
-        )
-        for entry in answer.entries or ()
-    ]
-    return Snapshot(quotas=tuple(quotas))
+    return Snapshot(quotas=tuple(map(_quota, answer.entries or ())))
+
+
+def _quota(entry: Any) -> Quota:
+    entity = tuple(QuotaEntity(part.entity_type, part.entity_name) for part in entry.entity)
+    return Quota(entity, {quota.key: quota.value for quota in entry.values})

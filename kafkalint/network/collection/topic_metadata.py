@@ -1,9 +1,9 @@
-"""Topics: where their replicas are, which of them are in sync, and how they are set."""
+"""Requests for the replicas, in-sync replicas and settings of topics."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 import kafka.errors as kafka_errors
@@ -88,11 +88,11 @@ def _pages(reader: Reader, names: Sequence[str]) -> Iterator[Any]:
         yield answer
         if not answer.next_cursor:
             return
-        place = answer.next_cursor.topic_name, answer.next_cursor.partition_index
-        if place <= reached:
+        position = answer.next_cursor.topic_name, answer.next_cursor.partition_index
+        if position <= reached:
             raise ValueError("the pages of topics do not advance")
-        reached = place
-        cursor = request.Cursor(topic_name=place[0], partition_index=place[1])
+        reached = position
+        cursor = request.Cursor(topic_name=position[0], partition_index=position[1])
 
 
 def _by_metadata(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
@@ -112,24 +112,25 @@ def _by_metadata(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
 
 
 def _topic(answer: Any, has_elr: bool) -> Topic:
-    partitions = [
-        Partition(
-            partition.partition_index,
-            partition.leader_id,
-            tuple(partition.replica_nodes),
-            tuple(partition.isr_nodes),
-            _numbers(partition.eligible_leader_replicas) if has_elr else None,
-            _numbers(partition.last_known_elr) if has_elr else None,
-            tuple(getattr(partition, "offline_replicas", None) or ()),
-        )
-        for partition in answer.partitions
-    ]
+    partitions = [_partition(partition, has_elr) for partition in answer.partitions]
     partitions.sort(key=lambda partition: partition.id)
     identity = str(getattr(answer, "topic_id", None) or "")
     return Topic(answer.name, identity, bool(answer.is_internal), tuple(partitions))
 
 
-def _numbers(numbers: Any) -> tuple[int, ...] | None:
+def _partition(answer: Any, has_elr: bool) -> Partition:
+    return Partition(
+        answer.partition_index,
+        answer.leader_id,
+        tuple(answer.replica_nodes),
+        tuple(answer.isr_nodes),
+        _broker_ids(answer.eligible_leader_replicas) if has_elr else None,
+        _broker_ids(answer.last_known_elr) if has_elr else None,
+        tuple(getattr(answer, "offline_replicas", None) or ()),
+    )
+
+
+def _broker_ids(numbers: Iterable[int] | None) -> tuple[int, ...] | None:
     return None if numbers is None else tuple(numbers)
 
 
@@ -137,15 +138,20 @@ def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
     """Yield topic settings in concurrently fetched batches, then the failures."""
     names = [topic.name for topic in listing.topics or ()]
     requests = [
-        (None, configs_request(TOPIC, names[at : at + TOPICS_AT_ONCE], include_synonyms=False))
-        for at in range(0, len(names), TOPICS_AT_ONCE)
+        (
+            None,
+            configs_request(TOPIC, names[start : start + TOPICS_AT_ONCE], include_synonyms=False),
+        )
+        for start in range(0, len(names), TOPICS_AT_ONCE)
     ]
-    known: dict[tuple[Any, ...], dict[str, Config]] = {}  # most topics share their settings
+    shared_configs: dict[
+        tuple[Any, ...], dict[str, Config]
+    ] = {}  # most topics share their settings
     failed: list[tuple[str, BaseException]] = []
     for first in range(0, len(requests), REQUESTS_AT_ONCE):
-        some = requests[first : first + REQUESTS_AT_ONCE]
+        batch = requests[first : first + REQUESTS_AT_ONCE]
         topics = []
-        for (_, request), answer in zip(some, reader.fetch_all(some), strict=True):
+        for (_, request), answer in zip(batch, reader.fetch_all(batch), strict=True):
             if isinstance(answer, BaseException):
                 failed += [(f"topic {item.resource_name}", answer) for item in request.resources]
                 continue
@@ -160,9 +166,11 @@ def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
                     (entry.name, entry.value, entry.config_source, entry.is_sensitive)
                     for entry in result.configs
                 )
-                if key not in known:
-                    known[key] = {entry.name: described_setting(entry) for entry in result.configs}
-                topics.append(Topic(result.resource_name, configs=known[key]))
+                if key not in shared_configs:
+                    shared_configs[key] = {
+                        entry.name: described_setting(entry) for entry in result.configs
+                    }
+                topics.append(Topic(result.resource_name, configs=shared_configs[key]))
         yield Snapshot(topics=tuple(topics))
     refusals = combined_refusal("DescribeConfigs", f"{len(failed)} topics", failed)
     yield Snapshot(refusals=tuple(refusals))
@@ -173,15 +181,16 @@ def is_unhealthy(partition: Partition) -> bool:
     return partition.leader < 0 or len(partition.isr) < len(partition.replicas)
 
 
+def _unhealthy_partition_ids(topic: Topic) -> set[int]:
+    return {partition.id for partition in topic.partitions if is_unhealthy(partition)}
+
+
 def recheck_health(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Snapshot:
     """Query again the partitions that were offline or under-replicated at the first look."""
     if not listing.topics:
         return Snapshot()
     since = time.monotonic()
-    unhealthy = {
-        topic.name: {partition.id for partition in topic.partitions if is_unhealthy(partition)}
-        for topic in listing.topics
-    }
+    unhealthy = {topic.name: _unhealthy_partition_ids(topic) for topic in listing.topics}
     names = sorted(name for name, numbers in unhealthy.items() if numbers)
     if not names:
         return Snapshot(second_look=HealthRecheck(0.0))
