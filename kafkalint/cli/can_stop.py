@@ -5,17 +5,19 @@ from __future__ import annotations
 import gc
 import json
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import groupby
-from typing import Any
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 import click
 from rich.table import Table
 
 from kafkalint.cli import options, running_cluster
+from kafkalint.cli.arguments import pass_arguments
 from kafkalint.cli.configured import Command
-from kafkalint.cli.terminal import show, stdout_style
+from kafkalint.cli.running_cluster import ClusterArguments
+from kafkalint.cli.terminal import ColorChoice, show, stdout_style
 from kafkalint.core.errors import InputError
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import stopping
@@ -25,14 +27,49 @@ from kafkalint.reporters._language import plural
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.reporters.text.paint import Paint
 
+if TYPE_CHECKING:
+    from kafkalint.network.cluster_reading import TaskName
+
 POLL_SECONDS = 1.0
-_TASKS = ("topics", "topic settings", "brokers", "versions", "quorum", "ACLs", "log directories")
+_TASKS: tuple[TaskName, ...] = (
+    "topics",
+    "topic settings",
+    "brokers",
+    "versions",
+    "quorum",
+    "ACLs",
+    "log directories",
+)
 _EXIT_STATUS = {True: 0, False: 1, None: 3}
 _VERDICTS = {
     True: ("✓ safe", "ready"),
     False: ("✗ not safe", "not-ready"),
     None: ("? unknown", "unconfirmed"),
 }
+
+
+class CanStopArguments(ClusterArguments):
+    """The arguments of `kafkalint can-stop`."""
+
+    targets: tuple[str, ...]
+    wait: float
+    except_topic: tuple[str, ...]
+    format: Literal["text", "json"]
+    color: ColorChoice
+
+
+class _Assessment(NamedTuple):
+    """The result of reading the cluster once.
+
+    Attributes:
+        cluster: None if it could not be read.
+        stops: The consequences of stopping each target, by its name.
+        worst: The stop that decides the exit status.
+    """
+
+    cluster: Cluster | None
+    stops: dict[str, Stop]
+    worst: Stop
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -55,8 +92,8 @@ _VERDICTS = {
     "--format", type=click.Choice(["text", "json"]), default="text", help="Output format."
 )
 @options.color_option
-@click.pass_context
-def command(ctx: click.Context, /, targets: tuple[str, ...], wait: float, **params: Any) -> int:
+@pass_arguments(CanStopArguments)
+def command(ctx: click.Context, args: CanStopArguments) -> int:
     """Check whether nodes or zones can be stopped now. Read-only.
 
     TARGET is a node ID or zone:NAME. Stopping all targets together is safe if no partition goes
@@ -66,58 +103,83 @@ def command(ctx: click.Context, /, targets: tuple[str, ...], wait: float, **para
     Exit status: 0 safe (without a target: for every single node); 1 not safe; 2 usage error;
     3 unknown.
     """
-    deadline = time.monotonic() + (0 if params["from_snapshot"] else wait)
-    paint = Paint(stdout_style(params["color"]))
-    previous = ""
-    while True:
-        cluster, stops = _check(ctx, targets)
-        deciding = (stop for name, stop in stops.items() if targets or not name.startswith(ZONE))
-        worst = max(
-            deciding, key=lambda s: (s.is_safe is False, not s.is_safe, s.counts(s.unclean))
-        )
-        summary = paint.text(_summary(worst)).plain
-        left = deadline - time.monotonic()
-        if (worst.is_safe and not worst.counts(worst.unclean)) or left <= 0:
-            break
-        if summary != previous:
-            click.echo(f"kafkalint: waiting: {summary}", err=True)
-        previous = summary
-        gc.collect()  # automatic collection is off, and each model has reference cycles
-        time.sleep(min(POLL_SECONDS, left))
+    paint = Paint(stdout_style(args.color))
+    cluster, stops, worst = _wait_until_safe(ctx, args, paint)
     order = [*map(broker_id, stopping.restart_order(cluster))] if cluster else []
-    if params["format"] == "json":
-        listed = {name: _as_json(stop) for name, stop in stops.items() if order}
-        overview = {"safe": bool(worst.is_safe), "targets": listed, "restart_order": order}
-        show([json.dumps(_as_json(worst) if targets else overview, indent=2)])
+    if args.format == "json":
+        document = _as_json(worst) if args.targets else _overview_as_json(stops, worst, order)
+        show([json.dumps(document, indent=2)])
         if worst.unknown or worst.unclean:
-            click.echo(f"kafkalint: {summary}", err=True)
-    elif targets or not order:
+            click.echo(f"kafkalint: {paint.text(_summary(worst)).plain}", err=True)
+    elif args.targets or not order:
         show(_details(next(iter(stops)), worst, paint))
     else:
         show(_overview(stops, order, paint))
     return _EXIT_STATUS[worst.is_safe]
 
 
-def _check(ctx: click.Context, targets: tuple[str, ...]) -> tuple[Cluster | None, dict[str, Stop]]:
-    label = ", ".join(targets) or "any node"
-    globs = ctx.params["except_topic"]
+def _wait_until_safe(ctx: click.Context, args: CanStopArguments, paint: Paint) -> _Assessment:
+    """Assess the stop until it is safe and loses no records, or the time of --wait has passed."""
+    deadline = time.monotonic() + (0 if args.from_snapshot else args.wait)
+    previous_summary = ""
+    while True:
+        assessment = _assess(ctx, args)
+        worst = assessment.worst
+        seconds_left = deadline - time.monotonic()
+        if (worst.is_safe and not worst.counts(worst.unclean)) or seconds_left <= 0:
+            return assessment
+        summary = paint.text(_summary(worst)).plain
+        if summary != previous_summary:
+            click.echo(f"kafkalint: waiting: {summary}", err=True)
+        previous_summary = summary
+        gc.collect()  # Automatic collection is off, and each model has reference cycles.
+        time.sleep(min(POLL_SECONDS, seconds_left))
+
+
+def _assess(ctx: click.Context, args: CanStopArguments) -> _Assessment:
+    label = ", ".join(args.targets) or "any node"
     try:
-        cluster, notices = running_cluster.load_cluster(ctx, *_TASKS)
+        cluster, notices = running_cluster.load_cluster(ctx, args, _TASKS)
     except InputError as problem:
-        return None, {
-            label: Stop(unknown=tuple(map(str.strip, redact_error(problem).splitlines())))
-        }
-    valid = stopping.targets(cluster)
-    if valid and not targets:
-        return cluster, {name: stopping.evaluate(cluster, [name], globs) for name in valid}
-    is_partial = not valid or not cluster.running or cluster.running.quorum_error
-    if not is_partial and (wrong := [name for name in targets if name not in valid]):
-        raise click.UsageError(f"Unknown target '{wrong[0]}': choose from {', '.join(valid)}")
-    stop = stopping.evaluate(cluster, targets or [label], globs)
+        stop = Stop(unknown=tuple(map(str.strip, redact_error(problem).splitlines())))
+        return _Assessment(None, {label: stop}, stop)
+
+    valid_targets = stopping.targets(cluster)
+    if valid_targets and not args.targets:
+        return _assess_each(cluster, valid_targets, args.except_topic)
+    is_partial = not valid_targets or not cluster.running or cluster.running.quorum_error
+    invalid_targets = [name for name in args.targets if name not in valid_targets]
+    if invalid_targets and not is_partial:
+        raise click.UsageError(
+            f"Unknown target '{invalid_targets[0]}': choose from {', '.join(valid_targets)}"
+        )
+
+    stop = stopping.evaluate(cluster, args.targets or [label], args.except_topic)
     if stop.unknown:
         causes = (notice.message.partition("; ")[0] for notice in notices)
         stop = replace(stop, unknown=tuple(dict.fromkeys((*stop.unknown, *causes))))
-    return cluster, {label: stop}
+    return _Assessment(cluster, {label: stop}, stop)
+
+
+def _assess_each(
+    cluster: Cluster, targets: Iterable[str], excepted_topics: tuple[str, ...]
+) -> _Assessment:
+    """Assess each node and zone alone. Only the nodes decide the exit status."""
+    stops = {name: stopping.evaluate(cluster, [name], excepted_topics) for name in targets}
+    node_stops = (stop for name, stop in stops.items() if not name.startswith(ZONE))
+    return _Assessment(cluster, stops, max(node_stops, key=_risk))
+
+
+def _risk(stop: Stop) -> tuple[bool, bool, bool]:
+    """Rank an unsafe stop above an unknown one, and that above one that may lose records."""
+    return stop.is_safe is False, not stop.is_safe, stop.counts(stop.unclean)
+
+
+def _overview_as_json(stops: dict[str, Stop], worst: Stop, order: list[int]) -> dict[str, object]:
+    targets = {}
+    if order:
+        targets = {name: _as_json(stop) for name, stop in stops.items()}
+    return {"safe": bool(worst.is_safe), "targets": targets, "restart_order": order}
 
 
 def _as_json(stop: Stop) -> dict[str, object]:

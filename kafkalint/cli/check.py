@@ -3,23 +3,41 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable
 from functools import partial
-from typing import Any
 
 import click
 
-from kafkalint.audit import audit_with_sources
-from kafkalint.audit.baselines import with_baseline
-from kafkalint.cli import options, outcome
+from kafkalint.audit import Options, audit_with_sources
+from kafkalint.audit.baselines import BaselineOptions, with_baseline
+from kafkalint.audit.units import STANDARD_INPUT
+from kafkalint.cli import audit_setup, options, outcome
+from kafkalint.cli.arguments import (
+    BaselineArguments,
+    FileArguments,
+    ReportArguments,
+    SelectionArguments,
+    pass_arguments,
+)
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.local_path import LocalPath
-from kafkalint.cli.outcome import baseline_of, baseline_options
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
+from kafkalint.core.record import replace
+from kafkalint.engine.findings import Report
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk
 from kafkalint.workspace.workspace import as_utf8
+
+
+class CheckArguments(FileArguments, SelectionArguments, BaselineArguments, ReportArguments):
+    """The arguments of `kafkalint check`, one field for each parameter of `command`."""
+
+    edits: bool
+    since: str
+    no_suppressions: bool
+    suppressions_from: str
+    stdin_filename: str | None
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -40,7 +58,7 @@ from kafkalint.workspace.workspace import as_utf8
 @verbose_option
 @options.display_options
 @options.input_options
-@baseline_options
+@options.baseline_options
 @click.option(
     "--since",
     metavar="REVISION",
@@ -55,7 +73,7 @@ from kafkalint.workspace.workspace import as_utf8
     "--suppressions-from",
     metavar="REVISION",
     default="",
-    is_eager=True,
+    is_eager=True,  # The configuration supplies defaults, and is read from this revision.
     help="Honour only suppressions and the configuration of this Git revision, such as a pull "
     "request's base.",
 )
@@ -66,8 +84,8 @@ from kafkalint.workspace.workspace import as_utf8
     help="Check standard input as this file.",
 )
 @options.allow_incomplete_option
-@click.pass_context
-def command(ctx: click.Context, /, **params: Any) -> int:
+@pass_arguments(CheckArguments)
+def command(ctx: click.Context, args: CheckArguments) -> int:
     """Check Kafka deployments described by files.
 
     PATH is a file or directory (default: the current directory); - reads the piped output of
@@ -76,50 +94,78 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     Exit status: 0 nothing at or above --fail-on; 1 findings; 2 usage error; 3 nothing to
     check was found, or a Kafka file could not be read.
     """
-    args = outcome.Arguments(**params)
-    outcome.check_output_directories(args.outputs)
-    if args.since and "-" in args.paths and not args.stdin_filename:
-        raise click.UsageError("--since cannot compare piped input: Git has no earlier version.")
-    piped = _stdin(args.paths, args.stdin_filename)
+    _validate(args)
+    stdin = _read_standard_input(args)
+    show_progress = ctx.with_resource(progress())
+    audit_options = _audit_options(ctx, args, stdin, show_progress)
 
-    chosen = outcome.audit_options(
-        ctx,
-        suppressions=not args.no_suppressions,
-        suppressions_from=args.suppressions_from,
-        stdin=piped,
-        progress=ctx.with_resource(progress()),
-        stdin_filename=args.stdin_filename or "",
-    )
-    report, sources = audit_with_sources(args.paths, chosen)
+    report, sources = audit_with_sources(args.paths, audit_options)
+
+    baseline = audit_setup.baseline_of(ctx, args)
     if args.since or args.suppressions_from:
-        from kafkalint.audit.pull_requests import PullRequestOptions, check_pull_request
-
-        pull_request = PullRequestOptions(
-            fails=partial(outcome.fails, fail_on=args.fail_on),
-            since=args.since,
-            allow_incomplete=args.allow_incomplete,
-            baseline=baseline_of(ctx),
-            var_files=args.var_files,
-            tf_var_env=args.tf_var_env,
-        )
-        report = check_pull_request(report, args.paths, chosen, pull_request)
+        report = _compare_with_base(report, args, audit_options, baseline)
     else:
-        report = with_baseline(report, baseline_of(ctx))
-    return outcome.deliver(report, args, chosen.progress, sources)
+        report = with_baseline(report, baseline)
+    return outcome.deliver(report, args, show_progress, sources, exports_edits=args.edits)
 
 
-def _stdin(paths: Sequence[str], filename: str | None) -> bytes | None:
-    if "-" not in paths:
-        if filename:
-            raise click.UsageError("--stdin-filename only applies to standard input: use PATH '-'.")
+def _validate(args: CheckArguments) -> None:
+    outcome.check_output_directories(args.outputs)
+    is_piped = STANDARD_INPUT in args.paths
+    if args.since and is_piped and not args.stdin_filename:
+        raise click.UsageError("--since cannot compare piped input: Git has no earlier version.")
+    if args.stdin_filename and not is_piped:
+        raise click.UsageError("--stdin-filename only applies to standard input: use PATH '-'.")
+
+
+def _read_standard_input(args: CheckArguments) -> bytes | None:
+    """Return the piped input, or None if no PATH asks for it."""
+    if STANDARD_INPUT not in args.paths:
         return None
-    if not filename and sys.stdin.isatty():
-        return b""  # report the formats instead of waiting for a pipe that does not exist
+    if not args.stdin_filename and sys.stdin.isatty():
+        return b""  # Report the accepted formats instead of waiting for a pipe that does not exist.
     content = sys.stdin.buffer.read(MAX_BYTES + 1)
     if len(content) <= MAX_BYTES:
         return content
+
+    # Some formats, such as a Terraform plan, may be larger.
     limit = disk.size_limit(content)
     content += sys.stdin.buffer.read(limit - MAX_BYTES)
     if len(content) > limit:
-        return content  # the audit reports its size
-    return as_utf8(content)  # a large plan would not fit in memory in both encodings
+        return content  # The audit reports its size.
+    return as_utf8(content)  # A large plan would not fit in memory in both encodings.
+
+
+def _audit_options(
+    ctx: click.Context,
+    args: CheckArguments,
+    stdin: bytes | None,
+    show_progress: Callable[[str], None],
+) -> Options:
+    audit_options = replace(
+        audit_setup.selection_of(ctx, args),
+        suppressions=not args.no_suppressions,
+        suppressions_from=args.suppressions_from,
+        stdin=stdin,
+        stdin_filename=args.stdin_filename or "",
+        progress=show_progress,
+    )
+    return audit_setup.for_files(ctx, args, audit_options)
+
+
+def _compare_with_base(
+    report: Report, args: CheckArguments, audit_options: Options, baseline: BaselineOptions
+) -> Report:
+    """Apply the revisions of --since and --suppressions-from to the report."""
+    # Deferred, so that a check without a revision starts faster.
+    from kafkalint.audit.pull_requests import PullRequestOptions, check_pull_request
+
+    pull_request = PullRequestOptions(
+        fails=partial(outcome.fails, fail_on=args.fail_on),
+        since=args.since,
+        allow_incomplete=args.allow_incomplete,
+        baseline=baseline,
+        var_files=args.var_files,
+        tf_var_env=args.tf_var_env,
+    )
+    return check_pull_request(report, args.paths, audit_options, pull_request)

@@ -6,7 +6,7 @@ The command line takes precedence over the environment, and that over the file.
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 import click
@@ -35,9 +35,9 @@ _GROUPS = {
 }
 """The options by heading. All others are specific to their command, and come first."""
 
-_FILE, _NONE, _LOADED = (
-    f"kafkalint.audit.configuration.{name}" for name in ("file", "none", "loaded")
-)
+_CONFIG_FILE = "kafkalint.audit.configuration.file"
+_NO_CONFIG = "kafkalint.audit.configuration.none"
+_LOADED = "kafkalint.audit.configuration.loaded"
 
 
 class GroupedCommand(click.Command):
@@ -56,7 +56,7 @@ class GroupedCommand(click.Command):
                     formatter.write_dl(records, col_max=22)
 
 
-def _keep(name: str) -> Any:
+def _keep(name: str) -> Callable[[click.Context, click.Parameter, object], None]:
     def keep(ctx: click.Context, param: click.Parameter, value: object) -> None:
         ctx.meta[name] = value
 
@@ -70,7 +70,7 @@ config_options = combine_options(
         type=LocalPath(),
         is_eager=True,
         expose_value=False,
-        callback=_keep(_FILE),
+        callback=_keep(_CONFIG_FILE),
         help="Configuration to use instead of the nearest .kafkalint.yaml above PATH.",
     ),
     click.option(
@@ -78,7 +78,7 @@ config_options = combine_options(
         is_flag=True,
         is_eager=True,
         expose_value=False,
-        callback=_keep(_NONE),
+        callback=_keep(_NO_CONFIG),
         help="Do not look for a .kafkalint.yaml.",
     ),
 )
@@ -87,19 +87,20 @@ config_options = combine_options(
 def configuration_of(ctx: click.Context) -> Configuration:
     """Return the command's configuration, loading it once. Raises FileError if it is invalid.
 
-    The parameters that locate the file are eager, so they are parsed before the first call.
+    The first call may come while click parses the command line, before the record of arguments
+    exists. The parameters that locate the file are eager, so they are parsed by then.
     """
     if _LOADED not in ctx.meta:
         revision = ctx.params.get("suppressions_from") or ""
         paths = [path for path in ctx.params.get("paths") or () if path != "-"]
-        if ctx.meta.get(_NONE):
+        if ctx.meta.get(_NO_CONFIG):
             configuration = Configuration()
-        elif file := ctx.meta.get(_FILE):
+        elif file := ctx.meta.get(_CONFIG_FILE):
             configuration = read(file, revision)
         else:
             configuration = find(paths or ["."], revision)
         ctx.meta[_LOADED] = configuration
-        _log_configuration(configuration, revision, is_disabled=bool(ctx.meta.get(_NONE)))
+        _log_configuration(configuration, revision, is_disabled=bool(ctx.meta.get(_NO_CONFIG)))
     configuration = ctx.meta[_LOADED]
     assert isinstance(configuration, Configuration)
     return configuration

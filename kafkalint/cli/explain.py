@@ -6,14 +6,15 @@ from collections.abc import Iterable, Sequence
 
 import click
 
-from kafkalint.audit import audit_paths
-from kafkalint.cli import fixing, options
+from kafkalint.audit import Options, audit_paths
+from kafkalint.cli import audit_setup, fixing, options
+from kafkalint.cli.arguments import FileArguments, pass_arguments
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.invocation import invocation_of
 from kafkalint.cli.local_path import LocalPath
-from kafkalint.cli.outcome import audit_options, next_steps
+from kafkalint.cli.outcome import next_steps
 from kafkalint.cli.pages import rule_page, setting_page
-from kafkalint.cli.terminal import show, stdout_style
+from kafkalint.cli.terminal import ColorChoice, show, stdout_style
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import UsageError, did_you_mean
@@ -25,6 +26,14 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.rounds import Consent
 from kafkalint.knowledge.definitions.unknown_keys import owner
 from kafkalint.reporters.text.paint import Paint
+
+
+class ExplainArguments(FileArguments):
+    """The arguments of `kafkalint explain`. `paths` is empty unless the user gives some."""
+
+    name: str
+    rules_dirs: tuple[str, ...]
+    color: ColorChoice
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -48,15 +57,8 @@ from kafkalint.reporters.text.paint import Paint
 @verbose_option
 @options.color_option
 @options.language_option
-def command(
-    name: str,
-    paths: tuple[str, ...],
-    kafka_version: str | None,
-    rules_dirs: tuple[str, ...],
-    color: str,
-    declared_cluster: str,
-    **_: object,
-) -> None:
+@pass_arguments(ExplainArguments)
+def command(ctx: click.Context, args: ExplainArguments) -> None:
     """Explain a requirement, a rule, a Kafka setting, an image's variable or a kind of subject.
 
     REQUIREMENT (zones): when it is met, and the section of the guide that asks for it; `guide`
@@ -69,26 +71,32 @@ def command(
     RULE PATH shows the fix for the clusters at PATH, as in production. For
     no-client-authentication, this is the whole procedure to TLS, SCRAM and ACLs.
     """
-    paint = Paint(stdout_style(color, ()))
-    rules = catalogue.load(rules_dirs)
-    if (paths or declared_cluster) and name in requirements.selectors():
-        _show_target(name, paths or ["."], color)
-        return
-    if paths or declared_cluster:
-        _show_for_paths(name, paths or ["."], rules, color)
-        return
-    page = [*lines(name, kafka_version or "", rules, paint)]
+    rules = catalogue.load(args.rules_dirs)
+    if not args.paths and not args.declared_cluster:
+        _show_documentation(args, rules)
+    elif args.name in requirements.selectors():
+        _show_target(ctx, args)
+    else:
+        _show_rule_for_paths(ctx, args, rules)
 
-    if not page or name in rule_page.kinds():  # "port" is both
-        kind = rule_page.find_kind(name)
-        if kind is not None:
-            page += [*([paint.rule()] if page else []), *rule_page.kind_lines(name, kind, paint)]
+
+def _show_documentation(args: ExplainArguments, rules: Sequence[Rule]) -> None:
+    name = args.name
+    paint = Paint(stdout_style(args.color))
+    page = [*lines(name, args.kafka_version or "", rules, paint)]
+    if not page or name in rule_page.kinds():  # "port" is both a setting and a kind.
+        subject_class = rule_page.find_kind(name)
+        if subject_class is not None:
+            if page:
+                page.append(paint.rule())
+            page += rule_page.kind_lines(name, subject_class, paint)
     if not page:
         raise _unknown_name_error(name, [rule.id for rule in rules])
     show(page)
 
 
-def _show_for_paths(name: str, paths: Sequence[str], rules: Sequence[Rule], color: str) -> None:
+def _show_rule_for_paths(ctx: click.Context, args: ExplainArguments, rules: Sequence[Rule]) -> None:
+    name = args.name
     rule_id, slash, code = name.partition("/")
     if (rule := catalogue.find(rule_id, rules)) is None:
         remedy = (
@@ -97,24 +105,29 @@ def _show_for_paths(name: str, paths: Sequence[str], rules: Sequence[Rule], colo
         )
         raise UsageError(f"no rule is called '{name}'", remedy=remedy)
     selector = f"{rule.id}{slash}{code}"
-    chosen = audit_options(click.get_current_context(), select=(selector,), suppressions=False)
-    report = audit_paths(paths, chosen)
+    selection = Options(select=(selector,), rules_dirs=args.rules_dirs, suppressions=False)
+    report = audit_paths(args.paths or ["."], audit_setup.for_files(ctx, args, selection))
     _require_clusters(report)
-    show(rule_page.deployment_lines(rule, report, Paint(stdout_style(color, ()), report.hide)))
+    show(rule_page.deployment_lines(rule, report, Paint(stdout_style(args.color), report.hide)))
 
 
-def _show_target(name: str, paths: Sequence[str], color: str) -> None:
+def _show_target(ctx: click.Context, args: ExplainArguments) -> None:
+    """Show the configuration that meets a requirement, or all requirements of the guide."""
     ids = REQUIREMENT_IDS
-    if name != requirements.GUIDE:
-        ids = (parse_member(name, ids),)
-    context = click.get_current_context()
-    chosen = audit_options(context, select=(name,), suppressions=False, is_new=True)
-    fixed = fixing.fix_paths(paths, chosen, Consent(unsafe=True), ids, is_preview=True)
+    if args.name != requirements.GUIDE:
+        ids = (parse_member(args.name, ids),)
+    selection = Options(
+        select=(args.name,), rules_dirs=args.rules_dirs, suppressions=False, is_new=True
+    )
+    audit_options = audit_setup.for_files(ctx, args, selection)
+    paths = args.paths or ["."]
+    fixed = fixing.fix_paths(paths, audit_options, Consent(unsafe=True), ids, is_preview=True)
     _require_clusters(fixed.first)
-    paint = Paint(stdout_style(color, ()), fixed.first.hide)
-    invocation = invocation_of(context)
+
+    paint = Paint(stdout_style(args.color), fixed.first.hide)
+    invocation = invocation_of(ctx)
     for_paths = invocation.with_arguments(*invocation.arguments[1:])
-    show(rule_page.target_lines(name, fixed, for_paths, paint))
+    show(rule_page.target_lines(args.name, fixed, for_paths, paint))
 
 
 def _require_clusters(report: Report) -> None:
@@ -151,8 +164,8 @@ def _unknown_name_error(name: str, rules: list[str]) -> UsageError:
         remedy = did_you_mean(name, setting_page.variable_candidates())
         remedy = remedy or "no known container image reads it"
         return UsageError(f"no Kafka setting corresponds to '{name}'", remedy=remedy)
-    if whose := owner(name):
-        remedy = f"keys with this prefix belong to {whose}"
+    if key_owner := owner(name):
+        remedy = f"keys with this prefix belong to {key_owner}"
         return UsageError(f"Apache Kafka has no setting '{name}'", remedy=remedy)
     remedy = (
         did_you_mean(

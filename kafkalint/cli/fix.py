@@ -4,22 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import Any
 
 import click
 from click.core import ParameterSource
 
 from kafkalint.audit import with_edits
 from kafkalint.audit.configuration import Configuration
-from kafkalint.cli import fixing, options, outcome, terminal
+from kafkalint.cli import audit_setup, fixing, options, outcome, terminal
+from kafkalint.cli.arguments import FileArguments, SelectionArguments, pass_arguments
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.invocation import Invocation, invocation_of
+from kafkalint.cli.options import FailOn
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import paths
 from kafkalint.core.errors import UsageError
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.problems import Effect
+from kafkalint.core.record import replace
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine import requirements
@@ -34,6 +36,16 @@ from kafkalint.reporters._language import plural
 from kafkalint.reporters.text import footer
 from kafkalint.reporters.text.paint import MAX_PROSE, Paint
 from kafkalint.workspace import disk
+
+
+class FixArguments(FileArguments, SelectionArguments):
+    """The arguments of `kafkalint fix`."""
+
+    write: bool
+    is_new: bool
+    unsafe: bool
+    fail_on: FailOn
+    allow_incomplete: bool
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -65,8 +77,8 @@ from kafkalint.workspace import disk
 @options.input_options
 @options.exclude_options
 @options.allow_incomplete_option
-@click.pass_context
-def command(ctx: click.Context, /, **params: Any) -> int:
+@pass_arguments(FixArguments)
+def command(ctx: click.Context, args: FixArguments) -> int:
     """Show the edits that fix the findings of `kafkalint check`, or write them.
 
     PATH is a file or directory (default: the current directory). Without --unsafe, only edits that
@@ -79,42 +91,62 @@ def command(ctx: click.Context, /, **params: Any) -> int:
 
     Exit status: that of `kafkalint check` for the files as this command leaves them.
     """
-    args = outcome.Arguments(**params)
     # A `select:` in the configuration file narrows every check; it is no consent to lose data.
     is_typed = ctx.get_parameter_source("select") is not ParameterSource.DEFAULT_MAP
     consent = Consent(args.unsafe or args.is_new, args.select if is_typed else ())
-    with progress() as show:
-        chosen = outcome.audit_options(ctx, is_new=args.is_new, progress=show)
-        fixed = fixing.fix_paths(args.paths, chosen, consent, _requirements(args, consent))
+    with progress() as show_progress:
+        selection = replace(
+            audit_setup.selection_of(ctx, args), is_new=args.is_new, progress=show_progress
+        )
+        audit_options = audit_setup.for_files(ctx, args, selection)
+        fixed = fixing.fix_paths(args.paths, audit_options, consent, _requirements(args, consent))
         paint = Paint(Style(width=MAX_PROSE), fixed.first.hide)
-        invocation = invocation_of(ctx)
-        summary = list(_totals(fixed))
-        if args.is_new:
-            summary += _new_cluster_summary(fixed, invocation, paint)
-        else:
-            summary += _summary(fixed, consent, paint)  # it verifies further edits
-            summary += fixing.open_items(fixed, paint)
-        if commands := list(_next_commands(fixed, args, invocation)):
-            summary += ["", *map(fixed.first.hide, footer.next_commands(commands, paint))]
-    for line in fixing.unsupported_lines(fixed, paint):
+        # The summary verifies further edits, so it is built while progress is shown.
+        summary = list(_summary(fixed, args, consent, invocation_of(ctx), paint))
+
+    _show_on_stderr(fixing.unsupported_lines(fixed, paint))
+    _deliver_edits(fixed, args, audit_options.configuration, paint)
+    _show_on_stderr(summary)
+    report = fixed.left if args.write else fixed.first
+    return outcome.status(report, args.fail_on, args.allow_incomplete)
+
+
+def _show_on_stderr(lines: Iterable[str]) -> None:
+    for line in lines:
         click.echo(line, err=True)
-    given = [*args.paths, *args.var_files, *args.values]
-    roots = _writable_roots(fixed, given, chosen.configuration) if args.write else {}
-    printed: set[str] = set()
+
+
+def _deliver_edits(
+    fixed: Outcome, args: FixArguments, configuration: Configuration, paint: Paint
+) -> None:
+    """Write each edited file or print its diff, followed by its effects on a running cluster."""
+    given_paths = [*args.paths, *args.var_files, *args.values]
+    roots = _writable_roots(fixed, given_paths, configuration) if args.write else {}
+    printed_warnings: set[str] = set()
     for path in sorted(fixed.contents):
         if args.write:
             _write(fixed, path, roots[path])
         else:
             _print_diff(fixed, path)
-        for line in () if args.is_new else _with_locations(_warnings(fixed, path, printed), paint):
-            click.echo(line, err=True)
-    for line in summary:
-        click.echo(line, err=True)
-    left = fixed.left if args.write else fixed.first
-    return outcome.status(left, args.fail_on, args.allow_incomplete)
+        if not args.is_new:
+            _show_on_stderr(_with_locations(_warnings(fixed, path, printed_warnings), paint))
 
 
-def _requirements(args: outcome.Arguments, consent: Consent) -> list[RequirementId]:
+def _summary(
+    fixed: Outcome, args: FixArguments, consent: Consent, invocation: Invocation, paint: Paint
+) -> Iterator[str]:
+    yield from _totals(fixed)
+    if args.is_new:
+        yield from _new_cluster_summary(fixed, invocation, paint)
+    else:
+        yield from _remaining_findings(fixed, consent, paint)
+        yield from fixing.open_items(fixed, paint)
+    if commands := list(_next_commands(fixed, args, invocation)):
+        yield ""
+        yield from map(fixed.first.hide, footer.next_commands(commands, paint))
+
+
+def _requirements(args: FixArguments, consent: Consent) -> list[RequirementId]:
     """Return the requirements whose target configuration is written."""
     if not args.is_new:  # Alerts harm no running cluster.
         is_selected = "monitoring" in consent.selected or GUIDE in consent.selected
@@ -129,16 +161,16 @@ def _requirements(args: outcome.Arguments, consent: Consent) -> list[Requirement
 
 
 def _next_commands(
-    fixed: Outcome, args: outcome.Arguments, invocation: Invocation
+    fixed: Outcome, args: FixArguments, invocation: Invocation
 ) -> Iterator[NextCommand]:
-    """Yield how to go on with the edits, and `--new` if it would do some of what is left."""
+    """Yield the command that follows the edits, and `fix --new` if that would fix more."""
     if fixed.contents and not args.write:
         command_line = invocation.with_option("--write").command_line("fix")
         yield NextCommand(phrase("next.write"), command_line)
     elif fixed.contents:
         yield NextCommand(phrase("next.check"), invocation.command_line("check"))
     report = fixed.left
-    findings = (own for shared in report.active for own in shared.per_cluster())
+    findings = (finding for shared in report.active for finding in shared.per_cluster())
     wanted = (finding for finding in findings if not report.is_minor_violation(finding))
     if not args.is_new and any(helps_new_cluster(report, finding) for finding in wanted):
         as_new = invocation.without({"--write", "--unsafe"}).with_option("--new")
@@ -201,15 +233,16 @@ def _writable_roots(
         UsageError: If a file is in none of them. Writing only the others could break the files.
     """
     # The files beside a checked one may describe the same cluster.
-    around = [*given, *(paths.parent(path) or "." for path in given if Path(path).is_file())]
-    around += [configuration.directory] if configuration.clusters else []
+    common_roots = [*given, *(paths.parent(path) or "." for path in given if Path(path).is_file())]
+    if configuration.clusters:
+        common_roots.append(configuration.directory)
     clusters = fixed.first.clusters
     alerts = {alert.anchor.path for cluster in clusters for alert in cluster.monitoring.alerts}
     modules = {paths.parent(cluster.anchor.path) for cluster in clusters if cluster.provisioned}
 
     roots = {}
     for path in fixed.contents:
-        roots[path] = [*around, *(configuration.alerts if path in alerts else ())]
+        roots[path] = [*common_roots, *(configuration.alerts if path in alerts else ())]
         if paths.parent(path) in modules:  # A checked root module may call one that lies elsewhere.
             roots[path].append(disk.repository(".") or ".")
         if disk.exists(path) and not disk.is_rewritable(path, roots[path]):
@@ -217,14 +250,14 @@ def _writable_roots(
     return roots
 
 
-def _write(fixed: Outcome, path: str, around: Sequence[str]) -> None:
+def _write(fixed: Outcome, path: str, roots: Sequence[str]) -> None:
     content = fixed.contents[path]
     is_new = not disk.exists(path)
     try:
         if is_new:
             disk.write(path, content.decode())
         else:
-            disk.rewrite(path, content, around)
+            disk.rewrite(path, content, roots)
     except OSError as problem:
         raise UsageError(
             f"{visible(path)} cannot be written: {disk.error_message(problem)}"
@@ -254,39 +287,70 @@ def _totals(fixed: Outcome) -> Iterator[str]:
     report = fixed.left
     edited = {edit.finding.identity for edit in fixed.edited}
     if fixed.instructions:  # The steps of a target configuration belong to no single finding.
-        edited |= {f.identity for f in fixed.first.active} - {f.identity for f in report.active}
+        before = {finding.identity for finding in fixed.first.active}
+        edited |= before - {finding.identity for finding in report.active}
     yield f"\nEdits for {plural(len(edited), 'finding')}; {len(report.active)} left."
 
 
-def _summary(fixed: Outcome, consent: Consent, paint: Paint) -> Iterator[str]:
-    """Yield the findings that are left, grouped by the reason."""
-    report = fixed.left
-    wanted = (finding for finding in report.active if not consent.skips(finding, report))
-    report = with_edits(report, fixed.sources, wanted)
-    skipped = [finding for finding in report.active if consent.skips(finding, report)]
-    left = [finding for finding in report.active if not consent.skips(finding, report)]
-    withheld = [f for f in left if f.solution.edits and not consent.allows(f, f.solution)]
-    for needs_selection, title in (
-        (False, "Needs --unsafe, because it can affect clients, data or cost"),
-        (True, "Needs --unsafe --select RULE, because it can delete data or fill disks"),
-    ):
-        group = [f for f in withheld if f.solution.needs_selection is needs_selection]
-        yield from paint.titled(title, _with_locations(((f, _harm(f)) for f in group), paint))
-    objections = [(finding, str(finding.solution.objection)) for finding in left]
+def _remaining_findings(fixed: Outcome, consent: Consent, paint: Paint) -> Iterator[str]:
+    """Yield the findings that were not fixed, grouped by the reason."""
+    wanted = (finding for finding in fixed.left.active if not consent.skips(finding, fixed.left))
+    report = with_edits(fixed.left, fixed.sources, wanted)
+
+    skipped = []
+    withheld = []
+    manual = []
+    objections = []
+    for finding in report.active:
+        if consent.skips(finding, report):
+            skipped.append(finding)
+            continue
+        objections.append((finding, str(finding.solution.objection)))
+        if finding.solution.edits and not consent.allows(finding, finding.solution):
+            withheld.append(finding)
+        else:
+            manual.append(finding)
+
+    yield from _withheld_sections(withheld, paint)
     yield from paint.titled("No edit is offered", _with_locations(objections, paint))
-    manual = [finding for finding in left if finding not in withheld]
-    others = [f for f in manual if not consent.names(f) and not f.solution.objection]
-    yield from paint.titled("Manual (--select RULE shows the steps)", _rule_list(others, paint))
-    selected = [finding for finding in manual if consent.names(finding)]
-    steps = [(finding, finding.fix or finding.message) for finding in selected]
-    yield from paint.titled("Manual", _with_locations(steps, paint))
+    yield from _manual_sections(manual, consent, paint)
     title = "Required only in production (--select REQUIREMENT includes them)"
     yield from paint.titled(title, _rule_list(skipped, paint))
 
 
+def _withheld_sections(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
+    """Yield the findings whose edits need more consent, with the harm that they can do."""
+    for needs_selection, title in (
+        (False, "Needs --unsafe, because it can affect clients, data or cost"),
+        (True, "Needs --unsafe --select RULE, because it can delete data or fill disks"),
+    ):
+        harms = [
+            (finding, _harm(finding))
+            for finding in findings
+            if finding.solution.needs_selection is needs_selection
+        ]
+        yield from paint.titled(title, _with_locations(harms, paint))
+
+
+def _manual_sections(findings: Sequence[Finding], consent: Consent, paint: Paint) -> Iterator[str]:
+    """Yield the findings without edits: the steps of selected rules, and the names of others."""
+    steps = []
+    unselected = []
+    for finding in findings:
+        if consent.names(finding):
+            steps.append((finding, finding.fix or finding.message))
+        elif not finding.solution.objection:
+            unselected.append(finding)
+    title = "Manual (--select RULE shows the steps)"
+    yield from paint.titled(title, _rule_list(unselected, paint))
+    yield from paint.titled("Manual", _with_locations(steps, paint))
+
+
 def _harm(finding: Finding) -> str:
-    harms = (f.message for f in finding.solution.effects if f.effect is not Effect.RESTARTS)
-    return next(harms, finding.rule.title)
+    for change in finding.solution.effects:
+        if change.effect is not Effect.RESTARTS:
+            return change.message
+    return finding.rule.title
 
 
 def _warnings(fixed: Outcome, path: str, printed: set[str]) -> Iterator[tuple[Finding, str]]:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any
+from typing import NamedTuple
 from urllib.parse import quote
 
 import click
@@ -15,13 +15,20 @@ from msgspec import structs
 
 from kafkalint.audit import Options, audit_against, audit_clusters, load_rules, merge_reports
 from kafkalint.audit.baselines import with_baseline
+from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.cli import options, outcome, running_cluster
+from kafkalint.cli import audit_setup, options, outcome, running_cluster
+from kafkalint.cli.arguments import (
+    BaselineArguments,
+    ReportArguments,
+    SelectionArguments,
+    pass_arguments,
+)
 from kafkalint.cli.configured import Command, config_options, configuration_of
 from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.options import Output
-from kafkalint.cli.outcome import Arguments, baseline_of, baseline_options
 from kafkalint.cli.progress import progress
+from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import crashes, paths
 from kafkalint.core.errors import InputError, KafkalintError, UsageError
@@ -47,47 +54,34 @@ _CONTINUATION = re.compile(r"(?: \\)?\n {4,}")
 _CONCURRENT_CLUSTERS = 4
 """Each cluster needs dozens of threads, whose stacks count towards the memory limit."""
 
-_OF_ONE_CLUSTER = {
-    "cluster": "NAME",
-    "bootstrap": "--bootstrap",
-    "command_config": "--command-config",
-    "bootstrap_controller": "--bootstrap-controller",
-    "controller_command_config": "--controller-command-config",
-    "connect_to": "--connect-to",
-    "extra": "-X",
-    "msk": "--msk",
-    "from_snapshot": "--from-snapshot",
-    "against": "--against",
-}
 _OTHER_SOURCES = ("bootstrap", "msk", "from_snapshot", "all")
+"""The parameters that select a cluster, as HOST:PORT does."""
+
+
+class LiveArguments(ClusterArguments, SelectionArguments, BaselineArguments, ReportArguments):
+    """The arguments of `kafkalint live`. `cluster` is the positional one."""
+
+    all: bool
+    msk_policy: bool
+    against: tuple[str, ...]
+    no_probe: bool
+    canary: str | None
+    snapshot_file: str | None
+    since: str | None
 
 
 class _LiveCommand(Command):
     """A command whose argument is a declared cluster, or else the value of --bootstrap."""
 
     def cluster_name(self, ctx: click.Context) -> str:
-        """Return the argument, unless it lists addresses and no cluster has that name."""
+        """Return the argument, unless it lists addresses."""
         argument = super().cluster_name(ctx)
-        if is_address_list(argument) and argument not in configuration_of(ctx).clusters:
-            return ""
-        return argument
+        return "" if _is_bootstrap(ctx, argument) else argument
 
-    def invoke(self, ctx: click.Context) -> object:
-        """Run the command, with the addresses in the argument as --bootstrap."""
-        argument = ctx.params["cluster"]
-        if argument and not self.cluster_name(ctx):
-            self._reject_other_sources(ctx)
-            ctx.params.update(cluster="", bootstrap=options.split_names([argument]))
-        return super().invoke(ctx)
 
-    def _reject_other_sources(self, ctx: click.Context) -> None:
-        for name in _OTHER_SOURCES:
-            if ctx.get_parameter_source(name) is ParameterSource.COMMANDLINE:
-                option = "--" + name.replace("_", "-")
-                ctx.fail(
-                    f"HOST:PORT and {option} both select the cluster: remove one. "
-                    "Separate several brokers with commas, without spaces."
-                )
+def _is_bootstrap(ctx: click.Context, argument: str) -> bool:
+    """Return whether the argument lists addresses, and no declared cluster has that name."""
+    return is_address_list(argument) and argument not in configuration_of(ctx).clusters
 
 
 @click.command(cls=_LiveCommand, context_settings=options.SETTINGS)
@@ -131,11 +125,11 @@ class _LiveCommand(Command):
 @options.rules_option
 @config_options
 @verbose_option
-@baseline_options
+@options.baseline_options
 @options.display_options
 @options.allow_incomplete_option
-@click.pass_context
-def command(ctx: click.Context, /, **params: Any) -> int:
+@pass_arguments(LiveArguments)
+def command(ctx: click.Context, args: LiveArguments) -> int:
     """Check a running Kafka cluster. Read-only, unless you use --canary.
 
     NAME is a cluster in .kafkalint.yaml whose `live:` entry has its addresses. It is also
@@ -144,46 +138,72 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     Exit status: 0 nothing at or above --fail-on; 1 findings; 2 usage error; 3 the cluster
     could not be reached, or denied part of the audit.
     """
-    args = outcome.Arguments(**params)
+    if args.cluster and _is_bootstrap(ctx, args.cluster):
+        _reject_other_sources(ctx)
+        args = replace(args, cluster="", bootstrap=options.split_names([args.cluster]))
     if args.msk_policy:
         click.echo(policy())
         return 0
-    if args.canary and (params.get("all") or args.msk or args.from_snapshot):
+    _validate(args)
+    audit_options = audit_setup.with_configuration(ctx, audit_setup.selection_of(ctx, args))
+    rules = load_rules(audit_options)  # Report invalid rules before connecting.
+
+    if args.all:
+        report = _audit_all(args, audit_options, rules)
+        # A new baseline would lose the accepted findings of the unread clusters.
+        baseline = audit_setup.baseline_of(ctx, args, writes=not report.unread)
+        return outcome.deliver(with_baseline(report, baseline), args)
+
+    _validate_msk(args)
+    ctx.with_resource(gc_disabled())
+    try:
+        reading = _read(args, audit_options)
+    except InputError as problem:
+        if args.from_snapshot:
+            raise
+        return outcome.unreachable(problem, _unread(problem, args, audit_options, rules), args)
+    with progress() as show_progress:
+        report = _audit(reading, args, replace(audit_options, progress=show_progress), rules)
+        report = with_baseline(report, audit_setup.baseline_of(ctx, args))
+        return outcome.deliver(report, args, show_progress)
+
+
+def _reject_other_sources(ctx: click.Context) -> None:
+    for name in _OTHER_SOURCES:
+        if ctx.get_parameter_source(name) is ParameterSource.COMMANDLINE:
+            option = "--" + name.replace("_", "-")
+            ctx.fail(
+                f"HOST:PORT and {option} both select the cluster: remove one. "
+                "Separate several brokers with commas, without spaces."
+            )
+
+
+def _validate(args: LiveArguments) -> None:
+    if args.canary and (args.all or args.msk or args.from_snapshot):
         raise click.UsageError(
             "--canary needs --bootstrap or the NAME of one cluster with `bootstrap`."
         )
-    saved = [Output("", args.snapshot_file)] if args.snapshot_file else []
-    outcome.check_output_directories([*args.outputs, *saved])
-    chosen = outcome.audit_options(ctx)
-    rules = load_rules(chosen)  # report invalid rules before connecting
-    if args.all:
-        report = _audit_all(args, chosen, rules)
-        # A new baseline would lose the accepted findings of the unread clusters.
-        baseline = baseline_of(ctx, writes=not report.unread)
-        return outcome.deliver(with_baseline(report, baseline), args)
+    outcome.check_output_directories(args.outputs)
+    if args.snapshot_file:
+        outcome.check_output_directories([Output("", args.snapshot_file)])
+
+
+def _validate_msk(args: LiveArguments) -> None:
     if args.msk and (args.bootstrap or args.from_snapshot or args.against or args.since):
         raise click.UsageError(
             "--msk gets the brokers from AWS and cannot be combined with --bootstrap, "
             "--against, --since or --from-snapshot."
         )
-    if args.msk == "all" and saved:
+    if args.msk == "all" and args.snapshot_file:
         raise click.UsageError("--snapshot saves one cluster: give --msk its name or ARN.")
-    ctx.with_resource(gc_disabled())
-    try:
-        reading = _read(args, chosen)
-    except InputError as problem:
-        if args.from_snapshot:
-            raise
-        return outcome.unreachable(problem, _unread(problem, args, chosen, rules), args)
-    with progress() as show:
-        report = _audit(reading, args, replace(chosen, progress=show), rules)
-        return outcome.deliver(with_baseline(report, baseline_of(ctx)), args, show)
 
 
-def _read(args: outcome.Arguments, chosen: Options) -> Snapshot | AuditedClusters:
+def _read(args: LiveArguments, audit_options: Options) -> Snapshot | AuditedClusters:
     brokers = running_cluster.ConnectionOptions.of(args, probe=not args.no_probe)
     if args.msk:
-        return running_cluster.read_msk(args, brokers, chosen.configuration, reads_metrics=True)
+        return running_cluster.read_msk(
+            args, brokers, audit_options.configuration, reads_metrics=True
+        )
     if args.from_snapshot:
         return running_cluster.read_snapshot(args, brokers)
     settings = brokers.settings(args.bootstrap)
@@ -192,33 +212,35 @@ def _read(args: outcome.Arguments, chosen: Options) -> Snapshot | AuditedCluster
         from kafkalint.network.canary import with_canary
 
         snapshot = with_canary(snapshot, settings, args.canary, brokers.call_seconds)
-    if not args.command_config and (args.snapshot_file or "").endswith(SNAPSHOTS):
+    if not args.command_config and args.snapshot_file and args.snapshot_file.endswith(SNAPSHOTS):
         # Give findings a file location. The suffix keeps it out of --command-config advice.
         snapshot = structs.replace(snapshot, config_file=args.snapshot_file)
     return snapshot
 
 
-def _audit_all(args: outcome.Arguments, chosen: Options, rules: Sequence[Rule]) -> Report:
+def _audit_all(args: LiveArguments, audit_options: Options, rules: Sequence[Rule]) -> Report:
     """Read the clusters concurrently. Audit them in this thread, because rules share caches."""
-    members = [*_configured_clusters(args, chosen)]
+    _validate_all(args, audit_options.configuration)
+    members = [_member(name, args, audit_options) for name in audit_options.configuration.running]
     reports = {}
     pool = ThreadPoolExecutor(_CONCURRENT_CLUSTERS)
     try:
-        with limited_memory(_CONCURRENT_CLUSTERS), progress("reading") as tell:
-            readings = [pool.submit(_read, own, chosen) for own, _ in members]
-            for (own, audit), reading in zip(members, readings, strict=True):
-                tell(own.cluster)
+        with limited_memory(_CONCURRENT_CLUSTERS), progress("reading") as show_progress:
+            readings = [pool.submit(_read, member.args, audit_options) for member in members]
+            for member, reading in zip(members, readings, strict=True):
+                show_progress(member.args.cluster)
                 try:
-                    reports[own.cluster] = _audit(reading.result(), own, audit, rules)
+                    report = _audit(reading.result(), member.args, member.audit_options, rules)
                 except Exception as problem:
-                    reports[own.cluster] = _unread(problem, own, audit, rules)
+                    report = _unread(problem, member.args, member.audit_options, rules)
+                reports[member.args.cluster] = report
     finally:
         pool.shutdown(wait=False, cancel_futures=True)
-    return merge_reports(reports, chosen)
+    return merge_reports(reports, audit_options)
 
 
 def _unread(
-    problem: Exception, args: outcome.Arguments, chosen: Options, rules: Sequence[Rule]
+    problem: Exception, args: LiveArguments, audit_options: Options, rules: Sequence[Rule]
 ) -> Report:
     if isinstance(problem, KafkalintError):
         state = "misconfigured" if problem.path or problem.exit_status == 2 else "unreachable"
@@ -230,17 +252,17 @@ def _unread(
     unread = UnreadCluster(
         args.cluster or args.msk or ",".join(args.bootstrap), state, notice.message
     )
-    return replace(audit_clusters([], [notice], chosen, rules), unread=(unread,))
+    return replace(audit_clusters([], [notice], audit_options, rules), unread=(unread,))
 
 
 def _audit(
     reading: Snapshot | AuditedClusters,
-    args: outcome.Arguments,
-    chosen: Options,
+    args: LiveArguments,
+    audit_options: Options,
     rules: Sequence[Rule],
 ) -> Report:
     if isinstance(reading, Snapshot):
-        return _audit_with_history(reading, args, chosen, rules)
+        return _audit_with_history(reading, args, audit_options, rules)
     clusters = [*reading.clusters]
     notices = [*reading.notices]
     if args.since:
@@ -251,7 +273,7 @@ def _audit(
         _save(reading.snapshots[0], args.snapshot_file)
     if name := args.cluster:
         if args.msk != "all":
-            return _audit_cluster(clusters[0], notices, (), chosen, rules, name)
+            return _audit_cluster(clusters[0], notices, (), audit_options, rules, name)
         # Accounts may use the same cluster names.
         clusters = [
             replace(
@@ -262,36 +284,52 @@ def _audit(
             )
             for cluster in clusters
         ]
-    return audit_clusters(clusters, notices, chosen, rules)
+    return audit_clusters(clusters, notices, audit_options, rules)
 
 
 def _audit_with_history(
-    snapshot: Snapshot, args: outcome.Arguments, chosen: Options, rules: Sequence[Rule]
+    snapshot: Snapshot, args: LiveArguments, audit_options: Options, rules: Sequence[Rule]
 ) -> Report:
     """Audit a snapshot, compare it with that of --since, and save it."""
-    base = None
-    since = args.since
-    saved = args.snapshot_file
-    is_replaced = since and saved and paths.resolve(since) == paths.resolve(saved)
-    if since and (disk.exists(since) or not (is_replaced or args.all)):
-        base = running_cluster.load_snapshot(since)
-        if not is_same_cluster(base, snapshot):
-            raise UsageError("is a snapshot of another cluster", path=since)
-    is_kept = is_replaced and base and _is_complete(base) and not _is_complete(snapshot)
-    if saved and not is_kept:
-        _save(snapshot, saved)
-    report = audit_snapshot(snapshot, args.against, chosen, rules, args.cluster)
-    if is_kept:
+    since = args.since or ""
+    replaces_base = _replaces_base(args)
+    base = _base_snapshot(snapshot, args)
+    keeps_base = replaces_base and base and _is_complete(base) and not _is_complete(snapshot)
+    if args.snapshot_file and not keeps_base:
+        _save(snapshot, args.snapshot_file)
+
+    report = audit_snapshot(snapshot, args.against, audit_options, rules, args.cluster)
+    if keeps_base:
         reason = "not replaced, because the cluster was not read completely"
         report.notices.append(Notice("skipped", since, 0, reason))
     if base:
         history = compare(base, snapshot, report.hide)
         return replace(report, histories=dict.fromkeys(report.clusters, history))
-    if is_replaced:
+    if replaces_base:
         report.notices.append(Notice("compared", since, 0, phrase("history.first-snapshot")))
     elif since:
         report.notices.append(Notice("unreadable", since, 0, "the snapshot does not exist"))
     return report
+
+
+def _replaces_base(args: LiveArguments) -> bool:
+    """Return whether --snapshot writes to the file of --since."""
+    if not args.since or not args.snapshot_file:
+        return False
+    return paths.resolve(args.since) == paths.resolve(args.snapshot_file)
+
+
+def _base_snapshot(head: Snapshot, args: LiveArguments) -> Snapshot | None:
+    """Load the snapshot of --since; None if there is none. Raises UsageError or InputError."""
+    if not args.since:
+        return None
+    may_be_missing = args.all or _replaces_base(args)
+    if may_be_missing and not disk.exists(args.since):
+        return None
+    base = running_cluster.load_snapshot(args.since)
+    if not is_same_cluster(base, head):
+        raise UsageError("is a snapshot of another cluster", path=args.since)
+    return base
 
 
 def _is_complete(snapshot: Snapshot) -> bool:
@@ -301,21 +339,21 @@ def _is_complete(snapshot: Snapshot) -> bool:
 def audit_snapshot(
     snapshot: Snapshot,
     against: Sequence[str],
-    chosen: Options,
+    audit_options: Options,
     rules: Sequence[Rule] | None = None,
     name: str = "",
 ) -> Report:
     """Audit a snapshot under its configured `name`, with its drift from the files at `against`."""
     all_notices = [*notices.snapshot_notices(snapshot)]
     running = model.readable_cluster(snapshot, all_notices)
-    return _audit_cluster(running, all_notices, against, chosen, rules, name)
+    return _audit_cluster(running, all_notices, against, audit_options, rules, name)
 
 
 def _audit_cluster(
     running: Cluster,
     notices: Sequence[Notice],
     against: Sequence[str],
-    chosen: Options,
+    audit_options: Options,
     rules: Sequence[Rule] | None,
     name: str,
 ) -> Report:
@@ -324,12 +362,12 @@ def _audit_cluster(
             running, name=name, id=name, configured=replace(running.configured, declaration=name)
         )
     if against:
-        return audit_against(running, notices, against, chosen, rules)
-    configuration = chosen.configuration
+        return audit_against(running, notices, against, audit_options, rules)
+    configuration = audit_options.configuration
     if name and configuration.clusters[name].paths:
         root = paths.relative(configuration.directory)
-        return audit_against(running, notices, [root], replace(chosen, cluster=name), rules)
-    return audit_clusters([running], notices, chosen, rules)
+        return audit_against(running, notices, [root], replace(audit_options, cluster=name), rules)
+    return audit_clusters([running], notices, audit_options, rules)
 
 
 def _save(snapshot: Snapshot, path: str) -> None:
@@ -339,35 +377,61 @@ def _save(snapshot: Snapshot, path: str) -> None:
         raise UsageError(f"cannot be written: {problem.strerror}", path=path) from None
 
 
-def _configured_clusters(args: Arguments, chosen: Options) -> Iterator[tuple[Arguments, Options]]:
-    """Yield the options that `live NAME` has for each configured cluster. Raises UsageError."""
-    if conflicts := [option for name, option in _OF_ONE_CLUSTER.items() if getattr(args, name)]:
+def _validate_all(args: LiveArguments, configuration: Configuration) -> None:
+    single_cluster_options = {
+        "NAME": args.cluster,
+        "--bootstrap": args.bootstrap,
+        "--command-config": args.command_config,
+        "--bootstrap-controller": args.bootstrap_controller,
+        "--controller-command-config": args.controller_command_config,
+        "--connect-to": args.connect_to,
+        "-X": args.extra,
+        "--msk": args.msk,
+        "--from-snapshot": args.from_snapshot,
+        "--against": args.against,
+    }
+    if conflicts := [option for option, value in single_cluster_options.items() if value]:
         raise click.UsageError(f"--all cannot be combined with {', '.join(conflicts)}.")
-    if not (names := chosen.configuration.running):
-        raise click.UsageError(f"--all needs clusters with `live:` in {chosen.configuration.name}.")
-    directories = {key: path for key in ("since", "snapshot_file") if (path := getattr(args, key))}
-    if not all(map(os.path.isdir, directories.values())):
-        raise click.UsageError("With --all, --since and --snapshot take an existing directory.")
-    for name in names:
-        configured = chosen.configuration.options(name)
-        file = f"{quote(name, safe='')}.json"
-        own = {
-            "cluster": name,
-            "bootstrap": options.split_names(configured.get("bootstrap", ())),
-            "command_config": configured.get("command_config"),
-            "bootstrap_controller": options.split_names(configured.get("bootstrap_controller", ())),
-            "controller_command_config": configured.get("controller_command_config"),
-            "connect_to": tuple(configured.get("connect_to", ())),
-            "msk": configured.get("msk"),
-            "region": configured.get("region", args.region),
-            "profile": configured.get("profile", args.profile),
-            **{key: paths.normalize(paths.join(path, file)) for key, path in directories.items()},
-        }
-        audit = chosen
-        if chosen.environment_chosen_by == "default" and "environment" in configured:
-            audit = replace(
-                audit,
-                environment=configured["environment"],
-                environment_chosen_by=chosen.configuration.name,
-            )
-        yield Arguments(**vars(args) | own), audit
+    if not configuration.running:
+        raise click.UsageError(f"--all needs clusters with `live:` in {configuration.name}.")
+    for directory in (args.since, args.snapshot_file):
+        if directory and not os.path.isdir(directory):
+            raise click.UsageError("With --all, --since and --snapshot take an existing directory.")
+
+
+class _Member(NamedTuple):
+    """One cluster of --all, with the arguments and options that `live NAME` would have."""
+
+    args: LiveArguments
+    audit_options: Options
+
+
+def _member(name: str, args: LiveArguments, audit_options: Options) -> _Member:
+    configured = audit_options.configuration.options(name)
+    args = replace(
+        args,
+        cluster=name,
+        bootstrap=options.split_names(configured.get("bootstrap", ())),
+        command_config=configured.get("command_config"),
+        bootstrap_controller=options.split_names(configured.get("bootstrap_controller", ())),
+        controller_command_config=configured.get("controller_command_config"),
+        connect_to=tuple(configured.get("connect_to", ())),
+        msk=configured.get("msk"),
+        region=configured.get("region", args.region),
+        profile=configured.get("profile", args.profile),
+        since=_snapshot_path(args.since, name),
+        snapshot_file=_snapshot_path(args.snapshot_file, name),
+    )
+    if audit_options.environment_chosen_by == "default" and "environment" in configured:
+        audit_options = replace(
+            audit_options,
+            environment=configured["environment"],
+            environment_chosen_by=audit_options.configuration.name,
+        )
+    return _Member(args, audit_options)
+
+
+def _snapshot_path(directory: str | None, cluster_name: str) -> str | None:
+    if not directory:
+        return None
+    return paths.normalize(paths.join(directory, f"{quote(cluster_name, safe='')}.json"))

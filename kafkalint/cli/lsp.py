@@ -11,17 +11,17 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 import click
 
 from kafkalint import __version__
 from kafkalint.audit import Audit, audit_with_sources, with_edits
 from kafkalint.audit.baselines import with_baseline
-from kafkalint.cli import check, explain, options, outcome
-from kafkalint.cli.outcome import baseline_of
+from kafkalint.cli import audit_setup, check, explain, options
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
+from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import Edit, Finding, Report
@@ -67,13 +67,15 @@ def audit(path: str, texts: Mapping[str, str]) -> Audit:
     Raises KafkalintError if the configuration is invalid.
     """
     ctx = check.command.make_context("check", [path])
+    args = check.CheckArguments(**ctx.params)
     contents = {report_path(name): text.encode() for name, text in texts.items()}
     # A production cluster may be among the files that an editor does not have open.
-    chosen = outcome.audit_options(ctx, contents=contents, compose_default=DEVELOPMENT_COMPOSE)
-    report, sources = audit_with_sources([path], chosen)
-    return Audit(
-        _language.localized(with_baseline(report, baseline_of(ctx, writes=False))), sources
+    selection = replace(
+        audit_setup.selection_of(ctx, args), contents=contents, compose_default=DEVELOPMENT_COMPOSE
     )
+    report, sources = audit_with_sources([path], audit_setup.for_files(ctx, args, selection))
+    report = with_baseline(report, audit_setup.baseline_of(ctx, args, writes=False))
+    return Audit(_language.localized(report), sources)
 
 
 def _server() -> LanguageServer:
@@ -109,11 +111,13 @@ def _register_diagnostics(server: LanguageServer, answers: dict[str, Answer]) ->
             answers.pop(uri, None)
             for problem in _located_errors(error):
                 line = max(0, problem.line - 1)
-                place = types.Range(types.Position(line, 0), types.Position(line + 1, 0))
-                wrong = types.Diagnostic(place, problem.message.split("\n")[0], source="kafkalint")
+                text_range = types.Range(types.Position(line, 0), types.Position(line + 1, 0))
+                diagnostic = types.Diagnostic(
+                    text_range, problem.message.split("\n")[0], source="kafkalint"
+                )
                 file = _uri(problem.path, server)
                 invalid_uris.add(file)
-                by_uri[file].append(wrong)
+                by_uri[file].append(diagnostic)
         for name, diagnostics in by_uri.items():
             server.text_document_publish_diagnostics(
                 types.PublishDiagnosticsParams(name, diagnostics)
@@ -140,8 +144,8 @@ def _register_diagnostics(server: LanguageServer, answers: dict[str, Answer]) ->
     @server.feature(types.TEXT_DOCUMENT_DID_CLOSE)
     def closed(params: types.DidCloseTextDocumentParams) -> None:
         answers.pop(params.text_document.uri, None)
-        nothing = types.PublishDiagnosticsParams(params.text_document.uri, [])
-        server.text_document_publish_diagnostics(nothing)
+        no_diagnostics = types.PublishDiagnosticsParams(params.text_document.uri, [])
+        server.text_document_publish_diagnostics(no_diagnostics)
 
 
 def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]) -> None:
@@ -219,10 +223,12 @@ def _diagnostic(finding: Finding, document: TextDocument) -> types.Diagnostic:
     level = {Severity.LOW: levels.Information, Severity.MEDIUM: levels.Warning}
     span = _location_in(document, finding).span
     start, end = ((span.line, span.column), (span.end_line, span.end_column)) if span else _TOP
-    place = ServerTextRange(*(ServerTextPosition(line - 1, at - 1) for line, at in (start, end)))
+    text_range = ServerTextRange(
+        *(ServerTextPosition(line - 1, at - 1) for line, at in (start, end))
+    )
     links = finding.rule.references[:1]
     return types.Diagnostic(
-        document.range_to_client_units(place),
+        document.range_to_client_units(text_range),
         finding.message,
         severity=level.get(finding.severity, levels.Error),
         code=finding.rule.id,
@@ -256,7 +262,7 @@ def _uri(path: str, server: LanguageServer) -> str:
     return Path(path).absolute().as_uri()
 
 
-def _changes(edits: tuple[Edit, ...], server: LanguageServer) -> dict[str, Any]:
+def _changes(edits: tuple[Edit, ...], server: LanguageServer) -> dict[str, list[types.TextEdit]]:
     from lsprotocol import types
 
     changes: defaultdict[str, list[types.TextEdit]] = defaultdict(list)
@@ -266,6 +272,6 @@ def _changes(edits: tuple[Edit, ...], server: LanguageServer) -> dict[str, Any]:
         text = "".join(f"{line}\n" for line in edit.new)
         if edit.line > len(lines) and lines and not lines[-1].endswith("\n"):
             text = f"\n{text}"
-        place = types.Range(types.Position(edit.line - 1, 0), types.Position(edit.end_line, 0))
-        changes[uri].append(types.TextEdit(place, text))
+        text_range = types.Range(types.Position(edit.line - 1, 0), types.Position(edit.end_line, 0))
+        changes[uri].append(types.TextEdit(text_range, text))
     return changes

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from functools import partial, reduce
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, Final, Literal, NamedTuple, TypeVar, get_args
 
 import click
 
 from kafkalint import reporters
 from kafkalint.cli.local_path import LocalPath
+from kafkalint.cli.terminal import ColorChoice
 from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import ENVIRONMENT_CHOICES
 from kafkalint.core.errors import did_you_mean
@@ -19,7 +20,10 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import versions
 from kafkalint.reporters import _language
 
-NEVER = "never"
+FailOn = Literal["critical", "high", "medium", "low", "never"]
+"""The lowest severity that fails a command."""
+
+NEVER: Final = "never"
 _OUTPUT_FILE = "kafkalint.cli.options.output_file"
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -50,27 +54,27 @@ def outputs(
 
     The file of `--output` replaces standard output.
     """
-    known = [*reporters.names(), *extra]
-    chosen = []
+    formats = [*reporters.names(), *extra]
+    requested = []
     for value in values:
         name, _, file = value.partition("=")
-        if name not in known:
-            remedy = did_you_mean(name, known) or f"choose from {', '.join(known)}"
+        if name not in formats:
+            remedy = did_you_mean(name, formats) or f"choose from {', '.join(formats)}"
             raise click.BadParameter(f"unknown format '{name}': {remedy}")
-        chosen.append(Output(name, "" if file == "-" else local_paths.with_slashes(file)))
-    if sum(not output.file for output in chosen) > 1:
+        requested.append(Output(name, "" if file == "-" else local_paths.with_slashes(file)))
+    if sum(not output.file for output in requested) > 1:
         raise click.BadParameter(
             "only one format can go to standard output; write the others to files: json=FILE"
         )
-    return _redirected(chosen or [Output("text", "")], ctx.meta.get(_OUTPUT_FILE))
+    return _redirected(requested or [Output("text", "")], ctx.meta.get(_OUTPUT_FILE))
 
 
-def _redirected(chosen: list[Output], file: str | None) -> list[Output]:
+def _redirected(requested: list[Output], file: str | None) -> list[Output]:
     if not file or file == "-":
-        return chosen
-    if all(output.file for output in chosen):
+        return requested
+    if all(output.file for output in requested):
         raise click.UsageError("--output is unused, because every --format has its own file.")
-    return [output if output.file else output._replace(file=file) for output in chosen]
+    return [Output(output.format, output.file or file) for output in requested]
 
 
 def _keep_output_file(ctx: click.Context, param: click.Parameter, file: str | None) -> None:
@@ -92,13 +96,13 @@ def _parse_show(
     ctx: click.Context, param: click.Parameter, values: Iterable[str]
 ) -> tuple[str, ...]:
     """Parse and validate the report sections given to `--show`."""
-    chosen = names(ctx, param, values)
-    for name in chosen:
+    sections = names(ctx, param, values)
+    for name in sections:
         if name not in reporters.SHOWABLE:
             known = reporters.SHOWABLE
             remedy = did_you_mean(name, known) or f"choose from {', '.join(known)}"
             raise click.BadParameter(f"'{name}' cannot be shown: {remedy}")
-    return chosen
+    return sections
 
 
 def kafka_version(ctx: click.Context, param: click.Parameter, value: str | None) -> str | None:
@@ -136,13 +140,19 @@ class _EnvironmentOption(click.Option):
         return super().type_cast_value(ctx, name)
 
 
+def _paths_or_working_directory(
+    ctx: click.Context, param: click.Parameter, paths: tuple[str, ...]
+) -> tuple[str, ...]:
+    return paths or (".",)
+
+
 paths_argument = click.argument(
     "paths",
     metavar="[PATH]...",
     nargs=-1,
     type=LocalPath(),
     is_eager=True,
-    callback=lambda ctx, param, paths: paths or (".",),
+    callback=_paths_or_working_directory,
 )
 
 environment_option = click.option(
@@ -168,18 +178,20 @@ rules_option = click.option(
 )
 
 
-select_options = combine_options(
-    *(
-        click.option(
-            name,
-            metavar="RULE|GROUP|REQUIREMENT",
-            multiple=True,
-            callback=names,
-            shell_complete=completed_from(selectors),
-            help=f"{does} Repeatable, or comma-separated.",
-        )
-        for name, does in (("--select", "Run only these rules."), ("--ignore", "Skip these rules."))
+def _selector_option(name: str, summary: str) -> Callable[[F], F]:
+    return click.option(
+        name,
+        metavar="RULE|GROUP|REQUIREMENT",
+        multiple=True,
+        callback=names,
+        shell_complete=completed_from(selectors),
+        help=f"{summary} Repeatable, or comma-separated.",
     )
+
+
+select_options = combine_options(
+    _selector_option("--select", "Run only these rules."),
+    _selector_option("--ignore", "Skip these rules."),
 )
 
 
@@ -224,9 +236,26 @@ exclude_options = combine_options(
 )
 
 
+baseline_options = combine_options(
+    click.option(
+        "--baseline",
+        metavar="FILE",
+        type=LocalPath(),
+        help="Report only findings that are not in FILE.",
+    ),
+    click.option(
+        "--write-baseline",
+        metavar="FILE",
+        type=LocalPath(),
+        envvar="KAFKALINT_WRITE_BASELINE",
+        help="Accept all current findings by writing them to FILE.",
+    ),
+)
+
+
 color_option = click.option(
     "--color",
-    type=click.Choice(["auto", "always", "never"]),
+    type=click.Choice(get_args(ColorChoice)),
     default="auto",
     show_default=True,
     help="Coloured output; auto: on a terminal, unless NO_COLOR is set.",

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Any
 
 import click
 
-from kafkalint.audit import audit_clusters, read_clusters
+from kafkalint.audit import Options, audit_clusters, read_clusters
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.cli import BUG, options, outcome, running_cluster, terminal
+from kafkalint.cli import BUG, audit_setup, options, running_cluster, terminal
+from kafkalint.cli.arguments import pass_arguments
 from kafkalint.cli.configured import Command
 from kafkalint.cli.local_path import LocalPath
+from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.core import paths
 from kafkalint.core.errors import UsageError
 from kafkalint.core.record import replace
@@ -20,6 +21,14 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.plan import files, procedure
 from kafkalint.model import platform_of
 from kafkalint.readers.assembly.identity import matching_cluster
+
+
+class PlanArguments(ClusterArguments):
+    """The arguments of `kafkalint plan`."""
+
+    out: str
+    throttle: int
+    against: tuple[str, ...]
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -45,23 +54,22 @@ from kafkalint.readers.assembly.identity import matching_cluster
     help="Files that manage this cluster's topics: plan edits to them. Repeatable.",
 )
 @running_cluster.cluster_options
-@click.pass_context
-def command(
-    ctx: click.Context, /, out: str, throttle: int, against: tuple[str, ...], **_: Any
-) -> int:
+@pass_arguments(PlanArguments)
+def command(ctx: click.Context, args: PlanArguments) -> int:
     """Write the steps that make a running cluster ready. Nothing in the cluster is changed.
 
     Exit status: 0 the plan was written; 2 usage error; 3 the cluster could not be reached, or
     some brokers or topics could not be listed.
     """
     ctx.with_resource(gc_disabled())
-    cluster, notices = running_cluster.load_cluster(ctx)
+    cluster, notices = running_cluster.load_cluster(ctx, args)
     if cluster.managed is not None and not platform_of(cluster).allows_reassignment:
         raise UsageError(f"{cluster.platform} places replicas itself", remedy="use kafkalint live")
-    report = audit_clusters([cluster], notices, outcome.audit_options(ctx))
+    audit_options = audit_setup.with_configuration(ctx, Options())
+    report = audit_clusters([cluster], notices, audit_options)
     notices = report.notices
-    if against:
-        described, file_notices, _files = read_clusters(against, outcome.audit_options(ctx))
+    if args.against:
+        described, file_notices, _files = read_clusters(args.against, audit_options)
         cluster = replace(cluster, described=matching_cluster(described, cluster))
         notices += file_notices
     for notice in notices:
@@ -72,11 +80,11 @@ def command(
     serious = [finding for finding in report.active if finding.severity >= Severity.HIGH]
     plan = procedure.build(cluster, report.checklist_of(report.clusters[0]), serious)
     try:
-        archive = files.write(files.render(plan, throttle, ctx.params["connect_to"]), Path(out))
+        archive = files.write(files.render(plan, args.throttle, args.connect_to), Path(args.out))
     except OSError as problem:
-        raise UsageError(f"cannot be written: {problem.strerror}", path=out) from None
+        raise UsageError(f"cannot be written: {problem.strerror}", path=args.out) from None
     summary = {
-        "Plan": paths.normalize(paths.join(out, files.README)),
+        "Plan": paths.normalize(paths.join(args.out, files.README)),
         "Partitions to move": f"{len(plan.placement.moves):,}",
         "Replicas to copy": f"{sum(batch.copies for batch in plan.batches):,}",
         "Partitions left out": sum(map(len, plan.placement.deferred.values())),

@@ -6,17 +6,24 @@ import json
 import sys
 from collections.abc import Iterator, Sequence
 from itertools import groupby
-from typing import Any
+from typing import Literal
 
 import click
 
 from kafkalint.cli import options
+from kafkalint.cli.arguments import pass_arguments
 from kafkalint.cli.configured import Command, config_options, configuration_of
-from kafkalint.cli.outcome import Arguments
-from kafkalint.cli.terminal import prepare_stdout, show, stdout_style, write_stdout
-from kafkalint.core.environments import ENVIRONMENTS, EnvironmentName, without_detection
+from kafkalint.cli.terminal import ColorChoice, prepare_stdout, show, stdout_style, write_stdout
+from kafkalint.core.environments import (
+    ENVIRONMENTS,
+    EnvironmentChoice,
+    EnvironmentName,
+    without_detection,
+)
+from kafkalint.core.record import Record
 from kafkalint.core.visible import visible
 from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import environment_name, say
@@ -35,7 +42,18 @@ _KINDS = {
     "manifest.yaml": "kubernetes",
     "values.yaml": "helm",
 }
-"""Endings of the examples' file names, and what such a file is."""
+"""The source format of an example's file, by the ending of its name."""
+
+
+class RulesArguments(Record):
+    """The arguments of `kafkalint rules`."""
+
+    environment: EnvironmentChoice
+    format_: Literal["text", "json"]
+    select: tuple[str, ...]
+    ignore: tuple[str, ...]
+    rules_dirs: tuple[str, ...]
+    color: ColorChoice
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -54,13 +72,12 @@ _KINDS = {
 @config_options
 @options.color_option
 @options.language_option
-@click.pass_context
-def command(ctx: click.Context, /, **params: Any) -> None:
+@pass_arguments(RulesArguments)
+def command(ctx: click.Context, args: RulesArguments) -> None:
     """List all rules with their id, tier, severity and title.
 
     `kafkalint explain RULE` describes one of them.
     """
-    args = Arguments(**params)
     configuration = configuration_of(ctx)
     rules = catalogue.load(
         args.rules_dirs,
@@ -84,9 +101,7 @@ def lines(rules: Sequence[Rule], environment: EnvironmentName, paint: Paint) -> 
         yield paint(group, "bold")
         for rule in members:
             severity = rule.severity[environment]
-            word = paint(
-                f"{severity.word if severity else 'off':<8}", severity.word if severity else "dim"
-            )
+            word = paint(f"{_severity_word(severity):<8}", severity.word if severity else "dim")
             title = rule.problem(language=_language.current()).title
             tier = paint(rule.tier, "dim") if rule.is_pedantic else f"{rule.tier:<8}"
             yield f"  {rule.id:<{width}}  {tier}  {word}  {visible(title)}"
@@ -94,6 +109,10 @@ def lines(rules: Sequence[Rule], environment: EnvironmentName, paint: Paint) -> 
     yield say("rules.total", count=len(rules), environment=environment_name(environment))
     if any(rule.is_pedantic for rule in rules):
         yield say("rules.pedantic")
+
+
+def _severity_word(severity: Severity | None) -> str:
+    return severity.word if severity else "off"
 
 
 def sources(rule: Rule) -> tuple[str, ...]:
@@ -109,8 +128,7 @@ def _write_json(rules: Sequence[Rule]) -> None:
     sys.stdout.write("\n")
 
 
-def _as_dict(rule: Rule) -> dict[str, Any]:
-    severities = {name: rule.severity[name] for name in ENVIRONMENTS}
+def _as_dict(rule: Rule) -> dict[str, object]:
     return {
         "id": rule.id,
         "group": rule.group,
@@ -119,7 +137,7 @@ def _as_dict(rule: Rule) -> dict[str, Any]:
         "tier": rule.tier,
         "pedantic_problems": [code for code in rule.codes if rule.problem(code).is_pedantic],
         "for": rule.kind,
-        "severity": {name: s.word if s else "off" for name, s in severities.items()},
+        "severity": {name: _severity_word(rule.severity[name]) for name in ENVIRONMENTS},
         "sources": list(sources(rule)),
         "guide": rule.guide or None,
         "references": list(rule.references),

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import logging
 from pathlib import Path
-from types import SimpleNamespace
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import click
 from msgspec.structs import replace
@@ -19,6 +18,7 @@ from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import log
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.notices import Notice
+from kafkalint.core.record import Record
 from kafkalint.model import Cluster
 from kafkalint.network.aws import account
 from kafkalint.network.aws.calls import Session
@@ -28,6 +28,9 @@ from kafkalint.network.client.connection_settings import Settings
 from kafkalint.readers.live import model, notices
 from kafkalint.readers.live.snapshot import Snapshot, from_json
 from kafkalint.workspace.workspace import as_utf8
+
+if TYPE_CHECKING:
+    from kafkalint.network.cluster_reading import TaskName
 
 _logger = logging.getLogger(__name__)
 
@@ -124,6 +127,28 @@ cluster_options = options.combine_options(
 """The options that `load_cluster` needs."""
 
 
+class ClientArguments(Record):
+    """The values of `bootstrap_option` and `client_options`."""
+
+    bootstrap: tuple[str, ...]
+    command_config: str | None
+    extra: tuple[str, ...]
+    bootstrap_controller: tuple[str, ...]
+    controller_command_config: str | None
+    connect_to: tuple[str, ...]
+    timeout: float
+
+
+class ClusterArguments(ClientArguments):
+    """The values of `cluster_options`, which select a running cluster or its snapshot."""
+
+    cluster: str
+    msk: str | None
+    region: str
+    profile: str
+    from_snapshot: str | None
+
+
 class ConnectionOptions(NamedTuple):
     """Connection options: the properties file, `-X` overrides, total timeout and probing."""
 
@@ -131,13 +156,15 @@ class ConnectionOptions(NamedTuple):
     extra: tuple[str, ...]
     seconds: float
     probe: bool
-    tasks: tuple[str, ...] = ()  # of cluster_reading; all if empty
+    tasks: tuple[TaskName, ...] = ()  # all if empty
     connect_to: tuple[str, ...] = ()
     bootstrap_controller: tuple[str, ...] = ()
     controller_command_config: str | None = None
 
     @staticmethod
-    def of(args: SimpleNamespace, *, probe: bool, tasks: tuple[str, ...] = ()) -> ConnectionOptions:
+    def of(
+        args: ClientArguments, *, probe: bool, tasks: tuple[TaskName, ...] = ()
+    ) -> ConnectionOptions:
         """Return the values of a command's `client_options`. Raises UsageError."""
         if args.controller_command_config and not args.bootstrap_controller:
             raise click.UsageError("--controller-command-config needs --bootstrap-controller.")
@@ -180,7 +207,7 @@ class ConnectionOptions(NamedTuple):
         from kafkalint.network import cluster_reading, connection
 
         with (
-            progress(", ".join(settings.bootstrap)) as tell,
+            progress(", ".join(settings.bootstrap)) as show_progress,
             log.timed(_logger, "stage read cluster"),
         ):
             return cluster_reading.take(
@@ -190,11 +217,13 @@ class ConnectionOptions(NamedTuple):
                 connect_seconds=connection.SECONDS + self._added_seconds / 4,
                 probe=self.probe,
                 tasks=self.tasks,
-                progress=tell,
+                progress=show_progress,
             )
 
 
-def load_cluster(ctx: click.Context, *tasks: str) -> tuple[Cluster, list[Notice]]:
+def load_cluster(
+    ctx: click.Context, args: ClusterArguments, tasks: tuple[TaskName, ...] = ()
+) -> tuple[Cluster, list[Notice]]:
     """Return the selected cluster with its configured zones, and notices about unread parts.
 
     `tasks` limits the requests to those tasks of `cluster_reading`, such as "topics". Include
@@ -205,12 +234,11 @@ def load_cluster(ctx: click.Context, *tasks: str) -> tuple[Cluster, list[Notice]
         UsageError: If the options do not select exactly one cluster.
         InputError: If the cluster or the snapshot cannot be read.
     """
-    args = SimpleNamespace(**ctx.params)
     brokers = ConnectionOptions.of(args, probe=False, tasks=tasks)
     if args.msk:
-        seen = read_msk(args, brokers, configuration_of(ctx), reads_metrics=False)
-        clusters = [*seen.clusters]
-        unread = [*seen.notices]
+        msk_reading = read_msk(args, brokers, configuration_of(ctx), reads_metrics=False)
+        clusters = [*msk_reading.clusters]
+        unread = [*msk_reading.notices]
         if len(clusters) != 1:
             raise click.UsageError("--msk must select exactly one cluster.")
     else:
@@ -220,7 +248,7 @@ def load_cluster(ctx: click.Context, *tasks: str) -> tuple[Cluster, list[Notice]
     return configuration_of(ctx).applied_to(clusters)[0], unread
 
 
-def read_snapshot(args: SimpleNamespace, brokers: ConnectionOptions) -> Snapshot:
+def read_snapshot(args: ClusterArguments, brokers: ConnectionOptions) -> Snapshot:
     """Load the selected snapshot, or take one. Raises UsageError or InputError."""
     if not args.from_snapshot:
         return brokers.take(brokers.settings(args.bootstrap))
@@ -244,13 +272,14 @@ def load_snapshot(path: str) -> Snapshot:
 
 
 def read_msk(
-    args: SimpleNamespace,
+    args: ClusterArguments,
     brokers: ConnectionOptions,
     configuration: Configuration,
     *,
     reads_metrics: bool,
 ) -> account.AuditedClusters:
-    """Read the selected MSK clusters. Raises UsageError or AwsProblem."""
+    """Read the clusters that --msk selects. Raises UsageError or AwsProblem."""
+    assert args.msk is not None
     if brokers.bootstrap_controller:
         raise click.UsageError("Amazon MSK hides its controllers: remove --bootstrap-controller.")
     has_client_settings = brokers.command_config or brokers.extra

@@ -7,9 +7,12 @@ import io
 import os
 import sys
 from collections.abc import Callable, Collection, Iterable
+from typing import Literal
 
 from kafkalint.core.errors import UsageError
 from kafkalint.reporters import Style
+
+ColorChoice = Literal["auto", "always", "never"]
 
 _ASCII_SYMBOLS = "kafkalint-symbols"
 _SYMBOLS = {"✓": "+", "✗": "x", "·": "-", "─": "-", "–": "-", "→": ">", "…": "..."}
@@ -26,8 +29,8 @@ def _replace_symbols(error: UnicodeError) -> tuple[str, int]:
 codecs.register_error(_ASCII_SYMBOLS, _replace_symbols)
 
 
-def stdout_style(color: str, show: Collection[str] = (), full: bool = False) -> Style:
-    """Return the style for standard output; `color` is auto, always or never."""
+def stdout_style(color: ColorChoice, show: Collection[str] = (), full: bool = False) -> Style:
+    """Return the style for standard output."""
     return Style(_colored(color), _columns(), frozenset(show), full)
 
 
@@ -42,7 +45,7 @@ def _columns() -> int:
         return 100
 
 
-def _colored(color: str) -> bool:
+def _colored(color: ColorChoice) -> bool:
     if color != "auto":
         return color == "always"
     if os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":

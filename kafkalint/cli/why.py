@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 import sys
-from typing import Any
 
 import click
 
-from kafkalint.audit import audit_with_sources, with_edits
-from kafkalint.cli import options, running_cluster
+from kafkalint.audit import Options, audit_with_sources, with_edits
+from kafkalint.cli import audit_setup, options, running_cluster
+from kafkalint.cli.arguments import pass_arguments
 from kafkalint.cli.configured import GroupedCommand, config_options
 from kafkalint.cli.live import audit_snapshot
 from kafkalint.cli.local_path import LocalPath
-from kafkalint.cli.outcome import Arguments, audit_options
 from kafkalint.cli.pages import error_page
-from kafkalint.cli.terminal import show, stdout_style
+from kafkalint.cli.running_cluster import ClientArguments
+from kafkalint.cli.terminal import ColorChoice, show, stdout_style
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import UsageError
 from kafkalint.engine import known_errors
@@ -24,7 +24,16 @@ from kafkalint.reporters import _language
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace.workspace import as_utf8
 
-_MOST_TEXT = 300_000  # characters of a pasted log
+_MAX_LOG_LENGTH = 300_000  # characters of a pasted log
+
+
+class WhyArguments(ClientArguments):
+    """The arguments of `kafkalint why`."""
+
+    error: str
+    paths: tuple[str, ...]
+    declared_cluster: str
+    color: ColorChoice
 
 
 @click.command(cls=GroupedCommand, context_settings=options.SETTINGS)
@@ -37,7 +46,8 @@ _MOST_TEXT = 300_000  # characters of a pasted log
 @verbose_option
 @options.color_option
 @options.language_option
-def command(**params: Any) -> None:
+@pass_arguments(WhyArguments)
+def command(ctx: click.Context, args: WhyArguments) -> None:
     """Explain an error or log line, and find its cause.
 
     ERROR is the text, or - to read a log or stack trace from standard input.
@@ -45,24 +55,25 @@ def command(**params: Any) -> None:
     PATH is a file or directory to search for causes (default: the current directory). With
     --bootstrap, the running cluster is checked instead.
     """
-    args = Arguments(**params)
     text = _piped_log() if args.error == "-" else args.error
     errors = known_errors.find(text)
-    # No verdict depends on it, and production would withhold the repair of a plaintext listener.
-    chosen = audit_options(
-        click.get_current_context(),
+    # No cause depends on the environment, and production would withhold the fix of a plaintext
+    # listener.
+    audit_options = Options(
         environment=AUTO,
         compose_default=DEVELOPMENT_COMPOSE,
         suppressions=False,
         pedantic=True,
+        cluster=args.declared_cluster,
     )
+    audit_options = audit_setup.with_configuration(ctx, audit_options)
     reports: list[Report] = []
     if args.bootstrap:
         brokers = running_cluster.ConnectionOptions.of(args, probe=True)
         snapshot = brokers.take(brokers.settings(args.bootstrap))
-        reports.append(audit_snapshot(snapshot, (), chosen))
+        reports.append(audit_snapshot(snapshot, (), audit_options))
     if args.paths or not args.bootstrap:
-        report, sources = audit_with_sources(args.paths or (".",), chosen)
+        report, sources = audit_with_sources(args.paths or (".",), audit_options)
         reports.append(with_edits(report, sources, error_page.shown_findings(errors, report)))
     reports = [_language.localized(report) for report in reports]
     if not (errors or error_page.broken(reports)):
@@ -72,14 +83,13 @@ def command(**params: Any) -> None:
             "`kafkalint live` for a full audit",
         )
     paint = Paint(stdout_style(args.color))
-    show(
-        error_page.lines(errors, reports, paint)
-        if errors
-        else error_page.unknown_error(reports, paint)
-    )
+    if errors:
+        show(error_page.lines(errors, reports, paint))
+    else:
+        show(error_page.unknown_error(reports, paint))
 
 
 def _piped_log() -> str:
     # A character has up to four bytes. A log may hold any bytes, so none is an error.
-    content = as_utf8(sys.stdin.buffer.read(4 * _MOST_TEXT))
-    return content.decode(errors="replace")[:_MOST_TEXT]
+    content = as_utf8(sys.stdin.buffer.read(4 * _MAX_LOG_LENGTH))
+    return content.decode(errors="replace")[:_MAX_LOG_LENGTH]

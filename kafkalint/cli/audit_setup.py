@@ -1,0 +1,83 @@
+"""The options of an audit, built from a command's arguments and the configuration file."""
+
+from __future__ import annotations
+
+import click
+from click.core import ParameterSource
+
+from kafkalint.audit import Inputs, Options
+from kafkalint.audit.baselines import BaselineOptions
+from kafkalint.audit.log_messages import log_options
+from kafkalint.audit.options import with_variables
+from kafkalint.cli.arguments import BaselineArguments, FileArguments, SelectionArguments
+from kafkalint.cli.configured import configuration_of
+from kafkalint.core.record import replace
+from kafkalint.workspace.workspace import report_path
+
+
+def selection_of(ctx: click.Context, args: SelectionArguments) -> Options:
+    """Return options with only the selected rules and environment.
+
+    Complete them with `for_files` or `with_configuration`.
+    """
+    return Options(
+        environment=args.environment,
+        environment_chosen_by=_environment_source(ctx),
+        select=args.select,
+        ignore=args.ignore,
+        pedantic=args.pedantic,
+        rules_dirs=args.rules_dirs,
+    )
+
+
+def _environment_source(ctx: click.Context) -> str:
+    match ctx.get_parameter_source("environment"):
+        case ParameterSource.COMMANDLINE:
+            return "--env"
+        case ParameterSource.ENVIRONMENT:
+            return "KAFKALINT_ENV"
+        case ParameterSource.DEFAULT_MAP:
+            return configuration_of(ctx).name
+        case _:
+            return "default"
+
+
+def with_configuration(ctx: click.Context, options: Options) -> Options:
+    """Add the configuration file to the options, and log them for `--verbose`.
+
+    Raises:
+        FileError: The configuration file is invalid.
+    """
+    options = replace(options, configuration=configuration_of(ctx))
+    log_options(options)
+    return options
+
+
+def for_files(ctx: click.Context, args: FileArguments, options: Options) -> Options:
+    """Add the configuration file, the exclusions and the supplied values to the options.
+
+    Raises:
+        FileError: The configuration file is invalid.
+        UsageError: A file of `--var-file` is missing, unreadable or invalid.
+    """
+    options = replace(
+        options,
+        cluster=args.declared_cluster,
+        kafka_version=args.kafka_version,
+        exclude=args.exclude,
+        gitignore=not args.no_gitignore,
+        inputs=Inputs(values=tuple(map(report_path, args.values))),
+    )
+    return with_variables(with_configuration(ctx, options), args.var_files, args.tf_var_env)
+
+
+def baseline_of(
+    ctx: click.Context, args: BaselineArguments, *, writes: bool = True
+) -> BaselineOptions:
+    """Return the baseline options of a command; without `writes`, --write-baseline is ignored."""
+    write_to = args.write_baseline if writes else None
+    return BaselineOptions(
+        read_from=args.baseline or "",
+        write_to=write_to or "",
+        mandatory=configuration_of(ctx).mandatory_rules,
+    )
