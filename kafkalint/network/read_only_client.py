@@ -33,7 +33,7 @@ from kafkalint.network.client.single_connection import (
     context_for,
 )
 from kafkalint.readers.live.permissions import NEEDS
-from kafkalint.readers.live.snapshot import Refusal
+from kafkalint.readers.live.snapshot import Permission, Refusal
 
 READ_ONLY_APIS = frozenset(
     {
@@ -288,14 +288,18 @@ def refusal(call: str, scope: str, error: BaseException | None, count: int = 1) 
     """Classify a failed request, recording the permission or version that it needs."""
     kind = _error_kind(error)
     needs = ""
-    need = NEEDS.get(call)
-    if need and kind == "permission":
-        needs = need.permission
+    permission = None
+    if call in NEEDS and kind == "permission":
+        needs = NEEDS[call].description
+        permission = NEEDS[call].permission
+        # The same request describes nodes and topics, whose ACLs are separate.
         if call == "DescribeConfigs" and not scope.startswith(("broker", "controller", "cluster")):
-            needs = needs.replace("the cluster", "the " + ("topics" if count > 1 else scope))
-    elif need and kind == "version":
-        needs = f"Kafka {need.version}"
-    return Refusal(call, scope, kind, _error_text(error), needs, count)
+            resource = "topics" if count > 1 else scope
+            needs = f"DescribeConfigs on the {resource}"
+            permission = Permission("DescribeConfigs", "topic")
+    elif call in NEEDS and kind == "version":
+        needs = f"Kafka {NEEDS[call].version}"
+    return Refusal(call, scope, kind, _error_text(error), needs, count, permission)
 
 
 def combined_refusal(

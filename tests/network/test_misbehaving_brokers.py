@@ -37,7 +37,7 @@ from kafkalint.network.client.connection_settings import Sasl, Settings
 from kafkalint.network.client.single_connection import BrokerConnection
 from kafkalint.network.cluster_reading import UnreachableCluster, take
 from kafkalint.network.credential_redaction import redact_snapshot
-from kafkalint.readers.live.snapshot import Refusal, Snapshot
+from kafkalint.readers.live.snapshot import Permission, Refusal, Snapshot
 
 pytestmark = pytest.mark.conformance
 
@@ -207,6 +207,7 @@ def test_denial_reports_required_permission(cluster: Make) -> None:
             "permission",
             "CLUSTER_AUTHORIZATION_FAILED",
             "DescribeConfigs on the cluster",
+            permission=Permission("DescribeConfigs", "cluster"),
         ),
     )
 

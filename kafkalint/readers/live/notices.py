@@ -146,8 +146,8 @@ def _grants(user: str, snapshot: Snapshot) -> Iterator[str]:
     """Yield a kafka-acls.sh command for each operation that the user lacks."""
     reach = ["--bootstrap-server", ",".join(snapshot.bootstrap), "--command-config", ADMIN_FILE]
     program = shell_words.join(["kafka-acls.sh", *reach, "--add", "--allow-principal", user])
-    for operation, rights in groupby(missing_rights(snapshot), lambda right: right[0]):
-        resources = (_resource_option(resource_type) for _, resource_type in rights)
+    for operation, rights in groupby(missing_rights(snapshot), lambda right: right.operation):
+        resources = (_resource_option(right.resource_type) for right in rights)
         yield f"{program} --operation {operation} {' '.join(resources)}"
 
 

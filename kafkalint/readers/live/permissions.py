@@ -14,25 +14,35 @@ from msgspec.structs import replace
 
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.regex import regex
 from kafkalint.model.authorizer import EVERY_CLIENT, Resource
-from kafkalint.readers.live.snapshot import Acl, Broker, Refusal, Snapshot
+from kafkalint.readers.live.snapshot import Acl, Broker, Permission, Refusal, Snapshot
 
 ADMINISTRATES = frozenset({"ALL", "ALTER"})
-_LISTS = (("Metadata", "topics"), ("ListGroups", "groups"))
-_RIGHT = regex(r"(Describe|DescribeConfigs) on the (?:cluster or on the )?(cluster|topic|group)")
 
 
-class RequiredPermission(NamedTuple):
-    """The permission that a call needs, the first version of Kafka that knows it, its answer."""
+class RequestRequirements(NamedTuple):
+    """What a request needs, and what it returns.
 
-    permission: str
+    Attributes:
+        permission: The permission to grant if it is denied.
+        description: The permissions that it needs, as display text.
+        version: The first version of Kafka that supports it.
+        answer: The contents of its response, as display text.
+    """
+
+    permission: Permission
+    description: str
     version: str
     answer: str
 
 
 NEEDS = {
-    call: RequiredPermission(*entry)
+    call: RequestRequirements(
+        Permission(entry["operation"], entry["resource_type"]),
+        entry["description"],
+        entry["version"],
+        entry["answer"],
+    )
     for call, entry in json_table("kafka", "permissions.json").items()
 }
 
@@ -58,27 +68,29 @@ def with_incomplete_lists(snapshot: Snapshot) -> Snapshot:
     return replace(snapshot, topics=topics, groups=groups, refusals=(*snapshot.refusals, *refusals))
 
 
-def is_suspected(refusal: Refusal) -> bool:
-    """Return whether `with_incomplete_lists` inferred the refusal, which no broker sent."""
-    return any(refusal == _hidden(*of, some) for of in _LISTS for some in (False, True))
+def _hidden(call: str, resources: str, are_some_visible: bool) -> Refusal:
+    if are_some_visible:
+        error = f"only {resources} that this user may describe are visible"
+        permission = Permission("Describe", "cluster")  # It shows whether the list is complete.
+    else:
+        error = "none are visible"
+        permission = NEEDS[call].permission
+    needs = NEEDS[call].description
+    return Refusal(
+        call, resources, "permission", error, needs, permission=permission, inferred=True
+    )
 
 
-def _hidden(call: str, what: str, some: bool) -> Refusal:
-    error = f"only {what} that this user may describe are visible" if some else "none are visible"
-    return Refusal(call, what, "permission", error, NEEDS[call].permission)
-
-
-def missing_rights(snapshot: Snapshot) -> list[tuple[str, str]]:
-    """Return the operation and resource type of each right that was denied and has no ACL."""
-    rights = set()
-    for refusal in snapshot.refusals:
-        if any(refusal == _hidden(*of, some=True) for of in _LISTS):
-            rights.add(("Describe", "cluster"))  # It shows whether the list is complete.
-        elif refusal.kind == "permission" and (match := _RIGHT.match(refusal.needs)):
-            rights.add((match[1], match[2]))
-    if ("Describe", "topic") in rights and not snapshot.topics:
-        rights.add(("DescribeConfigs", "topic"))  # Without topics, it could not be tried.
-    return sorted(right for right in rights if not _is_granted(snapshot, *right))
+def missing_rights(snapshot: Snapshot) -> list[Permission]:
+    """Return each permission that a denied request needs and no ACL grants, sorted."""
+    needed = {refusal.permission for refusal in snapshot.refusals if refusal.permission}
+    if Permission("Describe", "topic") in needed and not snapshot.topics:
+        needed.add(Permission("DescribeConfigs", "topic"))  # Without topics, it could not be tried.
+    return sorted(
+        permission
+        for permission in needed
+        if not _is_granted(snapshot, permission.operation, permission.resource_type)
+    )
 
 
 def _is_granted(snapshot: Snapshot, operation: str, resource_type: str) -> bool:

@@ -10,15 +10,21 @@ from __future__ import annotations
 from typing import Annotated, Literal, NoReturn, TypeVar
 
 import msgspec
+from msgspec.structs import replace
 
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible_json
 from kafkalint.knowledge.secrets.detection import LONGEST
 from kafkalint.model.facts.listeners import resolution
 
 VERSION = 1
 Text = Annotated[str, msgspec.Meta(max_length=LONGEST)]
+_SAVED_NEEDS = regex(
+    r"(?P<operation>Describe|DescribeConfigs) on the (?:cluster or on the )?"
+    r"(?P<resource_type>cluster|topic|group)"
+)
 
 
 class Plain(msgspec.Struct, frozen=True, omit_defaults=True, forbid_unknown_fields=False):
@@ -339,6 +345,14 @@ CONNECTION_TIMEOUT = "connection timed out"
 """In `Refusal.error`, marks a host that accepted no connection. Saved snapshots contain it."""
 
 
+class Permission(Plain, frozen=True, order=True):
+    """An ACL operation on the cluster, or on all resources of a type."""
+
+    # Closed sets, because these become words of the kafka-acls.sh commands in a report.
+    operation: Literal["Describe", "DescribeConfigs", "Read"]
+    resource_type: Literal["cluster", "group", "topic"]
+
+
 class Refusal(Plain, frozen=True):
     """A failed request, which leaves the facts of `scope` unknown.
 
@@ -347,6 +361,9 @@ class Refusal(Plain, frozen=True):
     stands for. `kind`: "permission" (`needs` names the operation and the resource),
     "version" (`needs` names Kafka's version), "timeout", "unavailable", "error", or "limit"
     for what was not contacted.
+
+    `needs` is display text. `permission` is what to grant after a denied request to Kafka.
+    `inferred` is true if no broker denied the request, but ACLs may have filtered its response.
     """
 
     call: Text
@@ -355,6 +372,8 @@ class Refusal(Plain, frozen=True):
     error: Text
     needs: Text = ""
     count: int = 1
+    permission: Permission | None = None
+    inferred: bool = False
 
     @property
     def outcome(self) -> Reason:
@@ -483,9 +502,26 @@ def from_json(data: bytes, path: str = "") -> Snapshot:
             _reject_file(
                 path, f"snapshot version {version} is not supported", "Use a newer kafkalint."
             )
-        return msgspec.json.decode(data, type=Snapshot)
+        snapshot = msgspec.json.decode(data, type=Snapshot)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
         _reject_file(path, f"not a snapshot: {problem}")
+    return replace(snapshot, refusals=tuple(map(_upgraded, snapshot.refusals)))
+
+
+def _upgraded(refusal: Refusal) -> Refusal:
+    """Add `permission` and `inferred` to a refusal that was saved before these fields existed.
+
+    The texts here are those in such files, and must not follow changes of the current wording.
+    """
+    if refusal.kind != "permission" or refusal.permission:
+        return refusal
+    match = _SAVED_NEEDS.match(refusal.needs)
+    if match is None:
+        return refusal
+    if refusal.error == f"only {refusal.scope} that this user may describe are visible":
+        return replace(refusal, permission=Permission("Describe", "cluster"), inferred=True)
+    permission = msgspec.convert(match.groupdict(), Permission)
+    return replace(refusal, permission=permission, inferred=refusal.error == "none are visible")
 
 
 class _Versioned(msgspec.Struct):

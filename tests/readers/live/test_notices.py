@@ -7,7 +7,7 @@ import pytest
 from kafkalint.network.read_only_client import ApiError, refusal
 from kafkalint.readers.live import notices
 from kafkalint.readers.live.permissions import with_incomplete_lists
-from kafkalint.readers.live.snapshot import Acl, Refusal, Snapshot, Topic
+from kafkalint.readers.live.snapshot import Acl, Permission, Refusal, Snapshot, Topic
 
 DENIED = "CLUSTER_AUTHORIZATION_FAILED"
 
@@ -48,8 +48,22 @@ def test_identical_failures_share_one_notice(
 
 
 FORBIDDEN = (
-    Refusal("DescribeAcls", "cluster", "permission", DENIED, "Describe on the cluster"),
-    Refusal("Metadata", "topics", "permission", "none are visible", "Describe on the topics"),
+    Refusal(
+        "DescribeAcls",
+        "cluster",
+        "permission",
+        DENIED,
+        "Describe on the cluster",
+        permission=Permission("Describe", "cluster"),
+    ),
+    Refusal(
+        "Metadata",
+        "topics",
+        "permission",
+        "none are visible",
+        "Describe on the topics",
+        permission=Permission("Describe", "topic"),
+    ),
 )
 
 

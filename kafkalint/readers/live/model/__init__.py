@@ -25,7 +25,7 @@ from kafkalint.readers.live.model.liveness import assess
 from kafkalint.readers.live.model.metrics import with_metrics
 from kafkalint.readers.live.model.nodes import connected_listener
 from kafkalint.readers.live.model.settings import logical_origin
-from kafkalint.readers.live.permissions import NEEDS, is_suspected
+from kafkalint.readers.live.permissions import NEEDS
 from kafkalint.readers.live.snapshot import Broker, Snapshot
 
 _PROVISIONING_FIELDS = (
@@ -173,7 +173,7 @@ def without_kafka_assumptions(snapshot: Snapshot) -> Snapshot:
     for refusal in snapshot.refusals:
         if refusal.kind == "version":
             refusals.append(structs.replace(refusal, kind="unsupported", needs=""))
-        elif snapshot.acls != () or not is_suspected(refusal):
+        elif snapshot.acls != () or not refusal.inferred:
             refusals.append(refusal)
         elif refusal.scope == "topics":
             snapshot = structs.replace(snapshot, topics=snapshot.topics or ())
