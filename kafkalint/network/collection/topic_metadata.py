@@ -137,16 +137,12 @@ def _broker_ids(numbers: Iterable[int] | None) -> tuple[int, ...] | None:
 def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Iterator[Snapshot]:
     """Yield topic settings in concurrently fetched batches, then the failures."""
     names = [topic.name for topic in listing.topics or ()]
-    requests = [
-        (
-            None,
-            configs_request(TOPIC, names[start : start + TOPICS_AT_ONCE], include_synonyms=False),
-        )
-        for start in range(0, len(names), TOPICS_AT_ONCE)
-    ]
-    shared_configs: dict[
-        tuple[Any, ...], dict[str, Config]
-    ] = {}  # most topics share their settings
+    requests = []
+    for start in range(0, len(names), TOPICS_AT_ONCE):
+        requested_names = names[start : start + TOPICS_AT_ONCE]
+        requests.append((None, configs_request(TOPIC, requested_names, include_synonyms=False)))
+    # Most topics have the same settings, which are converted and stored only once.
+    shared_configs: dict[tuple[object, ...], dict[str, Config]] = {}
     failed: list[tuple[str, BaseException]] = []
     for first in range(0, len(requests), REQUESTS_AT_ONCE):
         batch = requests[first : first + REQUESTS_AT_ONCE]
