@@ -6,9 +6,10 @@ import posixpath
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
+from typing import NamedTuple
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, as_reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, as_reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
@@ -42,22 +43,16 @@ _OTHER_USERS = regex(r"(?i)clickhouse|solr|hbase|hadoop|druid|pinot|pulsar|nifi|
 """Other ZooKeeper users, as they appear in file names."""
 
 
+class _PodContainer(NamedTuple):
+    workload: Workload
+    member: ContainerMember
+
+
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the clusters that the manifests run, with notices for skipped input."""
     reading = Reading()
-    directories: dict[str, list[SourceFile]] = {}
-    for file in files:
-        directories.setdefault(file.directory, []).append(file)
-    running = []
-    for together in directories.values():
-        if any(map(may_run_server, together)):
-            if _serve_others(together, workspace):
-                message = "ZooKeeper serves programs other than Kafka: not checked"
-                reading.notices.append(Notice("skipped", together[0].path, 0, message))
-            else:
-                running.append(together)
-    for together in running:
-        resources = [resource for file in together for resource in _objects(file, reading)]
+    for directory_files in _server_directories(files, workspace, reading.notices):
+        resources = [resource for file in directory_files for resource in _objects(file, reading)]
         for applied in _deployments(resources):
             deployed = Resources(applied, reading.notices)
             clusters = _clusters(deployed)
@@ -66,6 +61,26 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         used = (path for cluster in reading.clusters for path in cluster.used_files)
         reading.consumed.update(path for path in used if not is_named_manifest(path))
     return reading
+
+
+def _server_directories(
+    files: Sequence[SourceFile], workspace: Workspace, notices: list[Notice]
+) -> list[list[SourceFile]]:
+    """Return the files of each directory that may run Kafka or its ZooKeeper."""
+    by_directory: dict[str, list[SourceFile]] = {}
+    for file in files:
+        by_directory.setdefault(file.directory, []).append(file)
+
+    directories = []
+    for directory_files in by_directory.values():
+        if not any(map(may_run_server, directory_files)):
+            continue
+        if _serve_others(directory_files, workspace):
+            message = "ZooKeeper serves programs other than Kafka: not checked"
+            notices.append(Notice("skipped", directory_files[0].path, 0, message))
+        else:
+            directories.append(directory_files)
+    return directories
 
 
 def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Cluster]:
@@ -89,8 +104,8 @@ def _serve_others(files: Sequence[SourceFile], workspace: Workspace) -> bool:
     """Return whether the files run ZooKeeper for an application other than Kafka."""
     if any("kafka" in file.text.plain.lower() for file in files):
         return False
-    beside = workspace.list(posixpath.dirname(files[0].path) or ".")
-    return any(_OTHER_USERS.search("/".join(path.split("/")[-2:])) for path in beside)
+    neighbours = workspace.list(posixpath.dirname(files[0].path) or ".")
+    return any(_OTHER_USERS.search("/".join(path.split("/")[-2:])) for path in neighbours)
 
 
 @lru_cache(maxsize=256)
@@ -103,7 +118,11 @@ def _objects(file: SourceFile, reading: Reading) -> list[KubernetesObject]:
     """Return the resources of a file, keeping the last definition of each."""
     manifest = _manifest(file.text)
     reading.notices.extend(manifest.problems(file.path, has_server_image))
-    return list({(x.kind, x.name, x.namespace): x for x in manifest.objects}.values())
+    by_identity = {
+        (resource.kind, resource.name, resource.namespace): resource
+        for resource in manifest.objects
+    }
+    return list(by_identity.values())
 
 
 def _deployments(resources: list[KubernetesObject]) -> Iterator[list[KubernetesObject]]:
@@ -112,21 +131,22 @@ def _deployments(resources: list[KubernetesObject]) -> Iterator[list[KubernetesO
     Workloads with the same name are alternatives. Each is combined with the resources of its
     file and namespace, and with all shared resources.
     """
-    parts: dict[tuple[str, str], list[KubernetesObject]] = {}
+    groups: dict[tuple[str, str], list[KubernetesObject]] = {}
     for resource in resources:
-        parts.setdefault((resource.root.path, resource.namespace), []).append(resource)
-    counts = Counter(
-        name for part_resources in parts.values() for name in _workloads(part_resources)
-    )
-    alternatives = {
-        part: group
-        for part, group in parts.items()
-        if any(counts[x] > 1 for x in _workloads(group))
-    }
-    shared = [item for part, group in parts.items() if part not in alternatives for item in group]
+        groups.setdefault((resource.root.path, resource.namespace), []).append(resource)
+    counts = Counter(workload for group in groups.values() for workload in _workloads(group))
+
+    alternatives = []
+    shared = []
+    for group in groups.values():
+        if any(counts[workload] > 1 for workload in _workloads(group)):
+            alternatives.append(group)
+        else:
+            shared += group
+
     if not alternatives:
         yield shared
-    for alternative in alternatives.values():
+    for alternative in alternatives:
         yield [*alternative, *shared]
 
 
@@ -139,49 +159,69 @@ def _workloads(resources: Iterable[KubernetesObject]) -> set[tuple[str, str]]:
 
 
 def _clusters(resources: Resources) -> list[Cluster]:
-    started = [
+    all_workloads = [
         workloads.read_workload(resource)
         for resource in resources.objects
         if resource.kind in workloads.WORKLOADS
     ]
-    members: list[ContainerMember] = []
-    partial = NO_REASON
-    variables = 0
-    servers: set[int] = set()
-    workload_of: dict[Origin, KubernetesObject] = {}
-    pods = (pod for workload in started for pod in workloads.pods(workload))
-    read = (
-        (pod.workload, member) for pod in pods for member in pod_containers.read(pod, resources)
-    )
-    for workload, member in read:
-        if len(members) == MAX_SERVERS or variables > _MAX_VARIABLES:
-            partial = as_reason(f"only the first {len(members)} nodes are checked")
-            place = member.described.anchor
-            resources.notices.append(Notice("unreadable", place.path, place.line, partial))
-            break
-        members.append(member)
-        if member.described.role != "client":
-            servers.add(id(workload))
-            workload_of[member.described.anchor] = workload.resource
-        variables += len(member.described.environment)
-    if not members:
-        resources.notices.extend(_unknown(started))
-    applications = (workload.resource for workload in started if id(workload) not in servers)
-    programs = (
-        Program(resource.name, (), tuple(_texts(resource.root))) for resource in applications
-    )
-    others = {workload.resource.root.path for workload in started}
-    others -= {
-        member.described.anchor.path for member in members if member.described.role != "client"
-    }
-    paths = dict.fromkeys(resource.root.path for resource in resources.objects)
-    files = tuple(path for path in paths if path not in others)
-    deployment = Deployment("kubernetes", files, programs, partial)
+    containers, partial = _read_containers(all_workloads, resources)
+    if not containers:
+        resources.notices.extend(_unknown_image_notices(all_workloads))
+
+    servers = [container for container in containers if container.member.described.role != "client"]
+    files = _deployment_files(resources, all_workloads, servers)
+    deployment = Deployment("kubernetes", files, _applications(all_workloads, servers), partial)
+    members = [container.member for container in containers]
     clusters = deployments.clusters(deployment, members, resources.notices)
-    applied = [manifest for manifest in resources.objects if manifest.root.path in files]
-    used = [manifest for manifest in applied if manifest.kind != "StorageClass"]
-    clusters = _with_resources(clusters, used)
+
+    manifests = [
+        manifest
+        for manifest in resources.objects
+        if manifest.root.path in files and manifest.kind != "StorageClass"
+    ]
+    clusters = _with_resources(clusters, manifests)
+    workload_of = {member.described.anchor: workload.resource for workload, member in servers}
     return [_with_deployed_name(cluster, workload_of) for cluster in clusters]
+
+
+def _read_containers(
+    all_workloads: Iterable[Workload], resources: Resources
+) -> tuple[list[_PodContainer], Reason]:
+    """Return the containers related to Kafka, and the reason if a limit left some out."""
+    containers: list[_PodContainer] = []
+    variable_count = 0
+    pods = (pod for workload in all_workloads for pod in workloads.pods(workload))
+    for pod in pods:
+        for member in pod_containers.read(pod, resources):
+            if len(containers) == MAX_SERVERS or variable_count > _MAX_VARIABLES:
+                reason = as_reason(f"only the first {len(containers)} nodes are checked")
+                anchor = member.described.anchor
+                resources.notices.append(Notice("unreadable", anchor.path, anchor.line, reason))
+                return containers, reason
+            containers.append(_PodContainer(pod.workload, member))
+            variable_count += len(member.described.environment)
+    return containers, NO_REASON
+
+
+def _deployment_files(
+    resources: Resources, all_workloads: Iterable[Workload], servers: Iterable[_PodContainer]
+) -> tuple[str, ...]:
+    """Return the files of the resources, except those whose workloads are all applications."""
+    workload_paths = {workload.resource.root.path for workload in all_workloads}
+    server_paths = {server.member.described.anchor.path for server in servers}
+    application_paths = workload_paths - server_paths
+    paths = dict.fromkeys(resource.root.path for resource in resources.objects)
+    return tuple(path for path in paths if path not in application_paths)
+
+
+def _applications(
+    all_workloads: Iterable[Workload], servers: Iterable[_PodContainer]
+) -> Iterator[Program]:
+    """Yield a program for each workload that runs none of the servers."""
+    server_ids = {id(server.workload) for server in servers}
+    for workload in all_workloads:
+        if id(workload) not in server_ids:
+            yield Program(workload.resource.name, (), tuple(_texts(workload.resource.root)))
 
 
 def _with_resources(
@@ -197,8 +237,10 @@ def _with_resources(
         resources.append(resource)
     completed = []
     for cluster in clusters:
-        own = [item for item in resources if owners.get(item.anchor, clusters[0]) is cluster]
-        completed.append(replace(cluster, resources=tuple(own)))
+        cluster_resources = [
+            item for item in resources if owners.get(item.anchor, clusters[0]) is cluster
+        ]
+        completed.append(replace(cluster, resources=tuple(cluster_resources)))
     return completed
 
 
@@ -213,15 +255,15 @@ def _with_deployed_name(
     return replace(cluster, source=replace(cluster.source, deployed_name=names.pop()))
 
 
-def _unknown(started: Iterable[Workload]) -> Iterator[Notice]:
+def _unknown_image_notices(all_workloads: Iterable[Workload]) -> Iterator[Notice]:
     """Yield a notice for each container with a broker's name and an unrecognised image."""
-    for workload in started:
+    for workload in all_workloads:
         for container in workload.pod.get("containers").items():
             name = container.get("name").word
-            place = container.place
+            origin = container.place
             if roles.is_called_kafka(name):
                 message = f"{name} may be a broker, but nothing is known of its image: not checked"
-                yield Notice("skipped", place.path, place.line, message)
+                yield Notice("skipped", origin.path, origin.line, message)
 
 
 def _texts(root: Node) -> Iterator[str]:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.knowledge.images.family import Family
 from kafkalint.model import Container, Image, Node
 from kafkalint.model import Pod as NodePod
 from kafkalint.model.addresses import QUORUM_KEYS
@@ -46,7 +48,7 @@ _KAFKA_VARIABLE = regex(
 """Variables that Kafka's images read, among those of a ConfigMap for several programs."""
 _TAG = regex(r"\{\{[^{}]*\}\}")
 _LINKS = frozenset({"zookeeper.connect", *QUORUM_KEYS})
-"""Settings that tell which cluster a node belongs to."""
+"""Settings that determine which cluster a node belongs to."""
 _PORT_VARIABLE = "KAFKA_PORT"
 _MAX_CONTAINERS = 20
 """Maximum containers audited per pod."""
@@ -56,58 +58,86 @@ _KAFKA_PORT_FAMILIES = ("cp-", "confluent", "wurstmeister")
 _PROBED_SERVER = regex(
     r"--(?:zookeeper|bootstrap-server)[ =][\"']?(?!localhost|127\.|0\.0|\$)([\w.-]+):\d"
 )
-"""Annotations of controllers that restart pods when a Secret changes."""
+"""The host in a probe's command, if it is not the pod itself."""
 _PROBED_PORT = regex(
     r"(?:kafka-(?:topics|broker-api-versions|configs)\b.*?:|\bnc\s(?:-\w+\s+)*[\w.$-]+\s+)(\d{2,5})\b"
 )
 
 
+class _RelatedContainer(NamedTuple):
+    """A container that runs Kafka, ZooKeeper or a related service; `spec` is its field."""
+
+    described: DescribedContainer
+    spec: Field
+    environment: Environment
+
+
 def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
     """Yield the pod's containers that run Kafka, ZooKeeper or a related service."""
-    workload = pod.workload
-    listed = pod.workload.pod.get("containers").items()
-    if len(listed) > _MAX_CONTAINERS:
-        place = listed[_MAX_CONTAINERS].place
+    specs = pod.workload.pod.get("containers").items()
+    if len(specs) > _MAX_CONTAINERS:
+        origin = specs[_MAX_CONTAINERS].place
         message = f"only the first {_MAX_CONTAINERS} containers of a pod are checked"
-        resources.notices.append(Notice("unreadable", place.path, place.line, message))
-        del listed[_MAX_CONTAINERS:]
-    related = [entry for item in listed if (entry := _describe(item, pod, resources, len(listed)))]
-    servers = [container for container, *_ in related if container.role in SOFTWARE]
-    for described, item, environment in related:
-        run = _container(described, item, pod, resources)
-        if len(servers) > 1:  # they reach each other on localhost
-            described = described._replace(name=f"{pod.name}/{item.get('name').word}")
-            run = replace(run, network_mode=known(f"pod:{pod.name}", described.anchor))
-        host = unknown(phrase("placement.by-kubernetes"), described.anchor)
-        files = (workload.resource.root.path,)
-        member = members.member(described, run, files, host)
-        if member.node is not None and not pod.namespace:  # a mounted file may show the namespace
-            configured = (*described.environment.values(), *member.node.settings.values())
-            if (names := pod_network.names(pod, resources, configured)) != run.names:
-                virtual = pod_network.virtual_names(pod, resources, names)
-                run = replace(run, names=names, virtual_names=virtual)
-                member = members.member(described, run, files, host)
-        if member.node is not None:
-            node = replace(
-                _as_on_kubernetes(member.node),
-                pod=_read_lifecycle(item, pod, environment, resources, run.names),
-                definition=lambda: _definition(pod, resources),
-                separation=node_parts.separation(workload.pod, workload.labels),
-                zone_placement=node_parts.zone_placement(workload.pod, workload.labels),
-                reserves_memory=node_parts.reserves_memory(item.get("resources")),
-            )
-            namespace = workload.root.get("metadata", "namespace").text()
-            metadata = member.metadata | ({} if namespace.is_absent else {"namespace": namespace})
-            if "myid" in metadata and pod_volumes.is_written_by_command("myid", pod):
-                written = unknown(phrase("pod.command-writes"), workload.root.place)
-                metadata = {**metadata, "myid": written}
-            member = member._replace(
-                node=node,
-                workload=f"{workload.resource.kind} {workload.resource.name}",
-                incomplete=NO_REASON if _LINKS & node.settings.keys() else described.missing,
-                metadata=metadata,
-            )
-        yield member
+        resources.notices.append(Notice("unreadable", origin.path, origin.line, message))
+        del specs[_MAX_CONTAINERS:]
+
+    containers = []
+    for spec in specs:
+        if container := _describe(spec, pod, resources, is_only_container=len(specs) == 1):
+            containers.append(container)
+    server_count = sum(container.described.role in SOFTWARE for container in containers)
+    for container in containers:
+        yield _member(container, pod, resources, has_several_servers=server_count > 1)
+
+
+def _member(
+    related: _RelatedContainer, pod: Pod, resources: Resources, *, has_several_servers: bool
+) -> ContainerMember:
+    described = related.described
+    container = _container(described, related.spec, pod, resources)
+    if has_several_servers:  # they reach each other on localhost
+        described = described._replace(name=f"{pod.name}/{related.spec.get('name').word}")
+        container = replace(container, network_mode=known(f"pod:{pod.name}", described.anchor))
+    workload = pod.workload
+    host = unknown(phrase("placement.by-kubernetes"), described.anchor)
+    files = (workload.resource.root.path,)
+    member = members.member(described, container, files, host)
+
+    if member.node is not None and not pod.namespace:  # a mounted file may show the namespace
+        configured = (*described.environment.values(), *member.node.settings.values())
+        names = pod_network.names(pod, resources, configured)
+        if names != container.names:
+            virtual_names = pod_network.virtual_names(pod, resources, names)
+            container = replace(container, names=names, virtual_names=virtual_names)
+            member = members.member(described, container, files, host)
+    if member.node is None:
+        return member
+
+    node = replace(
+        _as_on_kubernetes(member.node),
+        pod=_read_lifecycle(related.spec, pod, related.environment, resources, container.names),
+        definition=lambda: _definition(pod, resources),
+        separation=node_parts.separation(workload.pod, workload.labels),
+        zone_placement=node_parts.zone_placement(workload.pod, workload.labels),
+        reserves_memory=node_parts.reserves_memory(related.spec.get("resources")),
+    )
+    return member._replace(
+        node=node,
+        workload=f"{workload.resource.kind} {workload.resource.name}",
+        incomplete=NO_REASON if _LINKS & node.settings.keys() else described.missing,
+        metadata=_metadata(member, pod),
+    )
+
+
+def _metadata(member: ContainerMember, pod: Pod) -> dict[str, Value[str]]:
+    """Return a node's metadata with its namespace. A `myid` that a command writes is unknown."""
+    metadata = dict(member.metadata)
+    namespace = pod.workload.root.get("metadata", "namespace").text()
+    if not namespace.is_absent:
+        metadata["namespace"] = namespace
+    if "myid" in metadata and pod_volumes.is_written_by_command("myid", pod):
+        metadata["myid"] = unknown(phrase("pod.command-writes"), pod.workload.root.place)
+    return metadata
 
 
 def _definition(pod: Pod, resources: Resources) -> Definition:
@@ -123,72 +153,74 @@ def _definition(pod: Pod, resources: Resources) -> Definition:
 def _as_on_kubernetes(node: Node) -> Node:
     """Return the node with only those image volumes that shadow part of a mount."""
     assert node.container is not None
-    above = tuple(f"{mount.target.or_else('?').rstrip('/')}/" for mount in node.container.mounts)
-    hiding = tuple(x for x in node.container.volumes_from_image if x.startswith(above))
-    container = replace(node.container, volumes_from_image=hiding)
+    mount_prefixes = tuple(
+        f"{mount.target.or_else('?').rstrip('/')}/" for mount in node.container.mounts
+    )
+    shadowing = tuple(
+        path for path in node.container.volumes_from_image if path.startswith(mount_prefixes)
+    )
+    container = replace(node.container, volumes_from_image=shadowing)
     return replace(node, container=container)
 
 
 def _describe(
-    item: Field, pod: Pod, resources: Resources, count: int
-) -> tuple[DescribedContainer, Field, Environment] | None:
-    """Return a container's description, field and environment, or None if it is unrelated."""
-    reference = written_text(item.get("image"))
+    spec: Field, pod: Pod, resources: Resources, *, is_only_container: bool
+) -> _RelatedContainer | None:
+    """Describe a container, or return None if it is unrelated to Kafka."""
+    reference = written_text(spec.get("image"))
     image = None if reference.is_absent else parse_image(reference)
-    name = item.get("name").word
-    repository = image.repository if image else ""
-    named = [variable.get("name").word for variable in item.get("env").items()]
-    texts = [word.text for _, word in command_words(item)]
-    imports_settings = item.get("envFrom").is_filled and roles.is_called_kafka(name)
-    if not imports_settings and not roles.may_concern_kafka(name, repository, named, texts):
+    if not _may_concern_kafka(spec, image):
         return None
-    environment = pod_environment.read(item, pod, resources)
-    described = _started(item, pod, image, environment, pod_volumes.read(item, pod, resources))
+    environment = pod_environment.read(spec, pod, resources)
+    described = _with_role(spec, pod, image, environment, pod_volumes.read(spec, pod, resources))
     if described is None:
         return None
-    is_only = count == 1 or described.role in SOFTWARE
+
     _inject_ports(described, pod, resources)
-    described = described._replace(
-        name=pod.name if is_only else f"{pod.name}/{name}", written_image=reference.or_else("")
-    )
-    exported = command_lines.exports(described.start)  # variables that the command sets anew
-    is_known = described.family is not None and described.family.is_known
-    unresolved = tuple(
-        (variable, written)
-        for variable, written in environment.unresolved
-        if variable not in exported
-        and (is_known or written.data.startswith("$("))  # other images may use a shell
-        and written.data in described.environment.get(variable, written).or_else("")
-    )
-    return described, item, environment._replace(unresolved=unresolved)
+    is_main_container = is_only_container or described.role in SOFTWARE
+    name = pod.name if is_main_container else f"{pod.name}/{described.name}"
+    described = described._replace(name=name, written_image=reference.or_else(""))
+    unresolved = tuple(_unresolved_at_start(environment, described))
+    return _RelatedContainer(described, spec, environment._replace(unresolved=unresolved))
 
 
-def _started(
-    item: Field, pod: Pod, image: Image | None, environment: Environment, volumes: Volumes
+def _may_concern_kafka(spec: Field, image: Image | None) -> bool:
+    name = spec.get("name").word
+    if spec.get("envFrom").is_filled and roles.is_called_kafka(name):
+        return True
+    repository = image.repository if image else ""
+    variable_names = [variable.get("name").word for variable in spec.get("env").items()]
+    words = [word.text for _, word in command_words(spec)]
+    return roles.may_concern_kafka(name, repository, variable_names, words)
+
+
+def _unresolved_at_start(
+    environment: Environment, described: DescribedContainer
+) -> Iterator[tuple[str, Value[str]]]:
+    """Yield the variables that still contain an unresolved reference when the program starts."""
+    exported = command_lines.exports(described.start)  # variables that the command sets again
+    is_known_image = described.family is not None and described.family.is_known
+    for variable, reference in environment.unresolved:
+        if variable in exported:
+            continue
+        if not is_known_image and not reference.data.startswith("$("):
+            continue  # Other images may expand it with a shell.
+        if reference.data in described.environment.get(variable, reference).or_else(""):
+            yield variable, reference
+
+
+def _with_role(
+    spec: Field, pod: Pod, image: Image | None, environment: Environment, volumes: Volumes
 ) -> DescribedContainer | None:
     """Determine a container's command and role, or return None if it is unrelated to Kafka."""
-    variables = dict(environment.variables)
     family = roles.family_of(image)
-    literals = {key: _as_word(value.data) for key, value in variables.items() if value.is_known}
-    shell = Shell(literals, _as_word(pod.hostname.or_else("")))
+    shell = _shell(environment, pod)
     files = ContainerFiles(volumes.files, volumes.mounts)
-    entrypoint = _line(item.get("command"), variables, shell)
-    command = _line(item.get("args"), variables, shell)
+    start = _read_start(spec, environment.variables, shell, files, family)
+    variables = _variables_at_start(environment, shell, start)
 
-    def script(path: str) -> str | None:
-        text = files.script(path)
-        return shell.run(text) if text is not None else None
-
-    start = command_lines.read(entrypoint, command, family, script)
-    if entrypoint.is_unknown and start.runs == "image" and not (family and family.is_known):
-        start = command_lines.Start("unknown", entrypoint, "the command")
-    for name, text in {**shell.exported, **dict.fromkeys(shell.unset, "")}.items():
-        variables[name] = Value(text, start.text.origins)
-    for name in environment.shared:
-        if not _KAFKA_VARIABLE.search(name):
-            del variables[name]
     name = pod.workload.resource.name
-    container_name = item.get("name").word
+    container_name = spec.get("name").word
     if pod.workload.is_stateful and roles.is_called_kafka(container_name):
         name = container_name
         if start.runs == "one_off" and not command_lines.starts_no_server(start):
@@ -196,9 +228,11 @@ def _started(
     role = roles.assign(name, image, variables, start, family, is_awaited=pod.workload.is_job)
     if role.name is None or role.name == "redpanda":
         return None
-    read_files = (start.text.or_else(""), *(role.family.config_files if role.family else ()))
+
+    config_files = role.family.config_files if role.family else ()
+    file_references = " ".join((start.text.or_else(""), *config_files))
     return DescribedContainer(
-        item.get("name").word,
+        container_name,
         pod.workload.root.place,
         role.name,
         image,
@@ -209,10 +243,52 @@ def _started(
         files,
         hostname=pod.hostname,
         expand=lambda value: Value(shell.run(value.data), value.origins),
-        command_line=tuple(command_words(item)),
-        missing=environment.missing or _missing_file(volumes, " ".join(read_files)),
-        read_only=item.get("securityContext", "readOnlyRootFilesystem").boolean(),
+        command_line=tuple(command_words(spec)),
+        missing=environment.missing or _missing_file(volumes, file_references),
+        read_only=spec.get("securityContext", "readOnlyRootFilesystem").boolean(),
     )
+
+
+def _shell(environment: Environment, pod: Pod) -> Shell:
+    variables = environment.variables
+    literals = {name: _as_word(value.data) for name, value in variables.items() if value.is_known}
+    return Shell(literals, _as_word(pod.hostname.or_else("")))
+
+
+def _read_start(
+    spec: Field,
+    variables: dict[str, Value[str]],
+    shell: Shell,
+    files: ContainerFiles,
+    family: Family | None,
+) -> command_lines.Start:
+    """Run the container's command and its scripts in `shell`, and return what they start."""
+    entrypoint = _line(spec.get("command"), variables, shell)
+    command = _line(spec.get("args"), variables, shell)
+
+    def script(path: str) -> str | None:
+        text = files.script(path)
+        return shell.run(text) if text is not None else None
+
+    start = command_lines.read(entrypoint, command, family, script)
+    if entrypoint.is_unknown and start.runs == "image" and not (family and family.is_known):
+        return command_lines.Start("unknown", entrypoint, "the command")
+    return start
+
+
+def _variables_at_start(
+    environment: Environment, shell: Shell, start: command_lines.Start
+) -> dict[str, Value[str]]:
+    """Return the variables after `shell` ran the command, without those for other programs."""
+    variables = dict(environment.variables)
+    for name, text in shell.exported.items():
+        variables[name] = Value(text, start.text.origins)
+    for name in shell.unset:
+        variables[name] = Value("", start.text.origins)
+    for name in environment.shared:
+        if not _KAFKA_VARIABLE.search(name):
+            del variables[name]
+    return variables
 
 
 def _line(field: Field, variables: dict[str, Value[str]], shell: Shell) -> Value[str]:
@@ -250,9 +326,9 @@ def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources)
         return
     if not family.name.startswith(_KAFKA_PORT_FAMILIES):
         return
-    written = variables.get(_PORT_VARIABLE)
-    if written is not None:
-        if written.or_else("?") == "":  # written to keep Kubernetes from setting it
+    port = variables.get(_PORT_VARIABLE)
+    if port is not None:
+        if port.or_else("?") == "":  # set to keep Kubernetes from setting it
             del variables[_PORT_VARIABLE]
         return
     if described.missing:
@@ -263,10 +339,10 @@ def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources)
 
 
 def _container(
-    described: DescribedContainer, item: Field, pod: Pod, resources: Resources
+    described: DescribedContainer, spec: Field, pod: Pod, resources: Resources
 ) -> Container:
-    spec = pod.workload.pod
-    shares_machine = spec.get("hostNetwork").boolean()
+    pod_spec = pod.workload.pod
+    uses_host_network = pod_spec.get("hostNetwork").boolean()
     names = pod_network.names(pod, resources, described.environment.values())
     service_ports = pod_network.service_ports(pod, resources, described.environment)
     if described.role not in SOFTWARE:
@@ -275,34 +351,34 @@ def _container(
         service=described.name,
         image=described.image,
         mounts=described.mounts,
-        ports=tuple(pod_network.published_ports(pod, item, resources)),
+        ports=tuple(pod_network.published_ports(pod, spec, resources)),
         names=names,
         virtual_names=pod_network.virtual_names(pod, resources, names),
         service_ports=service_ports,
         replicas=pod.replicas,
         hostname=pod.hostname,
         command=described.start.text,
-        constraints=tuple(machine_labels(spec)),
-        restart_policy=spec.get("restartPolicy").text(),
-        stop_grace=spec.get("terminationGracePeriodSeconds").integer().map(float),
-        memory_limit=item.get("resources", "limits", "memory").quantity(),
-        network_mode=shares_machine.map(lambda shares: "host" if shares else ""),
-        user=_owner(item, pod),
+        constraints=tuple(machine_labels(pod_spec)),
+        restart_policy=pod_spec.get("restartPolicy").text(),
+        stop_grace=pod_spec.get("terminationGracePeriodSeconds").integer().map(float),
+        memory_limit=spec.get("resources", "limits", "memory").quantity(),
+        network_mode=uses_host_network.map(lambda shares: "host" if shares else ""),
+        user=_owner(spec, pod),
     )
 
 
-def _owner(item: Field, pod: Pod) -> Value[str]:
+def _owner(spec: Field, pod: Pod) -> Value[str]:
     """Return root or the fsGroup if it lets the container write to new volumes."""
-    spec = pod.workload.pod.get("securityContext")
-    container_user = item.get("securityContext", "runAsUser").text()
-    group = spec.get("fsGroup").text()
-    user = spec.get("runAsUser").text() if container_user.is_absent else container_user
+    pod_context = pod.workload.pod.get("securityContext")
+    container_user = spec.get("securityContext", "runAsUser").text()
+    group = pod_context.get("fsGroup").text()
+    user = pod_context.get("runAsUser").text() if container_user.is_absent else container_user
     if user.is_unknown or user.data == "0":
         return user
     if not group.is_absent:
         return group
     is_prepared = any(pod_volumes.is_written_by_command(tool, pod) for tool in ("chown", "chmod"))
-    return unknown(phrase("volume.from-command"), item.place) if is_prepared else absent()
+    return unknown(phrase("volume.from-command"), spec.place) if is_prepared else absent()
 
 
 # Probes, update strategy and disruption budget.
@@ -346,9 +422,9 @@ def _evictable(pod: Pod, resources: Resources) -> Value[int]:
     for selector in resources.selectors("PodDisruptionBudget", pod.namespace):
         spec = root(selector.owner).get("spec")
         if selects(selector.labels, pod.workload.labels):
-            most = spec.get("maxUnavailable").text()
-            least = spec.get("minAvailable").text()
-            return node_parts.evictable(most, least, pod.workload.replicas)
+            max_unavailable = spec.get("maxUnavailable").text()
+            min_available = spec.get("minAvailable").text()
+            return node_parts.evictable(max_unavailable, min_available, pod.workload.replicas)
         if selector.has_expressions:
             reason = "a selector by expressions decides about its budget"
             return unknown(reason, spec.get("selector").place)
@@ -387,8 +463,8 @@ def _late_names(
     Kubernetes writes the full name of a StatefulSet pod to that pod's /etc/hosts.
     """
     for service in pod_network.services(pod, resources):
-        early = root(service).get("spec", "publishNotReadyAddresses").boolean()
-        if early.is_absent or early.data is False:
+        publishes_unready = root(service).get("spec", "publishNotReadyAddresses").boolean()
+        if publishes_unready.is_absent or publishes_unready.data is False:
             hosts = (service.name, f"{pod.hostname.or_else('')}.{service.name}")
             for name in names:
                 if name in hosts or name.startswith(tuple(f"{host}." for host in hosts)):

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import posixpath
 import re
+from collections.abc import Iterable, Iterator, Mapping
+from types import MappingProxyType
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
@@ -35,6 +37,8 @@ from kafkalint.syntax.tree_node import Scalar
 
 _READ_ONLY_KINDS: tuple[MountKind, ...] = ("config", "secret")
 """Kinds of mounts that Kubernetes makes read-only."""
+_EMPTY_KINDS: tuple[MountKind, ...] = ("pod", "tmpfs")
+"""Kinds of mounts that are empty when the pod starts."""
 _FILES = {"configMap": "ConfigMap", "secret": "Secret"}
 
 
@@ -84,113 +88,204 @@ class Volumes(NamedTuple):
     shared: tuple[str, ...]
 
 
+class _Volume(NamedTuple):
+    """A volume of a pod.
+
+    Attributes:
+        files: Its known files, with keys of the form volume/path.
+        missing: Why it may have other files or settings than those.
+    """
+
+    kind: MountKind
+    source: Value[str]
+    file_server: Value[str] = absent()
+    size: Value[int] = absent()
+    is_read_only: bool = False
+    files: Mapping[str, DataEntry] = MappingProxyType({})
+    missing: Reason = NO_REASON
+
+
+class _Writer(NamedTuple):
+    """A container that may copy files to a volume.
+
+    Attributes:
+        directory: Where it mounts that volume.
+        files: Its ConfigMap and Secret files, by their paths in the container.
+        command: The words of its command, one on each line.
+    """
+
+    container: Field
+    directory: str
+    files: dict[str, DataEntry]
+    command: str
+
+
 def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
     """Return the mounts of `container` and the files in them."""
-    spec = pod.workload.pod
-    volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
-    claims = pod.workload.root.get("spec", "volumeClaimTemplates").items()
-    claimed = {item.get("metadata", "name").word: item for item in claims}
-    prepared = {  # the volumes that other containers have too
-        mount.get("name").word
+    declared = _declared_volumes(pod)
+    claim_templates = _claim_templates(pod)
+    mounted_by_others = {
+        volume_mount.get("name").word
         for other in _other_containers(container, pod)
-        for mount in other.get("volumeMounts").items()
+        for volume_mount in other.get("volumeMounts").items()
     }
     files = PodFiles()
     missing: dict[str, Reason] = {}
     mounts = []
     shared = []
-    for item in container.get("volumeMounts").items():
-        name = item.get("name").word
-        inside = item.get("subPath").word
-        target = item.get("mountPath").text()
-        volume = volumes.get(name)
-        size: Value[int] = absent()
-        is_fixed = item.get("readOnly").boolean().or_else(False) or False
-        if name in claimed and pod.workload.is_stateful:
-            claim = claimed[name].get("spec")
-            kind: MountKind = "volume"
-            source = known(f"{name}-{pod.name}", claimed[name].place)
-            storage_class = claim.get("storageClassName").text()
-            server = resources.storage_file_server(storage_class)
-            size = claim.get("resources", "requests", "storage").quantity()
-        elif volume is None:
-            kind = "volume"
-            server = absent()
-            source = unknown(phrase("volume.missing", name=name), item.place)
+    for volume_mount in container.get("volumeMounts").items():
+        name = volume_mount.get("name").word
+        if name in claim_templates:
+            volume = _claimed_volume(name, claim_templates[name], pod, resources)
+        elif name in declared:
+            volume = _declared_volume(name, declared[name], pod, resources)
         else:
-            reason = _add_files(files, name, volume, pod, resources)
-            if reason and target.is_known:
-                missing[target.data] = reason
-            kind, source, server = _kind(volume, name, pod)
-            is_fixed = is_fixed or kind in _READ_ONLY_KINDS
-            is_empty = kind in ("pod", "tmpfs")
-            copies, is_extended = (
-                _copies(name, inside, container, pod, resources) if is_empty else ({}, False)
-            )
-            if is_extended and target.is_known:
-                missing[target.data] = phrase("pod.init-adds", path=target.data)
-            if copies:
-                kind = "config"
-                source = known(name, item.place)
-                files.entries.update(copies)
-        if inside and source.is_known:
-            source = source.with_data(posixpath.join(source.data, inside))
-        where = (kind, source, target, item.place, is_fixed)
-        mounts.append(Mount(*where, file_server=server, size=size))
-        if name in prepared and kind in ("pod", "tmpfs") and target.is_known:
-            shared.append(target.data)
+            source = unknown(phrase("volume.missing", name=name), volume_mount.place)
+            volume = _Volume("volume", source)
+        if volume.kind in _EMPTY_KINDS:
+            writers = _writers(name, container, pod, resources)
+            volume = _with_copies(volume, volume_mount, writers, pod)
+
+        mount = _mount(volume_mount, volume)
+        mounts.append(mount)
+        files.entries.update(volume.files)
+        if not mount.target.is_known:
+            continue
+        if volume.missing:
+            missing[mount.target.data] = volume.missing
+        if name in mounted_by_others and volume.kind in _EMPTY_KINDS:
+            shared.append(mount.target.data)
     return Volumes(tuple(mounts), files, missing, tuple(shared))
+
+
+def _declared_volumes(pod: Pod) -> dict[str, Field]:
+    return {volume.get("name").word: volume for volume in pod.workload.pod.get("volumes").items()}
+
+
+def _claim_templates(pod: Pod) -> dict[str, Field]:
+    if not pod.workload.is_stateful:
+        return {}
+    templates = pod.workload.root.get("spec", "volumeClaimTemplates").items()
+    return {template.get("metadata", "name").word: template for template in templates}
+
+
+def _claimed_volume(name: str, template: Field, pod: Pod, resources: Resources) -> _Volume:
+    claim = template.get("spec")
+    return _Volume(
+        "volume",
+        known(f"{name}-{pod.name}", template.place),
+        file_server=resources.storage_file_server(claim.get("storageClassName").text()),
+        size=claim.get("resources", "requests", "storage").quantity(),
+    )
+
+
+def _declared_volume(name: str, declaration: Field, pod: Pod, resources: Resources) -> _Volume:
+    files, missing = _volume_files(name, declaration, pod, resources)
+    volume = _storage(name, declaration, pod)
+    is_read_only = volume.kind in _READ_ONLY_KINDS
+    return volume._replace(is_read_only=is_read_only, files=files, missing=missing)
+
+
+def _mount(volume_mount: Field, volume: _Volume) -> Mount:
+    source = volume.source
+    sub_path = volume_mount.get("subPath").word
+    if sub_path and source.is_known:
+        source = source.with_data(posixpath.join(source.data, sub_path))
+    return Mount(
+        volume.kind,
+        source,
+        volume_mount.get("mountPath").text(),
+        volume_mount.place,
+        read_only=volume_mount.get("readOnly").boolean().is_true or volume.is_read_only,
+        file_server=volume.file_server,
+        size=volume.size,
+    )
 
 
 def _other_containers(container: Field, pod: Pod) -> list[Field]:
     spec = pod.workload.pod
-    beside = (other for other in spec.get("containers").items() if other.node is not container.node)
-    return [*spec.get("initContainers").items(), *beside]
+    siblings = (
+        other for other in spec.get("containers").items() if other.node is not container.node
+    )
+    return [*spec.get("initContainers").items(), *siblings]
 
 
-def _copies(
-    volume: str, path: str, owner: Field, pod: Pod, resources: Resources
+def _writers(name: str, reader: Field, pod: Pod, resources: Resources) -> Iterator[_Writer]:
+    """Yield the containers other than `reader` that mount the volume `name`."""
+    declared = _declared_volumes(pod)
+    for container in _other_containers(reader, pod):
+        directories = {
+            mount.get("name").word: mount.get("mountPath").word.rstrip("/")
+            for mount in container.get("volumeMounts").items()
+        }
+        if name not in directories:
+            continue
+        files = {}
+        for mounted in directories.keys() & declared.keys():
+            entries, _ = _volume_files(mounted, declared[mounted], pod, resources)
+            for source, entry in entries.items():
+                volume_name, path = source.split("/", 1)
+                files[f"{directories[volume_name]}/{path}"] = entry
+        command = "\n".join(word.text for _, word in command_words(container))
+        yield _Writer(container, directories[name], files, command)
+
+
+def _with_copies(
+    volume: _Volume, volume_mount: Field, writers: Iterable[_Writer], pod: Pod
+) -> _Volume:
+    """Return an empty volume with the ConfigMap files that other containers copy to it."""
+    name = volume_mount.get("name").word
+    if sub_path := volume_mount.get("subPath").word:
+        entry = _copy_of_file(sub_path, writers)
+        copies = {f"{name}/{sub_path}": entry} if entry else {}
+    else:
+        copies, is_extended = _copies_in_directory(name, writers, pod)
+        if is_extended:
+            target = volume_mount.get("mountPath").word
+            volume = volume._replace(missing=phrase("pod.init-adds", path=target))
+    if not copies:
+        return volume
+    source = known(name, volume_mount.place)
+    return volume._replace(kind="config", source=source, files={**volume.files, **copies})
+
+
+def _copy_of_file(file_name: str, writers: Iterable[_Writer]) -> DataEntry | None:
+    """Return the copied file with this name. Settings that a script sets become placeholders."""
+    for writer in writers:
+        contents = (entry.text.content for entry in writer.files.values())
+        script = "\n".join([writer.command, *contents])
+        for source, entry in writer.files.items():
+            if posixpath.basename(source) == file_name and f"cp {source}" in script:
+                return _completed(entry, script)
+    return None
+
+
+def _copies_in_directory(
+    name: str, writers: Iterable[_Writer], pod: Pod
 ) -> tuple[dict[str, DataEntry], bool]:
-    """Return the ConfigMap files that other containers copy to an empty volume.
-
-    A non-empty `path` selects one file. Settings that a script fills in become placeholders.
-    The second result is whether a script appends further settings.
-    """
+    """Return the files that are copied to the volume `name`, and whether a script extends one."""
+    copies: dict[str, DataEntry] = {}
     is_extended = False
-    spec = pod.workload.pod
-    copies = dict[str, DataEntry]()
-    volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
-    for container in _other_containers(owner, pod):
-        mounts = container.get("volumeMounts").items()
-        directories = {x.get("name").word: x.get("mountPath").word.rstrip("/") for x in mounts}
-        if volume not in directories:
-            continue
-        held = PodFiles()
-        for name in directories.keys() & volumes.keys():
-            _add_files(held, name, volumes[name], pod, resources)
-        named = ((source.split("/", 1), entry) for source, entry in held.entries.items())
-        at = {f"{directories[name]}/{inside}": entry for (name, inside), entry in named}
-        script = "\n".join(word.text for _, word in command_words(container))
-        if path:
-            script = "\n".join([script, *(entry.text.content for entry in at.values())])
-            for source, entry in at.items():
-                if posixpath.basename(source) == path and f"cp {source}" in script:
-                    return {f"{volume}/{path}": _completed(entry, script)}, False
-            continue
-        texts = {source: entry.text for source, entry in at.items()}
-        called = [text.content for source, text in texts.items() if source in script]
-        script = with_moves_applied("\n".join([script, *called]))
-        script = pod_environment.Shell(_literals(container, pod), pod.name).run(script)
+    for writer in writers:
+        script = _expanded_script(writer, pod)
+        texts = {source: entry.text for source, entry in writer.files.items()}
         for target in copy_targets(script, texts):
             text = copied_file(script, target, texts.get)
-            if text is not None and target.startswith(f"{directories[volume]}/"):
-                relative = target.removeprefix(directories[volume])
-                copies[volume + relative] = DataEntry(text, Value(text.content))
+            if text is not None and target.startswith(f"{writer.directory}/"):
+                relative = target.removeprefix(writer.directory)
+                copies[name + relative] = DataEntry(text, Value(text.content))
                 is_extended |= is_appended_to(script, target)
-        for present, other in created_links(script):
-            if copy := copies.get(present.replace(directories[volume], volume, 1)):
-                copies[other.replace(directories[volume], volume, 1)] = copy
+        for original, link in created_links(script):
+            if copy := copies.get(original.replace(writer.directory, name, 1)):
+                copies[link.replace(writer.directory, name, 1)] = copy
     return copies, is_extended
+
+
+def _expanded_script(writer: _Writer, pod: Pod) -> str:
+    """Return the command with the files that it mentions, and with its variables expanded."""
+    called = [entry.text.content for path, entry in writer.files.items() if path in writer.command]
+    script = with_moves_applied("\n".join([writer.command, *called]))
+    return pod_environment.Shell(_literals(writer.container, pod), pod.name).run(script)
 
 
 def _literals(container: Field, pod: Pod) -> dict[str, str]:
@@ -198,36 +293,45 @@ def _literals(container: Field, pod: Pod) -> dict[str, str]:
     texts = {}
     for variable in container.get("env").items():
         is_name = variable.get("valueFrom", "fieldRef", "fieldPath").word == "metadata.name"
-        if text := pod.name if is_name else variable.get("value").word:
+        text = pod.name if is_name else variable.get("value").word
+        if text:
             texts[variable.get("name").word] = text
     return texts
 
 
-def _kind(volume: Field, name: str, pod: Pod) -> tuple[MountKind, Value[str], Value[str]]:
-    """Return a volume's mount kind, source and file server. The kind "pod" is ephemeral."""
-    nothing = known("", volume.place)
-    place = volume.place
-    scratch = volume.get("emptyDir")
-    host = volume.get("hostPath", "path")
-    if volume.is_open or any(kind.is_open for _, kind in volume.entries()):
+def _storage(name: str, declaration: Field, pod: Pod) -> _Volume:
+    """Return a volume with its kind, source and file server, but without its files."""
+    origin = declaration.place
+    if declaration.is_open or any(source.is_open for _, source in declaration.entries()):
         # a template or an overlay chooses between a claim and an empty directory
-        return "volume", unknown(phrase("volume.templated"), place), absent()
-    if isinstance(scratch.node, Scalar) and placeholder(scratch.node.text):
-        return "volume", unknown(phrase("volume.variable", text=scratch.node.text), place), absent()
-    if not scratch.is_absent or volume.node is None:
-        return "tmpfs" if scratch.get("medium").word == "Memory" else "pod", nothing, absent()
-    if not volume.get("ephemeral").is_absent:
-        return "pod", nothing, absent()
-    if not host.is_absent:
-        is_alone = pod.workload.replicas.or_else(2) == 1
-        elsewhere = unknown(phrase("placement.pod-may-move"), host.place)
-        return "bind", host.text() if is_alone else elsewhere, absent()
-    if any(not volume.get(key).is_absent for key in (*_FILES, "projected", "downwardAPI")):
-        return "config", known(name, place), absent()
-    server = volume.get("nfs", "server").text()
-    claim = volume.get("persistentVolumeClaim", "claimName")
-    source = known(name, place) if claim.is_absent else claim.text()
-    return "volume", source, server.map(lambda _: "nfs")
+        return _Volume("volume", unknown(phrase("volume.templated"), origin))
+
+    empty_dir = declaration.get("emptyDir")
+    if isinstance(empty_dir.node, Scalar) and placeholder(empty_dir.node.text):
+        reason = phrase("volume.variable", text=empty_dir.node.text)
+        return _Volume("volume", unknown(reason, origin))
+    if not empty_dir.is_absent or declaration.node is None:
+        is_in_memory = empty_dir.get("medium").word == "Memory"
+        return _Volume("tmpfs" if is_in_memory else "pod", known("", origin))
+    if not declaration.get("ephemeral").is_absent:
+        return _Volume("pod", known("", origin))
+
+    host_path = declaration.get("hostPath", "path")
+    if not host_path.is_absent:
+        return _Volume("bind", _host_source(host_path, pod))
+    if any(not declaration.get(key).is_absent for key in (*_FILES, "projected", "downwardAPI")):
+        return _Volume("config", known(name, origin))
+
+    claim = declaration.get("persistentVolumeClaim", "claimName")
+    source = known(name, origin) if claim.is_absent else claim.text()
+    nfs_server = declaration.get("nfs", "server").text()
+    return _Volume("volume", source, file_server=nfs_server.map(lambda _: "nfs"))
+
+
+def _host_source(host_path: Field, pod: Pod) -> Value[str]:
+    if pod.workload.replicas.or_else(None) == 1:
+        return host_path.text()
+    return unknown(phrase("placement.pod-may-move"), host_path.place)
 
 
 def is_written_by_command(name: str, pod: Pod) -> bool:
@@ -237,26 +341,34 @@ def is_written_by_command(name: str, pod: Pod) -> bool:
     return any(name in word.text for item in containers for _, word in command_words(item))
 
 
-def _add_files(files: PodFiles, name: str, volume: Field, pod: Pod, resources: Resources) -> Reason:
-    """Add a volume's files, and return the reason if its ConfigMap or Secret is missing."""
+def _volume_files(
+    name: str, declaration: Field, pod: Pod, resources: Resources
+) -> tuple[dict[str, DataEntry], Reason]:
+    """Return a volume's files, and the reason if one of its ConfigMaps or Secrets is missing."""
+    files = {}
     reason = NO_REASON
-    sources = volume.get("projected", "sources").items()
-    for part in sources or [volume]:
-        for key, kind in _FILES.items():
-            source = part.get(key)
+    for projection in declaration.get("projected", "sources").items() or [declaration]:
+        for field_name, kind in _FILES.items():
+            source = projection.get(field_name)
             if source.is_absent:
                 continue
-            wanted = (key == "secret" and source.get("secretName").word) or source.get("name").word
-            entries = resources.data(kind, wanted, pod.namespace)
+            secret_name = source.get("secretName").word if kind == "Secret" else ""
+            resource_name = secret_name or source.get("name").word
+            entries = resources.data(kind, resource_name, pod.namespace)
             if entries is None:
-                reason = missing_file(f"the {kind} {wanted}")
+                reason = missing_file(f"the {kind} {resource_name}")
                 continue
-            items = source.get("items").items()
-            chosen = {item.get("path").word: item.get("key").word for item in items}
-            for path, entry in (chosen or {entry: entry for entry in entries}).items():
-                if entry in entries:
-                    files.entries[posixpath.normpath(f"{name}/{path}")] = entries[entry]
-    return reason
+            for path, entry in _projected_entries(source, entries).items():
+                files[posixpath.normpath(f"{name}/{path}")] = entry
+    return files, reason
+
+
+def _projected_entries(source: Field, entries: dict[str, DataEntry]) -> dict[str, DataEntry]:
+    """Return the entries that `items` selects by their paths, or else all by their keys."""
+    keys = {item.get("path").word: item.get("key").word for item in source.get("items").items()}
+    if not keys:
+        return entries
+    return {path: entries[key] for path, key in keys.items() if key in entries}
 
 
 _SET = regex(r"conf_set\s+(?:\"\$\w+\"\s+)?\"([a-z][\w.]*)\"")

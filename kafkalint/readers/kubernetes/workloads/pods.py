@@ -76,7 +76,8 @@ class Resources:
         """
         named = self._by_name.get((kind, name), ())
         exact = [resource for resource in named if resource.namespace == namespace]
-        return next(reversed(exact or [e for e in named if _may_be_in(namespace, e)]), None)
+        matches = exact or [resource for resource in named if _may_be_in(namespace, resource)]
+        return matches[-1] if matches else None
 
     def selectors(self, kind: str, namespace: str) -> Iterator[Selector]:
         """Yield the selectors of the resources of `kind` in a namespace."""
@@ -98,15 +99,15 @@ class Resources:
     def _find_services(
         self, labels: tuple[tuple[str, str], ...], namespace: str
     ) -> list[KubernetesObject]:
-        wanted = dict(labels)
+        pod_labels = dict(labels)
         possible = self.selectors("Service", namespace)
-        selecting = (item.owner for item in possible if selects(item.labels, wanted))
+        selecting = (item.owner for item in possible if selects(item.labels, pod_labels))
         services = list(islice(selecting, _MAX_SERVICES))
-        more = next(selecting, None)
-        if more is not None:
-            place = root(more).place
+        first_skipped = next(selecting, None)
+        if first_skipped is not None:
+            origin = root(first_skipped).place
             message = f"only the first {_MAX_SERVICES} Services of a pod are checked"
-            self.notices.append(Notice("unreadable", place.path, place.line, message))
+            self.notices.append(Notice("unreadable", origin.path, origin.line, message))
         return services
 
     def storage_file_server(self, storage_class: Value[str]) -> Value[str]:
@@ -117,8 +118,8 @@ class Resources:
         name = storage_class.or_else("")
         if not name or name not in self._file_servers:
             return file_server(storage_class)
-        places = self._file_servers[name]
-        return places[0].at(all_origins([storage_class, *places]))
+        evidence = self._file_servers[name]
+        return evidence[0].at(all_origins([storage_class, *evidence]))
 
     @cached_property
     def _file_servers(self) -> dict[str, list[Value[str]]]:
@@ -135,7 +136,7 @@ class Resources:
                 sources += [known(key, field.place) for key, field in spec.entries()]
             else:
                 continue
-            servers = filter(lambda x: x.is_known, map(file_server, sources))
+            servers = (server for server in map(file_server, sources) if server.is_known)
             if server := next(servers, None):
                 by_class.setdefault(name, []).append(server)
         return by_class
@@ -163,10 +164,10 @@ def _entries(field: Field, is_encoded: bool, is_secret: bool) -> Iterator[tuple[
         text = entry.node.embedded_text()
         if is_encoded:
             text = _decoded(entry.node)
-        place = entry.place
-        value = Value(text.content, (place,), sensitive=is_secret)
+        origin = entry.place
+        value = Value(text.content, (origin,), sensitive=is_secret)
         if not is_text(entry.node):
-            value = unknown("Kubernetes refuses values here that are not text", place)
+            value = unknown("Kubernetes refuses values here that are not text", origin)
         yield key, DataEntry(text, value)
 
 
@@ -257,7 +258,7 @@ def read_workload(resource: KubernetesObject) -> Workload:
 
 def command_words(container: Field) -> list[tuple[str, Scalar]]:
     """Return each word of a container's `command` and `args`, paired with that key."""
-    words = [(key, x.node) for key in ("command", "args") for x in container.get(key).items()]
+    words = [(key, item.node) for key in ("command", "args") for item in container.get(key).items()]
     return [(key, word) for key, word in words if isinstance(word, Scalar)]
 
 
@@ -277,7 +278,7 @@ def _replicas(resource: KubernetesObject, spec: Field, top: Field) -> Value[int]
 def pods(workload: Workload) -> Iterator[Pod]:
     """Yield each pod, or one representative if their number is unknown or too large."""
     name = workload.resource.name
-    place = workload.root.place
+    origin = workload.root.place
     if not name:  # the name comes from chart values outside these files
         name = next((item.get("name").word for item in workload.pod.get("containers").items()), "")
     count = workload.replicas.or_else(1)
@@ -288,17 +289,17 @@ def pods(workload: Workload) -> Iterator[Pod]:
     host = workload.pod.get("hostname").text()
     if host.is_absent:
         host = (
-            known(name, place)
+            known(name, origin)
             if workload.resource.kind == "Pod"
-            else unknown(GENERATED_NAME_REASON, place)
+            else unknown(GENERATED_NAME_REASON, origin)
         )
     for ordinal in range(first, first + count):
         title = name if count == 1 else f"{name} (pod {ordinal - first + 1})"
         if workload.is_stateful:
             title = f"{name}-{ordinal}"
             host = (
-                known(title, place)
+                known(title, origin)
                 if workload.resource.name
-                else unknown(GENERATED_NAME_REASON, place)
+                else unknown(GENERATED_NAME_REASON, origin)
             )
         yield Pod(workload, title, ordinal, host, represented)
