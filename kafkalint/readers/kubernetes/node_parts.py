@@ -56,18 +56,18 @@ class ListenerSpec(NamedTuple):
     protocol: Value[str]
     port: Value[int]
     place: Origin
-    is_external: Value[bool] = absent()  # where `purpose` cannot tell it
+    is_external: Value[bool] = absent()  # if `purpose` does not determine it
 
 
 class DirectorySpec(NamedTuple):
-    """A directory with data."""
+    """A data directory defined by an operator or chart."""
 
     name: str
     place: Origin
     kept_by: Value[StorageKind]
     size: Value[int] = absent()
     storage_class: Value[str] = absent()
-    path: Value[str] = absent()  # where it is not `name`
+    path: Value[str] = absent()  # if it differs from `name`
     is_deleted_with_cluster: Value[bool] = absent()
     claim: Value[str] = absent()
 
@@ -103,22 +103,22 @@ def definition(kind: str, owner: KubernetesObject, parts: Mapping[str, Field]) -
 
 def _listener(node: Node, spec: ListenerSpec) -> Listener:
     """Build a listener that binds all addresses and advertises the pod's name."""
-    place = spec.place
+    origin = spec.place
     purpose = spec.purpose
-    is_outside = known(purpose == "external", place)
+    has_external_purpose = known(purpose == "external", origin)
     return Listener(
         spec.name.upper(),
-        place,
+        origin,
         node=node,
         protocol=spec.protocol,
-        host=known("", place),
+        host=known("", origin),
         port=spec.port,
-        advertised_host=absent(place),
+        advertised_host=absent(origin),
         advertised_port=spec.port,
-        is_controller=known(purpose == "controller", place),
-        is_inter_broker=known(purpose == "inter-broker", place),
-        is_client=known(purpose in ("client", "external"), place),
-        is_external=is_outside if spec.is_external.is_absent else spec.is_external,
+        is_controller=known(purpose == "controller", origin),
+        is_inter_broker=known(purpose == "inter-broker", origin),
+        is_client=known(purpose in ("client", "external"), origin),
+        is_external=has_external_purpose if spec.is_external.is_absent else spec.is_external,
     )
 
 
@@ -158,8 +158,8 @@ def kafka_version(image: Image) -> Value[str]:
     family = images.recognise(image.repository)
     version = images.kafka_version(family, tag.or_else("latest")) if family else None
     if version is None:
-        what = f"the tag {tag.data}" if tag.is_known else "the image"
-        return unknown(phrase("version.not-in-image", image=what), *tag.origins)
+        description = f"the tag {tag.data}" if tag.is_known else "the image"
+        return unknown(phrase("version.not-in-image", image=description), *tag.origins)
     return Value(version, tag.origins, tag.provenance, tag.reason)
 
 
@@ -210,37 +210,41 @@ def authorization(field: Field, classes: Callable[[str], str], user: str) -> dic
     return settings
 
 
-def supplied(data: T, place: Origin, reason: Reason | str) -> Value[T]:
+def supplied(data: T, origin: Origin, reason: Reason | str) -> Value[T]:
     """Return a value marked as set by an operator or chart."""
-    return Value(data, (place,), Provenance.PLATFORM, as_reason(reason))
+    return Value(data, (origin,), Provenance.PLATFORM, as_reason(reason))
 
 
 def probe_commands(probes: Iterable[Field]) -> tuple[Value[str], ...]:
     """Return the command of each exec probe as one line."""
-    commands = (probe.get("exec", "command") for probe in probes)
-    return tuple(
-        collect(words).map(" ".join).at((command.place,))
-        for command in commands
-        if (words := [word.text() for word in command.items()])
-    )
+    lines = []
+    for probe in probes:
+        command = probe.get("exec", "command")
+        if words := [word.text() for word in command.items()]:
+            lines.append(collect(words).map(" ".join).at((command.place,)))
+    return tuple(lines)
 
 
 def probe_timeout(probe: Field, delay: int = 0, threshold: int = 3) -> Value[int]:
     """Return the seconds until a failing probe kills a container, given its defaults."""
-    parts = (("initialDelaySeconds", delay), ("failureThreshold", threshold), ("periodSeconds", 10))
-    numbers = [probe.get(key).integer() for key, _ in parts]
-    timings = [
-        known(default, probe.place) if number.is_absent else number
-        for number, (_, default) in zip(numbers, parts, strict=True)
-    ]
-    seconds = derive(lambda first, failures, period: first + failures * period, *timings)
+
+    def option(key: str, default: int) -> Value[int]:
+        number = probe.get(key).integer()
+        return known(default, probe.place) if number.is_absent else number
+
+    seconds = derive(
+        lambda initial_delay, failures, period: initial_delay + failures * period,
+        option("initialDelaySeconds", delay),
+        option("failureThreshold", threshold),
+        option("periodSeconds", 10),
+    )
     return seconds.at(tuple(dict.fromkeys((probe.place, *seconds.origins))))
 
 
 def reserves_memory(resources: Field) -> Value[bool]:
     """Return whether a container requests memory. A limit implies a request."""
-    written = [resources.get(key, "memory").text() for key in ("requests", "limits")]
-    memory = next((value for value in written if not value.is_absent), None)
+    amounts = [resources.get(key, "memory").text() for key in ("requests", "limits")]
+    memory = next((value for value in amounts if not value.is_absent), None)
     return memory.map(bool) if memory else known(False, resources.place)
 
 
@@ -251,20 +255,24 @@ def replicas_or_unknown(replicas: Value[int]) -> Value[int]:
     return replicas
 
 
-def evictable(most: Value[str], least: Value[str], total: Value[int]) -> Value[int]:
+def evictable(
+    max_unavailable: Value[str], min_available: Value[str], total: Value[int]
+) -> Value[int]:
     """Return how many pods can be evicted, given `maxUnavailable` and `minAvailable`."""
-    written = most if least.is_absent else least
-    text = written.or_else("0")
+    budget = max_unavailable if min_available.is_absent else min_available
+    text = budget.or_else("0")
     number = whole_number(text.removesuffix("%"))
     if number is None:
-        return unknown(phrase("pod.invalid-count"), *written.origins)
+        return unknown(phrase("pod.invalid-count"), *budget.origins)
     if text.endswith("%"):  # Kubernetes rounds up
         number = -(-total.or_else(0) * number // 100)
-    elif written is most:
-        return written.map(lambda _: number)
+    elif budget is max_unavailable:
+        return budget.map(lambda _: number)
     if not total.is_known:
-        return unknown(phrase("pod.count"), *written.origins)
-    return written.map(lambda _: number if written is most else max(0, total.data - number))
+        return unknown(phrase("pod.count"), *budget.origins)
+    return budget.map(
+        lambda _: number if budget is max_unavailable else max(0, total.data - number)
+    )
 
 
 def separation(pod: Field, labels: Mapping[str, str]) -> Value[Separation]:
@@ -294,30 +302,36 @@ def zone_placement(
     pod: Field, labels: Mapping[str, str], rack_label: Value[str] = _NO_LABEL
 ) -> ZonePlacement:
     """Return the constraints of a pod's spec on the zones of pods with these `labels`."""
-    spreading = [
-        # With a larger skew, one zone can hold most of three pods.
-        constraint.get("maxSkew").integer().map(lambda skew: skew == 1)
-        if not constraint.get("maxSkew").is_absent
-        else known(True, constraint.place)
-        for strength, constraint, selector in _constraints(pod)
-        if strength == "required"
-        and is_zone_label(constraint.get("topologyKey").word)
-        and selectors.selects(selector, labels).or_else(False)
-    ]
+    spreading = []
+    for strength, constraint, selector in _constraints(pod):
+        if strength != "required" or not is_zone_label(constraint.get("topologyKey").word):
+            continue
+        if selectors.selects(selector, labels).or_else(False):
+            spreading.append(_spreads_evenly(constraint))
     return ZonePlacement(any_of(spreading), _allowed_zones(pod), rack_label)
+
+
+def _spreads_evenly(constraint: Field) -> Value[bool]:
+    max_skew = constraint.get("maxSkew")
+    if max_skew.is_absent:
+        return known(True, constraint.place)
+    # With a larger skew, one zone can hold most of three pods.
+    return max_skew.integer().map(lambda skew: skew == 1)
 
 
 def _constraints(pod: Field) -> Iterator[tuple[Separation, Field, Field]]:
     """Yield the strength, field and selector of each spread or anti-affinity constraint."""
     for item in pod.get("topologySpreadConstraints").items():
-        strict = item.get("whenUnsatisfiable").text().or_else("DoNotSchedule") == "DoNotSchedule"
-        yield "required" if strict else "preferred", item, item.get("labelSelector")
-    anti = pod.get("affinity", "podAntiAffinity")
-    for term in anti.get(_REQUIRED).items():
+        is_required = (
+            item.get("whenUnsatisfiable").text().or_else("DoNotSchedule") == "DoNotSchedule"
+        )
+        yield "required" if is_required else "preferred", item, item.get("labelSelector")
+    anti_affinity = pod.get("affinity", "podAntiAffinity")
+    for term in anti_affinity.get(_REQUIRED).items():
         key = term.get("topologyKey").text().or_else(_HOST_LABEL)
         if key == _HOST_LABEL or is_zone_label(key):
             yield "required", term, term.get("labelSelector")
-    for item in anti.get(_PREFERRED).items():
+    for item in anti_affinity.get(_PREFERRED).items():
         yield "preferred", item, item.get("podAffinityTerm", "labelSelector")
 
 
@@ -327,9 +341,11 @@ def machine_labels(pod: Field) -> Iterator[Value[str]]:
         yield known(f"{key}: {field.word}", field.place)
     terms = pod.get("affinity", "nodeAffinity", _REQUIRED, "nodeSelectorTerms").items()
     alternatives = [dict(_required_labels(term)) for term in terms]
-    for key, place in alternatives[0].items() if alternatives else ():
-        if all(key in labels for labels in alternatives):
-            yield known(key, place)
+    if not alternatives:
+        return
+    for label, origin in alternatives[0].items():
+        if all(label in labels for labels in alternatives):
+            yield known(label, origin)
 
 
 def _allowed_zones(pod: Field) -> Value[tuple[str, ...]]:

@@ -27,7 +27,7 @@ _NON_SPACE = regex(r"\S")
 
 
 class BrokenDocument(NamedTuple):
-    """A document of a file that could not be read, and why."""
+    """A document of a file that could not be parsed, with the error."""
 
     text: Text
     problem: InputError
@@ -117,11 +117,19 @@ def _add(
             message = f"kubectl takes {key.text} from the << after it, Kustomize does not"
             problem = LimitExceeded(f"{message}: write << first", path=key.path, line=key.span.line)
             manifest.broken.append(BrokenDocument(text, problem))
+    manifest.objects.extend(_resources(text, documents, conditional))
+
+
+def _resources(
+    text: Text, documents: list[yaml.Document], conditional: frozenset[int]
+) -> Iterator[KubernetesObject]:
+    """Yield the resources of the documents in order, including those in lists and groups."""
+    is_generated = is_piped(text.path)
     pending = [document.root for document in reversed(documents)]
     while pending:
         root = pending.pop()
         if isinstance(root, tree_node.Sequence) and (
-            is_piped(text.path) or _JSON_ARRAY.match(text.content)
+            is_generated or _JSON_ARRAY.match(text.content)
         ):
             pending.extend(reversed(root.items))
         if not isinstance(root, Mapping):
@@ -131,9 +139,15 @@ def _add(
         if kind.endswith("List") and items is not None:
             pending.extend(reversed(items.items))
         elif kind and "apiVersion" in root and not _is_helm_test(root):
-            manifest.objects.append(_object(root, kind, conditional))
-        elif is_piped(text.path) and not any(isinstance(entry.value, Scalar) for entry in root):
-            pending.extend(reversed([entry.value for entry in root]))  # Jsonnet groups by name
+            yield _object(root, kind, conditional)
+        elif is_generated:
+            pending.extend(reversed(_group_members(root)))
+
+
+def _group_members(mapping: Mapping) -> list[tree_node.Node]:
+    """Return the values of a mapping without scalars, in which Jsonnet groups resources by name."""
+    members = [entry.value for entry in mapping]
+    return [] if any(isinstance(member, Scalar) for member in members) else members
 
 
 def _is_helm_test(root: Mapping) -> bool:
@@ -145,10 +159,12 @@ def _is_helm_test(root: Mapping) -> bool:
 def _without_else(text: Text) -> Text:
     """Blank out the `else` branches of a Helm template."""
     pieces: list[str] = []
-    position, skips = 0, [False]  # whether the text of each open block is left out
+    position = 0
+    skips = [False]  # whether the text of each open block is left out
     for tag in _BLOCK.finditer(text.content):
         piece = text.content[position : tag.start()]
-        pieces += _NON_SPACE.sub(" ", piece) if any(skips) else piece, tag[0]
+        pieces.append(_NON_SPACE.sub(" ", piece) if any(skips) else piece)
+        pieces.append(tag[0])
         position = tag.end()
         if tag[1] == "else":
             skips[-1] = True
@@ -188,9 +204,12 @@ def read_operator_resources(
         manifest = read(file.text)
         reading.notices.extend(manifest.problems(file.path, lambda text: group in text))
         mixes_units = file.text.built or helm.helmfile_environment(file)
-        by_directory[file.directory] += [
-            resource._replace(unit=file.unit) if mixes_units else resource
+        resources = [
+            resource
             for resource in manifest.objects
             if resource.group == group or resource.kind in kinds
         ]
+        if mixes_units:
+            resources = [resource._replace(unit=file.unit) for resource in resources]
+        by_directory[file.directory] += resources
     return by_directory

@@ -1,8 +1,8 @@
 """Clusters built from Confluent for Kubernetes resources.
 
 The operator completes every configuration by rules that are not published (replication factors
-among them), so a setting that is not written is unknown. What its documentation says of listeners,
-authentication, authorization and storage is known.
+among them), so a setting that is not explicit is unknown. Listeners, authentication,
+authorization and storage follow its documentation.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ _STORAGE_KEYS = tuple(
 _FIRST_ID = "platform.confluent.io/broker-id-offset"
 """The annotation that offsets broker IDs when several `Kafka` resources form one cluster."""
 
-_WHY = phrase("operator.sets")
+_SET_BY_OPERATOR = phrase("operator.sets")
 _MECHANISMS = {"plain": "PLAIN", "ldap": "PLAIN", "digest": "DIGEST-MD5", "oauth": "OAUTHBEARER"}
 _PORTS = {"internal": 9071, "external": 9092, "replication": 9072, "controller": 9074}
 _PURPOSES: dict[str, ListenerPurpose] = {
@@ -63,23 +63,22 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         ]
         for kafka in clusters:
             path = kafka.root.path
-            beside = resources
-            if any(
-                resource.name == kafka.name and resource.root.path != path for resource in clusters
-            ):
-                beside = [
-                    resource for resource in resources if resource.root.path == path
-                ]  # alternatives
-            reading.clusters.append(_cluster(kafka, beside))
+            has_alternative = any(
+                other.name == kafka.name and other.root.path != path for other in clusters
+            )
+            deployed = resources
+            if has_alternative:
+                deployed = [resource for resource in resources if resource.root.path == path]
+            reading.clusters.append(_cluster(kafka, deployed))
     return reading
 
 
 def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> Cluster:
     spec = root(kafka).get("spec")
     is_kraft = not spec.get("dependencies", "kRaftController").is_absent
-    kind = "KRaftController" if is_kraft else "Zookeeper"
+    quorum_kind = "KRaftController" if is_kraft else "Zookeeper"
     address = spec.get(*(_CONTROLLER if is_kraft else _ENSEMBLE)).word
-    beside = _named(resources, kafka, kind, address.partition(":")[0].partition(".")[0])
+    quorum = _named(resources, kafka, quorum_kind, address.partition(":")[0].partition(".")[0])
     topics = [
         resource
         for resource in resources
@@ -90,10 +89,10 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         for resource in resources
         if resource.kind == "Connect" and _connects_to(resource, kafka, resources)
     ]
-    reason = NO_REASON if beside else phrase("operator.resource-missing", kind=kind)
+    reason = NO_REASON if quorum else phrase("operator.resource-missing", kind=quorum_kind)
     if _FIRST_ID in kafka.annotations:
         reason = phrase("operator.other-brokers", key=_FIRST_ID)
-    members = [kafka, beside] if beside else [kafka]
+    members = [kafka, quorum] if quorum else [kafka]
     nodes = tuple(_node(member, is_kraft) for member in members)
     return Cluster(
         kafka.name,
@@ -113,13 +112,14 @@ def _named(
     resources: Sequence[KubernetesObject], kafka: KubernetesObject, kind: str, name: str
 ) -> KubernetesObject | None:
     """Return the resource of `kind` called `name`, or the only one if `name` is empty."""
-    near = [
+    candidates = [
         resource
         for resource in resources
         if resource.kind == kind and share_namespace(resource, kafka)
     ]
-    named = [resource for resource in near if resource.name == name]
-    return next(iter(named or (near if len(near) == 1 and not name else ())), None)
+    if not name and len(candidates) == 1:
+        return candidates[0]
+    return next((resource for resource in candidates if resource.name == name), None)
 
 
 def _connects_to(
@@ -132,23 +132,23 @@ def _connects_to(
         return _named(resources, worker, "Kafka", "") is kafka
     host = dependency.get("bootstrapEndpoint").word.rpartition("://")[2].partition(":")[0]
     name, _, namespace = host.removesuffix(".cluster.local").removesuffix(".svc").partition(".")
-    is_near = namespace == kafka.namespace if namespace else share_namespace(worker, kafka)
-    return name == kafka.name and is_near
+    shares_namespace = namespace == kafka.namespace if namespace else share_namespace(worker, kafka)
+    return name == kafka.name and shares_namespace
 
 
 def _connect(resource: KubernetesObject) -> RelatedService:
-    place = root(resource).place
+    origin = root(resource).place
     spec = root(resource).get("spec")
     overrides = spec.get("configOverrides", "server")
     settings = dict(node_parts.written_settings(overrides))
     replicas = spec.get("internalTopicReplicationFactor").text()
     if replicas.is_absent:
-        replicas = node_parts.supplied("3", place, defaults_to("Confluent for Kubernetes", "3"))
+        replicas = node_parts.supplied("3", origin, defaults_to("Confluent for Kubernetes", "3"))
     if not overrides.is_open and not any(map(placeholder, settings)):
         settings = dict.fromkeys(_STORAGE_KEYS, replicas) | settings
     return RelatedService(
         f"Connect {resource.name}",
-        place,
+        origin,
         role="connect",
         settings=settings,
         partial=phrase("operator.adds-settings"),
@@ -160,18 +160,18 @@ def _is_for(topic: KubernetesObject, kafka: KubernetesObject) -> bool:
 
 
 def _topic(resource: KubernetesObject) -> Topic:
-    place = root(resource).place
+    origin = root(resource).place
     spec = root(resource).get("spec")
     replicas = spec.get("replicas").integer()
     return Topic(
         spec.get("name").word or resource.name,
-        place,
+        origin,
         partitions=spec.get("partitionCount").integer(),
         replicas=known(-1, *replicas.origins) if replicas.is_absent else replicas,
         settings=spec.get("configs").texts(),
         manager="cfk",
         declared_as=f"KafkaTopic {resource.name}",
-        is_retained=known(resource.is_kept, place),
+        is_retained=known(resource.is_kept, origin),
     )
 
 
@@ -183,8 +183,11 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
     is_kafka = resource.kind != "Zookeeper"
     is_broker = resource.kind == "Kafka"
     kept_by: Value[StorageKind] = known("volume", size.place)
-    kind = spec.get("storageClass", "name").text()
+    storage_class = spec.get("storageClass", "name").text()
     software = "kafka" if is_kafka else "zookeeper"
+    directory = DirectorySpec(
+        f"/mnt/data/data0/{software}", size.place, kept_by, size.quantity(), storage_class
+    )
     settings = dict(node_parts.written_settings(spec.get("configOverrides", "server")))
     racks = spec.get("rackAssignment")
     listeners: list[ListenerSpec] | None = None
@@ -205,13 +208,13 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
         settings = {**generated, **settings}
         if is_kraft:
             settings["process.roles"] = supplied(
-                "broker" if is_broker else "controller", spec.place, _WHY
+                "broker" if is_broker else "controller", spec.place, _SET_BY_OPERATOR
             )
     return node_parts.node(
         resource.name,
         replicas.place,
         listeners,
-        [DirectorySpec(f"/mnt/data/data0/{software}", size.place, kept_by, size.quantity(), kind)],
+        [directory],
         software=software,
         definition=lambda: node_parts.definition("cfk", resource, {"spec": spec}),
         settings=settings,
@@ -233,21 +236,26 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
 
 def _listener_fields(listeners: Field, is_broker: bool) -> Iterator[tuple[str, Field]]:
     """Yield the name and field of each configured or built-in listener."""
-    for name in ("internal", "external", "replication") if is_broker else ("controller",):
-        if name != "external" or not listeners.get(name).is_absent:
-            yield name, listeners.get(name)
-    for item in listeners.get("custom").items() if is_broker else ():
-        yield item.get("name").word or "?", item
+    if not is_broker:
+        yield "controller", listeners.get("controller")
+        return
+
+    yield "internal", listeners.get("internal")
+    if not listeners.get("external").is_absent:
+        yield "external", listeners.get("external")
+    yield "replication", listeners.get("replication")
+    for custom in listeners.get("custom").items():
+        yield custom.get("name").word or "?", custom
 
 
 def _listener(name: str, field: Field, others: dict[str, Field]) -> ListenerSpec:
-    secure = field.get("tls", "enabled")
-    tls = secure.boolean()
+    tls_field = field.get("tls", "enabled")
+    tls = tls_field.boolean()
     if tls.is_absent and name == "replication":  # may inherit TLS from the internal listener
-        inside = others["internal"].get("tls", "enabled").boolean()
-        is_plaintext = inside.is_absent or inside.data is False
+        internal_tls = others["internal"].get("tls", "enabled").boolean()
+        is_plaintext = internal_tls.is_absent or internal_tls.data is False
         reason = phrase("operator.replication-tls")
-        tls = inside if is_plaintext else unknown(reason, field.place)
+        tls = internal_tls if is_plaintext else unknown(reason, field.place)
     if tls.is_absent:
         tls = known(False, field.place)
     is_sasl = field.get("authentication", "type").word in _MECHANISMS
@@ -257,27 +265,27 @@ def _listener(name: str, field: Field, others: dict[str, Field]) -> ListenerSpec
     purpose = _PURPOSES.get(name, "client")
     if purpose == "external" and field.get("externalAccess").is_absent:
         purpose = "client"
-    protocol = tls.map(lambda on: node_parts.protocol(on, is_sasl))
-    return ListenerSpec(name, purpose, protocol, port, secure.place)
+    protocol = tls.map(lambda is_enabled: node_parts.protocol(is_enabled, is_sasl))
+    return ListenerSpec(name, purpose, protocol, port, tls_field.place)
 
 
 def _authentication(listener: ListenerSpec, kind: str) -> Iterator[tuple[str, Value[str]]]:
     """Yield the Kafka settings for a listener's authentication type."""
     prefix = f"listener.name.{listener.name.lower()}."
-    wanted = "required" if kind == "mtls" else "none"
-    yield f"{prefix}ssl.client.auth", supplied(wanted, listener.place, _WHY)
+    client_auth = "required" if kind == "mtls" else "none"
+    yield f"{prefix}ssl.client.auth", supplied(client_auth, listener.place, _SET_BY_OPERATOR)
     if kind in _MECHANISMS:
-        mechanism = supplied(_MECHANISMS[kind], listener.place, _WHY)
+        mechanism = supplied(_MECHANISMS[kind], listener.place, _SET_BY_OPERATOR)
         yield f"{prefix}sasl.enabled.mechanisms", mechanism
     if kind == "oauth":
-        handler = supplied("the operator's token validator", listener.place, _WHY)
+        handler = supplied("the operator's token validator", listener.place, _SET_BY_OPERATOR)
         yield f"{prefix}oauthbearer.sasl.server.callback.handler.class", handler
 
 
 def _separation(spec: Field, resource: KubernetesObject) -> Value[Separation]:
-    alone = spec.get("oneReplicaPerNode").boolean()
-    if alone.is_unknown or alone.data:
-        return alone.map(lambda _: "required")
+    one_per_node = spec.get("oneReplicaPerNode").boolean()
+    if one_per_node.is_unknown or one_per_node.data:
+        return one_per_node.map(lambda _: "required")
     return node_parts.separation(spec.get("podTemplate"), _pod_labels(resource))
 
 

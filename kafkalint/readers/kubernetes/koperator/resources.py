@@ -1,4 +1,4 @@
-"""From `KafkaCluster` resources to clusters: brokers are listed one by one, with their ids.
+"""Clusters built from koperator's `KafkaCluster` resources, which list each broker with its ID.
 
 Source: api/v1beta1/kafkacluster_types.go and pkg/resources/kafka of adobe/koperator.
 """
@@ -6,6 +6,7 @@ Source: api/v1beta1/kafkacluster_types.go and pkg/resources/kafka of adobe/koper
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
@@ -24,16 +25,37 @@ from kafkalint.readers.kubernetes.node_parts import (
 )
 
 _GROUP = "kafka.banzaicloud.io"
-_WHY = phrase("platform.sets", source="koperator")
+_SET_BY_OPERATOR = phrase("platform.sets", source="koperator")
 _SUPPLIED = frozenset({"log.dirs", "advertised.listeners", "listeners", "zookeeper.connect"})
 _RELEASE = regex(r"(?<!\d)(?:\d\.\d+-)?(\d+\.\d+)\.\d+\Z")
+
+
+class _Listener(NamedTuple):
+    field: Field
+    spec: ListenerSpec
+
+
+class _Broker(NamedTuple):
+    """An entry of `spec.brokers`, whose `config` overrides that of its `group`."""
+
+    entry: Field
+    config: Field
+    group: Field
+
+    @property
+    def id(self) -> Value[str]:
+        return self.entry.get("id").text()
+
+    def option(self, key: str) -> Field:
+        override = self.config.get(key)
+        return self.group.get(key) if override.is_absent else override
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build a cluster for each `KafkaCluster` resource."""
     reading = Reading()
     by_directory = objects.read_operator_resources(files, reading, _GROUP)
-    resources = (resource for together in by_directory.values() for resource in together)
+    resources = (resource for in_directory in by_directory.values() for resource in in_directory)
     reading.clusters.extend(
         _cluster(resource)
         for resource in resources
@@ -45,7 +67,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def _cluster(resource: KubernetesObject) -> Cluster:
     spec = root(resource).get("spec")
     brokers = spec.get("brokers")
-    nodes = tuple(_node(item, spec, resource) for item in brokers.items())
+    nodes = tuple(_node(entry, spec, resource) for entry in brokers.items())
     return Cluster(
         resource.name,
         brokers.place,
@@ -59,67 +81,81 @@ def _cluster(resource: KubernetesObject) -> Cluster:
     )
 
 
-def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
-    """Build a broker or controller, whose configuration overrides that of its group."""
-    config = item.get("brokerConfig")
-    shared = item.get("brokerConfigGroup").word
-    group = spec.get("brokerConfigGroups", shared)
-
-    def own_or_shared(key: str) -> Field:
-        return group.get(key) if config.get(key).is_absent else config.get(key)
-
+def _node(entry: Field, spec: Field, resource: KubernetesObject) -> Node:
+    """Build the broker or controller of an entry of `spec.brokers`."""
+    group = spec.get("brokerConfigGroups", entry.get("brokerConfigGroup").word)
+    broker = _Broker(entry, entry.get("brokerConfig"), group)
     is_kraft = spec.get("kRaft").boolean().or_else(False)
-    roles = own_or_shared("processRoles")
-    identity = item.get("id").text()
-    names = [role.word for role in roles.items()] or ["broker"]
-    listeners = [(field, _listener(field, purpose)) for field, purpose in _fields(spec, is_kraft)]
-    settings = dict(
-        node_parts.written_settings(
-            *(spec.get("readOnlyConfig"), spec.get("clusterWideConfig")),
-            *(item.get("readOnlyConfig"), group.get("config"), config.get("config")),
-        )
-    )
-    settings["node.id" if is_kraft else "broker.id"] = identity
-    if is_kraft:
-        written = node_parts.comma_separated(role.text() for role in roles.items())
-        settings["process.roles"] = written.map(lambda x: x or "broker").at((roles.place,))
-    else:
-        settings["zookeeper.connect"] = supplied("zookeeper", spec.get("zkAddresses").place, _WHY)
-    for field, listener in listeners:
-        if listener.protocol.or_else("").endswith("SSL"):
-            key = f"listener.name.{listener.name.lower()}.ssl.client.auth"
-            wanted = field.get("sslClientAuth").text()
-            is_set = not wanted.is_absent
-            settings[key] = wanted if is_set else supplied("required", listener.place, _WHY)
-    zones = spec.get("rackAwareness")
-    if not zones.is_absent:
-        settings["broker.rack"] = unknown(phrase("placement.zone-from-host"), zones.place)
+    listeners = [_listener(field, purpose) for field, purpose in _fields(spec, is_kraft)]
+    roles = [role.word for role in broker.option("processRoles").items()] or ["broker"]
+
+    settings = _settings(broker, spec, is_kraft)
+    settings.update(_client_auth_settings(listeners))
+    rack_awareness = spec.get("rackAwareness")
+    if not rack_awareness.is_absent:
+        settings["broker.rack"] = unknown(phrase("placement.zone-from-host"), rack_awareness.place)
+    rack_labels = (label.text() for label in rack_awareness.get("labels").items())
+
     parts = {key: spec.get(key) for key in ("clusterImage", "listenersConfig", "envs")}
-    parts.update((*group.entries(), *config.entries()))
+    parts.update((*broker.group.entries(), *broker.config.entries()))
     return node_parts.node(
-        f"{resource.name}-{identity.or_else('?')}",
+        f"{resource.name}-{broker.id.or_else('?')}",
         spec.get("brokers").place,
-        [
-            listener
-            for _, listener in listeners
-            if ("controller" if listener.purpose == "controller" else "broker") in names
-        ],
-        map(_directory, own_or_shared("storageConfigs").items()),
+        [listener.spec for listener in listeners if _serving_role(listener.spec) in roles],
+        map(_directory, broker.option("storageConfigs").items()),
         definition=lambda: node_parts.definition("koperator", resource, parts),
         settings=settings,
         supplied=_SUPPLIED,
         version=_version(spec.get("clusterImage")),
-        replicas=known(1, item.place),
+        replicas=known(1, entry.place),
         separation=_separation(spec, resource),
         zone_placement=node_parts.zone_placement(
-            group if config.is_absent else config,
+            broker.group if broker.config.is_absent else broker.config,
             _pod_labels(resource),
-            node_parts.comma_separated(label.text() for label in zones.get("labels").items()),
+            node_parts.comma_separated(rack_labels),
         ),
-        pod=Pod(workload=known("Pod", item.place), evictable=_budget(spec)),
+        pod=Pod(workload=known("Pod", entry.place), evictable=_budget(spec)),
         settings_anchor=spec.get("readOnlyConfig").place,
         files=(resource.root.path,),
     )
+
+
+def _settings(broker: _Broker, spec: Field, is_kraft: bool) -> dict[str, Value[str]]:
+    """Return the explicit settings of a broker, and those for its ID and metadata mode."""
+    settings = dict(
+        node_parts.written_settings(
+            spec.get("readOnlyConfig"),
+            spec.get("clusterWideConfig"),
+            broker.entry.get("readOnlyConfig"),
+            broker.group.get("config"),
+            broker.config.get("config"),
+        )
+    )
+    if is_kraft:
+        roles = broker.option("processRoles")
+        role_list = node_parts.comma_separated(role.text() for role in roles.items())
+        settings["node.id"] = broker.id
+        settings["process.roles"] = role_list.map(lambda text: text or "broker").at((roles.place,))
+    else:
+        settings["broker.id"] = broker.id
+        settings["zookeeper.connect"] = supplied(
+            "zookeeper", spec.get("zkAddresses").place, _SET_BY_OPERATOR
+        )
+    return settings
+
+
+def _client_auth_settings(listeners: Sequence[_Listener]) -> Iterator[tuple[str, Value[str]]]:
+    for field, listener in listeners:
+        if not listener.protocol.or_else("").endswith("SSL"):
+            continue
+        client_auth = field.get("sslClientAuth").text()
+        if client_auth.is_absent:
+            client_auth = supplied("required", listener.place, _SET_BY_OPERATOR)
+        yield f"listener.name.{listener.name.lower()}.ssl.client.auth", client_auth
+
+
+def _serving_role(listener: ListenerSpec) -> str:
+    return "controller" if listener.purpose == "controller" else "broker"
 
 
 def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, ListenerPurpose]]:
@@ -128,8 +164,8 @@ def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, ListenerPurpos
         "internalListeners": "client",
         "externalListeners": "external",
     }
-    for kind, purpose in purposes.items():
-        for field in spec.get("listenersConfig", kind).items():
+    for key, purpose in purposes.items():
+        for field in spec.get("listenersConfig", key).items():
             if field.get("usedForControllerCommunication").boolean().or_else(False):
                 yield field, "controller" if is_kraft else "inter-broker"
             elif field.get("usedForInnerBrokerCommunication").boolean().or_else(False):
@@ -138,22 +174,25 @@ def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, ListenerPurpos
                 yield field, purpose
 
 
-def _listener(field: Field, purpose: ListenerPurpose) -> ListenerSpec:
+def _listener(field: Field, purpose: ListenerPurpose) -> _Listener:
     protocol = field.get("type")
     port = field.get("containerPort").integer()
     name = field.get("name").word or "?"
-    return ListenerSpec(name, purpose, protocol.text().map(str.upper), port, protocol.place)
+    spec = ListenerSpec(name, purpose, protocol.text().map(str.upper), port, protocol.place)
+    return _Listener(field, spec)
 
 
-def _directory(item: Field) -> DirectorySpec:
-    path = item.get("mountPath").word or "/kafka-logs"
+def _directory(storage: Field) -> DirectorySpec:
+    path = storage.get("mountPath").word or "/kafka-logs"
     kept_by: Value[StorageKind] = known(
-        "volume" if item.get("emptyDir").is_absent else "pod", item.place
+        "volume" if storage.get("emptyDir").is_absent else "pod", storage.place
     )
-    claim = item.get("pvcSpec")
+    claim = storage.get("pvcSpec")
     size = claim.get("resources", "requests", "storage")
-    kind = claim.get("storageClassName")
-    return DirectorySpec(f"{path}/kafka", item.place, kept_by, size.quantity(), kind.text())
+    storage_class = claim.get("storageClassName")
+    return DirectorySpec(
+        f"{path}/kafka", storage.place, kept_by, size.quantity(), storage_class.text()
+    )
 
 
 def _pod_labels(resource: KubernetesObject) -> dict[str, str]:
@@ -161,15 +200,15 @@ def _pod_labels(resource: KubernetesObject) -> dict[str, str]:
 
 
 def _separation(spec: Field, resource: KubernetesObject) -> Value[Separation]:
-    alone = spec.get("oneBrokerPerNode").boolean()
-    if alone.is_unknown or alone.or_else(False):
-        return alone.map(lambda _: "required")
+    one_per_node = spec.get("oneBrokerPerNode").boolean()
+    if one_per_node.is_unknown or one_per_node.or_else(False):
+        return one_per_node.map(lambda _: "required")
     groups = (field for _, field in spec.get("brokerConfigGroups").entries())
-    written = (node_parts.separation(group, _pod_labels(resource)) for group in groups)
-    strict = next(
-        (value for value in written if value.is_unknown or value.data == "required"), None
+    by_group = (node_parts.separation(group, _pod_labels(resource)) for group in groups)
+    deciding = next(
+        (value for value in by_group if value.is_unknown or value.data == "required"), None
     )
-    return strict or known("preferred", *(alone.origins or (spec.place,)))
+    return deciding or known("preferred", *(one_per_node.origins or (spec.place,)))
 
 
 def _budget(spec: Field) -> Value[int]:
