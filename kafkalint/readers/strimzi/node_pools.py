@@ -66,7 +66,7 @@ _V1BETA1_LISTENERS = {"plain": (9092, False), "tls": (9093, True), "external": (
 
 _SECURITY = "strimzi.io/internal-cluster-security"
 _OPERATOR_TLS_REASON = phrase("operator.strimzi-certificates")
-_WHY = phrase("platform.sets", source="Strimzi")
+_SET_BY_STRIMZI = phrase("platform.sets", source="Strimzi")
 _TOKEN_HANDLER = "oauthbearer.sasl.server.callback.handler.class"
 _VALIDATOR = "io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler"
 _MECHANISMS = {"scram-sha-512": "SCRAM-SHA-512", "oauth": "OAUTHBEARER"}
@@ -99,12 +99,12 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             roles = no_roles if pool.roles.is_absent else pool.roles.map(",".join)
             settings = {**settings, "process.roles": roles}
         resources = _inherited_field(pool, kafka, "resources")
-        names = pool.roles.or_else(()) or ("broker",)
-        place = pool.place.place
+        role_names = pool.roles.or_else(()) or ("broker",)
+        origin = pool.place.place
         yield node_parts.node(
             pool.name,
-            place,
-            _node_listeners(cluster.listeners, names, cluster.resource, place),
+            origin,
+            _node_listeners(cluster.listeners, role_names, cluster.resource, origin),
             _directories("kafka", pool.field.get("storage")),
             definition=partial(_definition, cluster, kafka, pool.field),
             settings=settings,
@@ -138,21 +138,21 @@ def _inherited_field(pool: Pool, kafka: Field, key: str) -> Field:
 def _heap(pool: Pool, kafka: Field) -> Value[str]:
     """Return the JVM option for the maximum heap, by default half of the memory."""
     options = _inherited_field(pool, kafka, "jvmOptions")
-    largest = options.get("-Xmx").text()
-    share = options.get("-XX", "MaxRAMPercentage").text()
-    if not largest.is_absent:
-        return known(f"-Xmx{largest.or_else('${heap}')}", *largest.origins)
-    percent = f"-XX:MaxRAMPercentage={share.or_else('50')}"
-    return supplied(percent, options.place, phrase("operator.strimzi-heap"))
+    max_heap = options.get("-Xmx").text()
+    percentage = options.get("-XX", "MaxRAMPercentage").text()
+    if not max_heap.is_absent:
+        return known(f"-Xmx{max_heap.or_else('${heap}')}", *max_heap.origins)
+    option = f"-XX:MaxRAMPercentage={percentage.or_else('50')}"
+    return supplied(option, options.place, phrase("operator.strimzi-heap"))
 
 
 def zookeeper_node(cluster: DescribedKafka) -> Node:
     """Build one node for the whole ZooKeeper ensemble."""
     zookeeper = cluster.spec.get("zookeeper")
     pool = Pool("ZooKeeper", zookeeper, absent(), {})
-    place = zookeeper.place
+    origin = zookeeper.place
     defaults = {
-        key: supplied(text, place, phrase("platform.sets", source="Strimzi"))
+        key: supplied(text, origin, phrase("platform.sets", source="Strimzi"))
         for key, text in _ZOOKEEPER_SETTINGS.items()
     }
     return node_parts.node(
@@ -166,8 +166,8 @@ def zookeeper_node(cluster: DescribedKafka) -> Node:
         replicas=node_parts.replicas_or_unknown(pool.replicas),
         separation=_separation(pool, cluster, "zookeeper"),
         zone_placement=_zone_placement(pool, cluster, "zookeeper"),
-        settings_anchor=place,
-        files=(place.path,),
+        settings_anchor=origin,
+        files=(origin.path,),
     )
 
 
@@ -223,8 +223,8 @@ def _directories(software: Software, storage: Field) -> Iterator[DirectorySpec]:
     """Yield one data directory for each volume."""
     if not storage.is_known:
         reason = storage.reason or phrase("volume.storage-missing")
-        what = unknown(reason, storage.place)
-        yield DirectorySpec("the data directory", storage.place, what, path=what)
+        not_known = unknown(reason, storage.place)
+        yield DirectorySpec("the data directory", storage.place, not_known, path=not_known)
         return
     for volume in volumes(storage):
         number = "" if volume is storage else f"-{volume.get('id').text().or_else('0')}"
@@ -301,7 +301,7 @@ def _settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
 
 def _metrics_agent(kafka: Field) -> list[Value[str]]:
     """Return the JVM option for the Prometheus JMX agent, if it is enabled."""
-    fields = (kafka.get("metricsConfig"), kafka.get("metrics"))  # now, and in v1beta1
+    fields = (kafka.get("metricsConfig"), kafka.get("metrics"))  # the second is from v1beta1
     field = next((candidate for candidate in fields if not candidate.is_absent), None)
     if field is None or field.get("type").word == "strimziMetricsReporter":
         return []
@@ -321,19 +321,19 @@ def _allowed_metrics(kafka: Field) -> Value[tuple[str, ...]]:
 
 def _patch_release(kafka: Field) -> Value[str]:
     """Return `spec.kafka.version`, or else the version that the operator reports."""
-    written = kafka.get("version")
+    specified = kafka.get("version")
     running = root(kafka.owner).get("status", "kafkaVersion")
-    return (running if written.is_absent and running.is_known else written).text()
+    return (running if specified.is_absent and running.is_known else specified).text()
 
 
 def _kafka_version(kafka: Field) -> Value[str]:
     """Return the minor Kafka version."""
-    written = _patch_release(kafka)
-    if written.is_absent:
+    release = _patch_release(kafka)
+    if release.is_absent:
         return unknown(phrase("version.from-operator"), kafka.place)
-    if written.is_known and not versions.minor(written.data):
-        return unknown(phrase("version.invalid", text=written.data), *written.origins)
-    return written.map(versions.minor)
+    if release.is_known and not versions.minor(release.data):
+        return unknown(phrase("version.invalid", text=release.data), *release.origins)
+    return release.map(versions.minor)
 
 
 # Listeners.
@@ -355,8 +355,8 @@ def _read_listeners(listeners: Field) -> list[StrimziListener]:
         kind = field.get("type").text() if key == "external" else known("internal", field.place)
         tls = field.get("tls").boolean()
         tls = known(is_secure, field.place) if tls.is_absent else tls
-        parts = known(key, field.place), known(number, field.place), kind, tls
-        parsed.append(StrimziListener(field, *parts))
+        name = known(key, field.place)
+        parsed.append(StrimziListener(field, name, known(number, field.place), kind, tls))
     return parsed
 
 
@@ -373,10 +373,12 @@ def _is_private(configuration: Field) -> bool:
     if ranges:
         return all(map(_is_private_range, ranges))
     services = [configuration.get("bootstrap"), *configuration.get("brokers").items()]
-    return len(services) > 1 and all(
-        any(service.get("annotations", key).word.lower() == word for key, word in _PRIVATE.items())
-        for service in services
-    )
+    return len(services) > 1 and all(map(_has_private_annotation, services))
+
+
+def _has_private_annotation(service: Field) -> bool:
+    annotations = service.get("annotations")
+    return any(annotations.get(key).word.lower() == word for key, word in _PRIVATE.items())
 
 
 def _is_private_range(text: str) -> bool:
@@ -388,44 +390,50 @@ def _is_private_range(text: str) -> bool:
 
 
 def _node_listeners(
-    listeners: list[StrimziListener], roles: Collection[str], kafka: KubernetesObject, place: Origin
+    listeners: list[StrimziListener],
+    roles: Collection[str],
+    kafka: KubernetesObject,
+    origin: Origin,
 ) -> Iterator[ListenerSpec]:
-    """Yield the listeners of a node with `roles`; generated ones are located at `place`."""
+    """Yield the listeners of a node with `roles`; generated ones are located at `origin`."""
     if "broker" in roles:
         for listener in listeners:
             protocol = derive(node_parts.protocol, listener.tls, _uses_sasl(listener))
-            where = listener.field.place
             yield ListenerSpec(
                 listener.identifier,
                 "client",
                 protocol,
                 listener.port,
-                where,
+                listener.field.place,
                 _is_external(listener),
             )
-        number = known(9091, place)
+        port = known(9091, origin)
         yield ListenerSpec(
-            "replication-9091", "inter-broker", _internal_protocol(kafka), number, place
+            "replication-9091", "inter-broker", _internal_protocol(kafka), port, origin
         )
     if "controller" in roles:
-        number = known(9090, place)
+        port = known(9090, origin)
         yield ListenerSpec(
-            "controlplane-9090", "controller", _internal_protocol(kafka), number, place
+            "controlplane-9090", "controller", _internal_protocol(kafka), port, origin
         )
 
 
 def _internal_protocol(kafka: KubernetesObject) -> Value[str]:
     """Return the protocol between nodes: SSL unless an annotation overrides it."""
-    place = root(kafka).get("metadata", "annotations", _SECURITY).place
-    written = kafka.annotations.get(_SECURITY)
-    if written is None:
-        return supplied("SSL", place, _OPERATOR_TLS_REASON)
+    origin = root(kafka).get("metadata", "annotations", _SECURITY).place
+    annotation = kafka.annotations.get(_SECURITY)
+    if annotation is None:
+        return supplied("SSL", origin, _OPERATOR_TLS_REASON)
     try:
-        wanted = json.loads(written)
-        kinds = [wanted.get(part, {}).get("type") for part in ("encryption", "authentication")]
+        security = json.loads(annotation)
+        encryption = security.get("encryption", {}).get("type")
+        authentication = security.get("authentication", {}).get("type")
     except (ValueError, AttributeError, RecursionError):
-        return unknown(f"{_SECURITY} is not the JSON that Strimzi reads", place)
-    return known(node_parts.protocol(kinds[0] != "none", kinds[1] == "service-account"), place)
+        return unknown(f"{_SECURITY} is not the JSON that Strimzi reads", origin)
+    protocol = node_parts.protocol(
+        tls=encryption != "none", sasl=authentication == "service-account"
+    )
+    return known(protocol, origin)
 
 
 def _uses_sasl(listener: StrimziListener) -> Value[bool]:
@@ -447,15 +455,15 @@ def _listener_settings(listeners: list[StrimziListener]) -> Iterator[tuple[str, 
     for listener in listeners:
         prefix = f"listener.name.{listener.identifier.lower()}."
         kind = listener.authentication
-        place = kind.origins[0]
-        wanted = supplied("required" if kind.data == "tls" else "none", place, "")
+        origin = kind.origins[0]
+        client_auth = supplied("required" if kind.data == "tls" else "none", origin, "")
         if kind.is_absent:
-            wanted = supplied("none", place, defaults_to("Strimzi", "ssl.client.auth=none"))
-        yield f"{prefix}ssl.client.auth", kind if kind.is_unknown else wanted
+            client_auth = supplied("none", origin, defaults_to("Strimzi", "ssl.client.auth=none"))
+        yield f"{prefix}ssl.client.auth", kind if kind.is_unknown else client_auth
         for key, value in listener.field.get("authentication", "listenerConfig").texts().items():
             yield f"{prefix}{key}", value
         mechanism = _MECHANISMS.get(kind.or_else(""))
         if mechanism:
-            yield f"{prefix}sasl.enabled.mechanisms", supplied(mechanism, place, _WHY)
+            yield f"{prefix}sasl.enabled.mechanisms", supplied(mechanism, origin, _SET_BY_STRIMZI)
         if mechanism == "OAUTHBEARER":
-            yield f"{prefix}{_TOKEN_HANDLER}", supplied(_VALIDATOR, place, _WHY)
+            yield f"{prefix}{_TOKEN_HANDLER}", supplied(_VALIDATOR, origin, _SET_BY_STRIMZI)

@@ -68,15 +68,7 @@ def operator_of(
 
     The operator of the resource's cluster `kafka` also serves the resource, wherever its file is.
     """
-    served = (resource, kafka) if kafka else (resource,)
-    candidates = [
-        (distance(installer, resource), pin)
-        for installer in index.installers
-        if not all(_is_of_other_installation(installer, item, index) for item in served)
-        for pin in _pins(installer)
-    ]
-    nearest = min((apart for apart, _ in candidates), default=0)
-    pins = [pin for apart, pin in candidates if apart == nearest] or _reported(resource)
+    pins = _nearest_pins(resource, index, kafka) or _reported(resource)
     operator = Operator(
         matching_releases([pin.constraint for pin in pins]),
         tuple(pin.origin for pin in pins),
@@ -86,6 +78,19 @@ def operator_of(
     spec = root(resource).get("spec")
     version = (spec.get("kafka") if resource.kind == "Kafka" else spec).get("version")
     return operator.running(resource.kind, resource.version, version.word)
+
+
+def _nearest_pins(
+    resource: KubernetesObject, index: StrimziIndex, kafka: KubernetesObject | None
+) -> list[_Pin]:
+    served = (resource, kafka) if kafka else (resource,)
+    by_distance: dict[int, list[_Pin]] = {}
+    for installer in index.installers:
+        if all(_is_of_other_installation(installer, item, index) for item in served):
+            continue
+        for pin in _pins(installer):
+            by_distance.setdefault(distance(installer, resource), []).append(pin)
+    return by_distance[min(by_distance)] if by_distance else []
 
 
 def _reported(resource: KubernetesObject) -> list[_Pin]:
@@ -99,13 +104,8 @@ def find_installers(
     objects: Sequence[KubernetesObject], files: Sequence[SourceFile], workspace: Workspace
 ) -> list[KubernetesObject]:
     """Return the resources that install the operator, and such documents without a kind."""
-    resources = [item for item in objects if item.kind in KINDS]
-    sources = [file for file in files if file.unit is None or is_kustomization(file.path)]
-    for chart in sorted({file.chart for file in files if file.chart is not None}):
-        text = read_or_none(workspace, posixpath.join(chart, "Chart.yaml"))
-        if text and all(file.path != text.path for file in sources):
-            sources.append(SourceFile(text.path, text))
-    for file in sources:
+    resources = [resource for resource in objects if resource.kind in KINDS]
+    for file in _source_files(files, workspace):
         if _CHART not in file.text.plain:
             continue
         with suppress(InputError):  # The file's own reader reports it.
@@ -116,23 +116,41 @@ def find_installers(
     return [resource for resource in resources if any(_pins(resource))]
 
 
-def shared_installers(
-    resources: Sequence[KubernetesObject], release: Unit | None, whole: StrimziIndex
-) -> list[KubernetesObject]:
-    """Return the installers of other scopes that serve resources which have none of their own.
+def _source_files(files: Sequence[SourceFile], workspace: Workspace) -> list[SourceFile]:
+    """Return the files outside units, the kustomizations, and the Chart.yaml of each chart."""
+    sources = [file for file in files if file.unit is None or is_kustomization(file.path)]
+    for chart in sorted({file.chart for file in files if file.chart is not None}):
+        text = read_or_none(workspace, posixpath.join(chart, "Chart.yaml"))
+        if text and all(file.path != text.path for file in sources):
+            sources.append(SourceFile(text.path, text))
+    return sources
 
-    `whole` has the `Kafka` resources and the installers of all scopes.
+
+def shared_installers(
+    resources: Sequence[KubernetesObject], release: Unit | None, all_scopes: StrimziIndex
+) -> list[KubernetesObject]:
+    """Return the installers of other scopes that serve resources whose scope has no installer.
+
+    `all_scopes` has the `Kafka` resources and the installers of all scopes.
     """
-    served = [item._replace(unit=release or item.unit) for item in resources if item.group == GROUP]
-    return [
-        installer
-        for installer in whole.installers
-        if any(
-            share_environment(installer, item)
-            and not _is_of_other_installation(installer, item, whole)
-            for item in served
-        )
+    operated = [
+        resource._replace(unit=release or resource.unit)
+        for resource in resources
+        if resource.group == GROUP
     ]
+    installers = []
+    for installer in all_scopes.installers:
+        if any(_may_serve(installer, resource, all_scopes) for resource in operated):
+            installers.append(installer)
+    return installers
+
+
+def _may_serve(
+    installer: KubernetesObject, resource: KubernetesObject, index: StrimziIndex
+) -> bool:
+    if not share_environment(installer, resource):
+        return False
+    return not _is_of_other_installation(installer, resource, index)
 
 
 def _documents(file: SourceFile, workspace: Workspace) -> Iterator[Mapping]:
@@ -169,13 +187,17 @@ def _is_of_other_installation(
 
 
 def _subscription(spec: Field) -> _Pin:
-    channel, start, approval = map(spec.get, ("channel", "startingCSV", "installPlanApproval"))
+    channel = spec.get("channel")
+    start = spec.get("startingCSV")
+    approval = spec.get("installPlanApproval")
     if not channel.is_absent and channel.word != "stable":
         return _Pin(channel.place, channel.word.removeprefix("strimzi-"))
     # OLM upgrades from startingCSV, whether automatically or after an approval.
     floor = start.word.removeprefix("strimzi-cluster-operator.")
     is_automatic = approval.word != "Manual" and not approval.reason
-    return _Pin((start if floor else channel).place, floor and f">={floor}", is_automatic)
+    if not floor:
+        return _Pin(channel.place, "", follows_latest=is_automatic)
+    return _Pin(start.place, f">={floor}", follows_latest=is_automatic)
 
 
 def install_revision(url: str) -> str:
@@ -187,40 +209,40 @@ def install_revision(url: str) -> str:
 
 
 def _pins(installer: KubernetesObject) -> Iterator[_Pin]:
-    top = root(installer)
-    spec = top.get("spec")
+    document = root(installer)
+    spec = document.get("spec")
     if installer.kind == "Subscription" and spec.get("name").word == _CHART:
         yield _subscription(spec)
-    for image in top.find("spec.template.spec.containers[].image"):
+    for image in document.find("spec.template.spec.containers[].image"):
         if match := _IMAGE.search(image.word):
             yield _Pin(image.place, match[1])
-    for url in (*top.find("resources[]"), *top.find("bases[]")):
+    for url in (*document.find("resources[]"), *document.find("bases[]")):
         if revision := install_revision(url.word):
             yield _Pin(url.place, revision)
-    if installer.kind == "Deployment":  # Its label `chart` is no reference to a chart.
+    if installer.kind == "Deployment":  # Its label `chart` does not refer to a chart.
         return
-    for chart, version in _charts(top):
+    for chart, version in _charts(document):
         if posixpath.basename(chart.word).removesuffix(".git") == _CHART:
             yield _Pin(version.place, version.word)
 
 
-def _charts(top: Field) -> Iterator[tuple[Field, Field]]:
+def _charts(document: Field) -> Iterator[tuple[Field, Field]]:
     """Yield the name and the version of each Helm chart that a document may refer to."""
-    spec = top.get("spec")
-    for chart in (*top.get("dependencies").items(), *top.get("helmCharts").items()):
+    spec = document.get("spec")
+    for chart in (*document.get("dependencies").items(), *document.get("helmCharts").items()):
         yield chart.get("name"), chart.get("version")
-    for release in _mappings(top):
+    for release in _mappings(document):
         for chart_key, version_keys in _VERSION_KEYS.items():
             versions = [release.get(key) for key in version_keys]
-            written = (version for version in versions if not version.is_absent)
-            yield release.get(chart_key), next(written, versions[0])
+            specified = (version for version in versions if not version.is_absent)
+            yield release.get(chart_key), next(specified, versions[0])
     semver = spec.get("ref", "semver")
     yield spec.get("url"), spec.get("ref", "tag") if semver.is_absent else semver
 
 
-def _mappings(top: Field) -> Iterator[Field]:
+def _mappings(document: Field) -> Iterator[Field]:
     """Yield every mapping of a document once, even if aliases repeat it."""
-    pending = [top]
+    pending = [document]
     seen: set[int] = set()
     while pending:
         field = pending.pop()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.record import replace
@@ -67,35 +68,55 @@ _PATTERNS = {"prefix": "prefixed"}
 _BY_CERTIFICATE = ("tls", "tls-external")
 
 
+class _Scope(NamedTuple):
+    """Resources that can refer to each other; `release` is the Helm release that renders them."""
+
+    release: Unit | None
+    resources: list[KubernetesObject]
+    installers: list[KubernetesObject]
+
+
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the Strimzi clusters in these files, with notices for invalid documents."""
     reading = Reading()
-    kinds = ("ConfigMap", *WORKLOAD_KINDS, *operator_releases.KINDS)
-    objects: dict[Hashable, list[KubernetesObject]] = {}
-    installers: dict[Hashable, list[KubernetesObject]] = {}
-    for scope, group in _by_scope(files).items():
-        manifests = [file for file in group if not file.path.endswith(".tf")]
-        by_directory = read_operator_resources(manifests, reading, GROUP, kinds)
-        objects[scope] = [resource for directory in by_directory.values() for resource in directory]
-        installers[scope] = operator_releases.find_installers(objects[scope], group, workspace)
-    everything = [resource for resources in objects.values() for resource in resources]
-    all_installers = [installer for own in installers.values() for installer in own]
-    whole = StrimziIndex([item for item in everything if item.kind == "Kafka"], all_installers)
-    for scope, resources in objects.items():
-        release = scope if isinstance(scope, Unit) else None
-        serving = installers[scope] or operator_releases.shared_installers(
-            resources, release, whole
+    scopes = list(_read_scopes(files, workspace, reading))
+    all_scopes = _combined_index(scopes)
+    for scope in scopes:
+        installers = scope.installers or operator_releases.shared_installers(
+            scope.resources, scope.release, all_scopes
         )
-        for cluster, resource in _clusters(StrimziIndex(resources, serving)):
+        for cluster, resource in _clusters(StrimziIndex(scope.resources, installers)):
             if statuses := tuple(_not_ready(cluster)):
                 cluster = replace(cluster, resources=(*cluster.resources, *statuses))
-            unit = release or resource.unit
+            unit = scope.release or resource.unit
             reading.clusters.append(cluster.in_unit(unit) if unit else cluster)
     return reading
 
 
+def _read_scopes(
+    files: Sequence[SourceFile], workspace: Workspace, reading: Reading
+) -> Iterator[_Scope]:
+    kinds = ("ConfigMap", *WORKLOAD_KINDS, *operator_releases.KINDS)
+    for key, scope_files in _by_scope(files).items():
+        manifests = [file for file in scope_files if not file.path.endswith(".tf")]
+        by_directory = read_operator_resources(manifests, reading, GROUP, kinds)
+        resources = [resource for directory in by_directory.values() for resource in directory]
+        installers = operator_releases.find_installers(resources, scope_files, workspace)
+        yield _Scope(key if isinstance(key, Unit) else None, resources, installers)
+
+
+def _combined_index(scopes: Iterable[_Scope]) -> StrimziIndex:
+    """Return an index of the `Kafka` resources and the installers of all scopes."""
+    kafkas = []
+    installers = []
+    for scope in scopes:
+        kafkas += [resource for resource in scope.resources if resource.kind == "Kafka"]
+        installers += scope.installers
+    return StrimziIndex(kafkas, installers)
+
+
 def _by_scope(files: Sequence[SourceFile]) -> dict[Hashable, list[SourceFile]]:
-    """Group the files whose resources can refer to each other: a Helm release is by itself."""
+    """Group the files whose resources can refer to each other. Each Helm release is a group."""
     groups: dict[Hashable, list[SourceFile]] = {}
     for file in files:
         scope = None if file.text.built else helmfile_environment(file) or file.unit
@@ -181,15 +202,15 @@ def _member_resources(
 
 
 def _external_cluster(
-    name: str, members: Sequence[KubernetesObject], resources: StrimziIndex
+    name: str, members: Sequence[KubernetesObject], index: StrimziIndex
 ) -> Cluster:
     """Build a cluster from topics and users whose `Kafka` is not in these files."""
-    place = fields.root(members[0]).place
+    origin = fields.root(members[0]).place
     users = [member for member in members if member.kind == "KafkaUser"]
     return Cluster(
         name=name,
-        anchor=place,
-        id=f"{place.path}#{name}",
+        anchor=origin,
+        id=f"{origin.path}#{name}",
         platform="strimzi",
         declared_topics=tuple(
             _declared_topic(member, "strimzi-elsewhere")
@@ -203,7 +224,7 @@ def _external_cluster(
         files=_files(members),
         acls=tuple(_user_acls(users)),
         quotas=dict(_user_quotas(users)),
-        resources=tuple(_member_resources(name, members, resources)),
+        resources=tuple(_member_resources(name, members, index)),
     )
 
 
@@ -225,23 +246,29 @@ def _topic_manager(kafka: DescribedKafka) -> str:
     return "strimzi" if kafka.spec.get("cruiseControl").node is None else "strimzi-cruise-control"
 
 
-def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
-    members = resources.members(resource, "KafkaNodePool")
-    pools = tuple(map(read_pool, members))
-    described = describe_kafka(resource, pools, operator_releases.operator_of(resource, resources))
+def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
+    pool_resources = index.members(resource, "KafkaNodePool")
+    pools = tuple(map(read_pool, pool_resources))
+    described = describe_kafka(resource, pools, operator_releases.operator_of(resource, index))
     kafka = described.kafka
     exporter = described.spec.get("kafkaExporter")
-    all_topics = resources.members(resource, "KafkaTopic")
+    all_topics = index.members(resource, "KafkaTopic")
     topics = list(filter(_is_managed, all_topics))
-    users = resources.members(resource, "KafkaUser")
-    clients = strimzi_clients.clients(resource, resources)
-    together = (resource, *members, *topics, *users, *(client.resource for client in clients))
+    users = index.members(resource, "KafkaUser")
+    clients = strimzi_clients.clients(resource, index)
+    manifests = (
+        resource,
+        *pool_resources,
+        *topics,
+        *users,
+        *(client.resource for client in clients),
+    )
     namespace = fields.root(resource).get("metadata", "namespace").text()
     inline_pools = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
-    programs = [*strimzi_clients.related_services(clients)]
-    programs += misconfigured_clients(resource, resources, described.listeners)
+    services = [*strimzi_clients.related_services(clients)]
+    services += misconfigured_clients(resource, index, described.listeners)
     if exporter.is_known:
-        programs.insert(0, RelatedService("Kafka Exporter", exporter.place, role="exporter"))
+        services.insert(0, RelatedService("Kafka Exporter", exporter.place, role="exporter"))
     return Cluster(
         name=resource.name,
         anchor=kafka.place,
@@ -258,20 +285,20 @@ def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
         unmanaged_topics=tuple(
             _declared_topic(item).name for item in all_topics if not _is_managed(item)
         ),
-        related_services=tuple(programs),
-        surroundings=Surroundings(lambda: strimzi_clients.referrers(resource, resources)),
+        related_services=tuple(services),
+        surroundings=Surroundings(lambda: strimzi_clients.referrers(resource, index)),
         gaps=Gaps(
             unknown_nodes_reason=NO_REASON
             if pools or described.has_inline_brokers
             else phrase("operator.pools-missing"),
             unknown_acls_reason=_MORE_ACLS,
         ),
-        files=_files(together),
+        files=_files(manifests),
         acls=tuple(_user_acls(users)),
         quotas=dict(_user_quotas(users)),
         metadata={} if namespace.is_absent else {"namespace": namespace},
         resources=tuple(
-            _cluster_resources(described, (*members, *topics, *users), clients, resources)
+            _cluster_resources(described, (*pool_resources, *topics, *users), clients, index)
         ),
     )
 
@@ -280,15 +307,16 @@ def _declared_topic(resource: KubernetesObject, manager: str = "") -> Topic:
     """Build the topic that a `KafkaTopic` declares."""
     field = root(resource)
     spec = field.get("spec")
-    named = spec.get("topicName").text()
-    name = named.or_else("") or resource.name
-    hole = placeholder(name)
+    topic_name = spec.get("topicName").text()
+    name = topic_name.or_else("") or resource.name
+    unresolved = placeholder(name)
     config = spec.get("config")
     is_paused = resource.annotations.get("strimzi.io/pause-reconciliation") == "true"
     return Topic(
         name,
         field.place,
-        unnamed=named.reason or (phrase("unknown.no-value", name=hole) if hole else NO_REASON),
+        unnamed=topic_name.reason
+        or (phrase("unknown.no-value", name=unresolved) if unresolved else NO_REASON),
         partitions=spec.get("partitions").integer(),
         replicas=spec.get("replicas").integer(),
         settings=config.texts(),
@@ -322,11 +350,11 @@ def _user_quotas(users: Iterable[KubernetesObject]) -> Iterator[tuple[str, Value
 
 def _operations(rule: Field) -> list[Value[str]]:
     """Return an ACL rule's `operations` or v1beta2 `operation`, by default All."""
-    several = rule.get("operations")
-    if several.items():
-        return [item.text() for item in several.items()]
-    single = rule.get("operation").text()
-    return [known("All", rule.place) if single.is_absent else single]
+    operations = rule.get("operations")
+    if operations.items():
+        return [item.text() for item in operations.items()]
+    operation = rule.get("operation").text()
+    return [known("All", rule.place) if operation.is_absent else operation]
 
 
 def _acl(principal: Value[str], rule: Field, operation: Value[str]) -> Acl:
