@@ -1,7 +1,8 @@
-"""The probably intended value for one that Kafka rejects."""
+"""Suggested corrections for values that Kafka rejects."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from decimal import Decimal
 
 from kafkalint.core.regex import regex
@@ -25,10 +26,12 @@ _MILLISECONDS = {
     "w": 604_800_000, "week": 604_800_000, "weeks": 604_800_000,
 }  # fmt: skip
 _BYTES = {
-    f"{letter}{rest}": 1024**power
-    for power, letter in enumerate(("", "k", "m", "g", "t"))
-    for rest in (("b", "bytes", "byte") if not letter else ("", "b", "ib"))
-}
+    "b": 1, "byte": 1, "bytes": 1,
+    "k": 1024, "kb": 1024, "kib": 1024,
+    "m": 1024**2, "mb": 1024**2, "mib": 1024**2,
+    "g": 1024**3, "gb": 1024**3, "gib": 1024**3,
+    "t": 1024**4, "tb": 1024**4, "tib": 1024**4,
+}  # fmt: skip
 _UNITS = {"ms": 1, "seconds": 1000, "minutes": 60_000, "hours": 3_600_000}
 """Milliseconds per unit, by key suffix."""
 
@@ -54,33 +57,43 @@ def is_commented(text: str) -> bool:
     )
 
 
-def _candidates(definition: settings.Definition, text: str) -> list[str]:
-    """Return unvalidated corrections in order of preference."""
-    bare = _COMMENT.sub("", text) if is_commented(text) else text
-    quoted = _QUOTED.fullmatch(bare)
-    bare = (quoted[2] if quoted else bare).strip().rstrip(";,").strip()
-    candidates = [bare] if bare else []
+def _candidates(definition: settings.Definition, text: str) -> Iterator[str]:
+    """Yield unvalidated corrections in order of preference."""
+    bare = _without_punctuation(text)
+    if bare:
+        yield bare
     word = bare.lower()
     if definition.type == "boolean":
-        candidates += ["true"] * (word in _YES) + ["false"] * (word in _NO)
+        if word in _YES:
+            yield "true"
+        elif word in _NO:
+            yield "false"
     elif definition.type in ("int", "long", "short"):
-        candidates += _whole_numbers(definition.key, bare)
-    choices = validation.choices(definition.valid)
-    candidates += [choice for choice in choices if choice.lower() == word]
-    candidates += [
-        choice
-        for choice in choices
-        if len(word) > 3 and edit_distance(choice.lower(), word, 2) <= 2
-    ]
-    return candidates
+        yield from _whole_numbers(definition.key, bare)
+    yield from _similar_choices(word, validation.choices(definition.valid))
+
+
+def _without_punctuation(text: str) -> str:
+    """Remove a trailing comment, enclosing quotes and a trailing separator."""
+    if is_commented(text):
+        text = _COMMENT.sub("", text)
+    if quoted := _QUOTED.fullmatch(text):
+        text = quoted[2]
+    return text.strip().rstrip(";,").strip()
+
+
+def _similar_choices(word: str, choices: tuple[str, ...]) -> Iterator[str]:
+    yield from (choice for choice in choices if choice.lower() == word)
+    if len(word) > 3:
+        yield from (choice for choice in choices if edit_distance(choice.lower(), word, 2) <= 2)
 
 
 def _whole_numbers(key: str, text: str) -> list[str]:
     numbers = []
     if text.lower() in _UNLIMITED and key.startswith("log.retention"):
         numbers.append("-1")
-    whole, point, rest = text.partition(".")
-    if point and rest.strip("0") == "" and rest:
+    whole, point, fraction = text.partition(".")
+    if point and fraction.strip("0") == "" and fraction:
         numbers.append(whole)
     if _EXPONENT.fullmatch(text) and float(text).is_integer():
         numbers.append(str(int(Decimal(text))))
@@ -92,15 +105,15 @@ def _whole_numbers(key: str, text: str) -> list[str]:
 
 def _converted(key: str, number: str, unit: str) -> list[str]:
     """Convert an amount to the key's unit; empty unless the result is an integer."""
-    ending = key.rpartition(".")[2]
-    if ending in _UNITS:
+    suffix = key.rpartition(".")[2]
+    if suffix in _UNITS:
         factor = _MILLISECONDS.get(unit.lower(), 0)
-        key_factor = _UNITS[ending]
-    elif ending in ("bytes", "size"):
+        key_factor = _UNITS[suffix]
+    elif suffix in ("bytes", "size"):
         factor = _BYTES.get(unit.lower(), 0)
         key_factor = 1
     else:
         return []
-    whole, _, part = number.partition(".")
-    total = round(float(number) * factor) if part else int(whole) * factor
+    whole, _, fraction = number.partition(".")
+    total = round(float(number) * factor) if fraction else int(whole) * factor
     return [str(total // key_factor)] if factor and total % key_factor == 0 else []

@@ -6,6 +6,7 @@ keys with that prefix. Versions come from `settings`, except for keys older than
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
@@ -26,6 +27,7 @@ _PER_LISTENER_KEYS = (  # valuesWithPrefixOverride in SocketServer; ListenerReco
     "max.connection.creation.rate",
     "num.network.threads",
 )
+_MAX_EDITS = 2
 _SEPARATORS = regex(r"[-_/ ]+|(?<=[a-z])(?=[A-Z])")
 _IMAGE_FILES = regex(r"(listener\.name\.\S+?\.)?ssl\.\w+\.(filename|credentials)")
 
@@ -38,7 +40,7 @@ def owner(key: str) -> str:
         return "Confluent's images, which derive ssl.*.location and ssl.*.password from it"
     # Kafka passes every key on to its plug-ins.
     owners = json_table("kafka", "owners.json")
-    return next((who for start, who in owners.items() if key.startswith(start)), "")
+    return next((component for prefix, component in owners.items() if key.startswith(prefix)), "")
 
 
 def is_per_listener(key: str) -> bool:
@@ -49,8 +51,8 @@ def is_per_listener(key: str) -> bool:
 
 def clients(key: str) -> tuple[str, ...]:
     """Return the non-broker components that define a key, such as "producers"."""
-    everybody = settings.readers(settings.base_key(key))
-    readers = [scope for scope in everybody if scope not in ("broker", "topic")]
+    scopes = settings.readers(settings.base_key(key))
+    readers = [scope for scope in scopes if scope not in ("broker", "topic")]
     prefix, _, rest = key.partition(".")
     scope = {"connect": "connect-worker"}.get(prefix, prefix)
     if not readers and scope in ("connect-worker", "producer", "consumer", "admin") and rest:
@@ -68,37 +70,105 @@ def nearest(key: str, scope: str = "broker") -> str:
     into unrelated ones. An ambiguous match is dropped, because a wrong key is worse than none.
     """
     if key.startswith("listener.name."):
-        start, _, rest = key.removeprefix("listener.name.").partition(".")
-        similar = nearest(rest) if rest else ""
-        return f"listener.name.{start}.{similar}" if similar else ""
+        listener, _, base_key = key.removeprefix("listener.name.").partition(".")
+        similar = nearest(base_key) if base_key else ""
+        return f"listener.name.{listener}.{similar}" if similar else ""
+
     words = _SEPARATORS.sub(".", key.strip(".")).lower().replace("..", ".").split(".")
-    typos: dict[str, int] = {}
-    longer = []
-    shorter = []
-    for name, parts in _words_by_key(scope).items():
-        extra = [word for word in words if word not in parts]
-        missing = [word for word in parts if word not in words]
-        if "".join(parts) == "".join(words) or (len(parts) == len(words) and not extra + missing):
-            return name
-        if len(extra) == len(missing) == 1 and len(key) >= 5:
-            edits = edit_distance(extra[0], missing[0], 2)
-            is_begun = extra[0].startswith(missing[0]) or missing[0].startswith(extra[0])
-            if edits < 3 and (is_begun or 3 * edits <= max(len(extra[0]), len(missing[0]))):
-                typos[name] = edits
-        elif len(words) > 1 and [word for word in parts if word not in missing[:1]] == words:
-            longer.append(name)
-        elif len(parts) > 2 and len(extra) == 1 and not missing:
-            shorter.append(name)
-    least = min(typos.values(), default=0)
-    near = [name for name, edits in typos.items() if edits == least]
+    candidates = []
+    for candidate in _candidates(words, scope):
+        if _has_same_words(words, candidate):
+            return candidate.key
+        candidates.append(candidate)
+
+    return (
+        _only_match(_typos_in_word(key, candidates))
+        or _only_match(_typos_involving_dot(words, candidates))
+        or _only_match(_with_one_word_more(words, candidates))
+        or _only_match(_with_one_word_less(candidates))
+    )
+
+
+class _Candidate(NamedTuple):
+    """A defined key, compared with an unknown one.
+
+    Attributes:
+        extra: The words that only the unknown key has.
+        missing: The words that only the defined key has.
+    """
+
+    key: str
+    words: tuple[str, ...]
+    extra: list[str]
+    missing: list[str]
+
+
+def _candidates(words: list[str], scope: str) -> Iterator[_Candidate]:
+    for key, defined_words in _words_by_key(scope).items():
+        extra = [word for word in words if word not in defined_words]
+        missing = [word for word in defined_words if word not in words]
+        yield _Candidate(key, defined_words, extra, missing)
+
+
+def _has_same_words(words: list[str], candidate: _Candidate) -> bool:
+    """Return whether two keys differ only in separators or in word order."""
+    if "".join(candidate.words) == "".join(words):
+        return True
+    return len(candidate.words) == len(words) and not candidate.extra and not candidate.missing
+
+
+def _only_match(keys: list[str]) -> str:
+    return keys[0] if len(keys) == 1 else ""
+
+
+def _typos_in_word(key: str, candidates: list[_Candidate]) -> list[str]:
+    """Return the keys that differ in one word, by the fewest edits."""
+    if len(key) < 5:
+        return []
+    by_edits: dict[int, list[str]] = {}
+    for candidate in candidates:
+        if len(candidate.extra) != 1 or len(candidate.missing) != 1:
+            continue
+        typed = candidate.extra[0]
+        intended = candidate.missing[0]
+        edits = edit_distance(typed, intended, _MAX_EDITS)
+        is_prefix = typed.startswith(intended) or intended.startswith(typed)
+        is_long_enough = 3 * edits <= max(len(typed), len(intended))
+        if edits <= _MAX_EDITS and (is_prefix or is_long_enough):
+            by_edits.setdefault(edits, []).append(candidate.key)
+    return by_edits[min(by_edits)] if by_edits else []
+
+
+def _typos_involving_dot(words: list[str], candidates: list[_Candidate]) -> list[str]:
     text = ".".join(words)
-    split = [  # a typo involving a dot
-        name
-        for name, parts in _words_by_key(scope).items()
-        if len(parts) != len(words) and abs(len(name) - len(text)) < 3 and len(text) >= 10
-        if edit_distance(text, name, 2) < 3
+    if len(text) < 10:
+        return []
+    keys = []
+    for candidate in candidates:
+        if len(candidate.words) == len(words) or abs(len(candidate.key) - len(text)) > _MAX_EDITS:
+            continue
+        if edit_distance(text, candidate.key, _MAX_EDITS) <= _MAX_EDITS:
+            keys.append(candidate.key)
+    return keys
+
+
+def _with_one_word_more(words: list[str], candidates: list[_Candidate]) -> list[str]:
+    if len(words) < 2:
+        return []
+    keys = []
+    for candidate in candidates:
+        omitted = candidate.missing[:1]
+        if [word for word in candidate.words if word not in omitted] == words:
+            keys.append(candidate.key)
+    return keys
+
+
+def _with_one_word_less(candidates: list[_Candidate]) -> list[str]:
+    return [
+        candidate.key
+        for candidate in candidates
+        if len(candidate.words) > 2 and len(candidate.extra) == 1 and not candidate.missing
     ]
-    return next((similar[0] for similar in (near, split, longer, shorter) if len(similar) == 1), "")
 
 
 @cache
@@ -108,20 +178,22 @@ def _words_by_key(scope: str) -> dict[str, tuple[str, ...]]:
 
 def edit_distance(name: str, other: str, limit: int) -> int:
     """Return the edit distance, counting transpositions, capped at `limit` + 1."""
-    before: list[int] = []
-    line = list(range(len(other) + 1))
+    previous_row: list[int] = []
+    row = list(range(len(other) + 1))
     for i, letter in enumerate(name, 1):
-        earlier = before
-        before = line
-        line = [i]
-        for j, wanted in enumerate(other, 1):
-            best = min(before[j] + 1, line[j - 1] + 1, before[j - 1] + (letter != wanted))
-            if i > 1 and j > 1 and letter == other[j - 2] and name[i - 2] == wanted:
-                best = min(best, earlier[j - 2] + 1)
-            line.append(best)
-        if min(line) > limit:
+        second_last_row = previous_row
+        previous_row = row
+        row = [i]
+        for j, other_letter in enumerate(other, 1):
+            best = min(
+                previous_row[j] + 1, row[j - 1] + 1, previous_row[j - 1] + (letter != other_letter)
+            )
+            if i > 1 and j > 1 and letter == other[j - 2] and name[i - 2] == other_letter:
+                best = min(best, second_last_row[j - 2] + 1)
+            row.append(best)
+        if min(row) > limit:
             return limit + 1
-    return min(line[-1], limit + 1)
+    return min(row[-1], limit + 1)
 
 
 class Advice(NamedTuple):

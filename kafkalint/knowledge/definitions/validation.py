@@ -112,32 +112,45 @@ def is_restricted(key: str, version: str, scope: str = "broker") -> bool:
 
 def _validate(definition: settings.Definition, data: object, version: str) -> Rejection | None:
     if isinstance(data, (int, float)) and not isinstance(data, bool):
-        return _out_of_range(definition, data, version)
+        return _validate_number(definition, data, version)
     if isinstance(data, tuple):
         return _validate_list(definition, data, version)
     return _validate_string(definition, str(data), version) if isinstance(data, str) else None
 
 
-def _is_within(version: str, since: str, until: str) -> bool:
+def _is_within(version: str, since: str, until: str = "") -> bool:
     parts = versions.parts(version) or versions.FIRST
     last = versions.parts(until)
     return parts >= (versions.parts(since) or versions.FIRST) and not (last and parts >= last)
 
 
-def _out_of_range(definition: settings.Definition, number: float, version: str) -> Rejection | None:
-    since, until, least, most = _MORE_BOUNDS.get(definition.key, ("", "", 0, 0))
-    if since and _is_within(version, since, until) and not least <= number <= most:
-        return Rejection("out-of-range", (f"{least}..{most}",))
+def _validate_number(
+    definition: settings.Definition, number: float, version: str
+) -> Rejection | None:
+    if definition.key in _MORE_BOUNDS:
+        since, until, minimum, maximum = _MORE_BOUNDS[definition.key]
+        if _is_within(version, since, until) and not minimum <= number <= maximum:
+            return Rejection("out-of-range", (f"{minimum}..{maximum}",))
     if definition.valid.startswith(_POOL_OR_OLDER) and (number == 0 or number < -1):
         return Rejection("out-of-range", (">= 1", "-1"))
-    bounds = RANGE.fullmatch(definition.valid)
-    if not bounds or (bounds[3] and number == -1):
+    return _validate_range(definition.valid, number)
+
+
+def _validate_range(valid: str, number: float) -> Rejection | None:
+    """Check a number against a validator description such as "[1,...,10]" or "[1,...] or -1"."""
+    match = RANGE.fullmatch(valid)
+    if match is None:
         return None
-    low, high = (float(text) if text else None for text in bounds.group(1, 2))
-    if (low is not None and number < low) or (high is not None and number > high):
-        span = f">= {bounds[1]}" if high is None else f"{bounds[1] or ''}..{bounds[2]}"
-        return Rejection("out-of-range", (span, "-1") if bounds[3] else (span,))
-    return None
+    minimum, maximum, allows_minus_one = match.groups("")
+    if allows_minus_one and number == -1:
+        return None
+
+    is_too_low = minimum != "" and number < float(minimum)
+    is_too_high = maximum != "" and number > float(maximum)
+    if not is_too_low and not is_too_high:
+        return None
+    expected = f"{minimum}..{maximum}" if maximum else f">= {minimum}"
+    return Rejection("out-of-range", (expected, "-1") if allows_minus_one else (expected,))
 
 
 def choices(valid: str) -> tuple[str, ...]:
@@ -151,29 +164,40 @@ def choices(valid: str) -> tuple[str, ...]:
 def _validate_list(
     definition: settings.Definition, items: tuple[str, ...], version: str
 ) -> Rejection | None:
-    if definition.key.endswith(".throttled.replicas"):
-        fits = items == ("*",) or all(map(_REPLICA.fullmatch, items))
-        return None if fits else Rejection("not-allowed", ("*", "PARTITION:BROKER"))
-    allowed = choices(definition.valid)
-    lists = _is_within(version, "4.2", "")
-    never = definition.key in _NEVER_EMPTY or (lists and definition.key in _NEVER_EMPTY_SINCE_4_2)
-    if never and not any(items):
+    key = definition.key
+    if key.endswith(".throttled.replicas"):
+        return _validate_throttled_replicas(items)
+    if _is_illegally_empty(key, items, version):
         return Rejection("empty")
-    if lists and "" in items:
-        return Rejection("empty")
-    if (
-        definition.key == _CLASSIC_ALWAYS
-        and "classic" not in items
-        and _is_within(version, "3.7", "")
-    ):
+    if key == _CLASSIC_ALWAYS and "classic" not in items and _is_within(version, "3.7"):
         return Rejection("entry-missing", ("classic",))
-    if definition.key.endswith(".assignors") and _is_within(version, "3.6", ""):
-        fits = all(item in _ASSIGNORS or _CLASS.fullmatch(item) for item in items)
-        return None if fits else Rejection("not-class-name")
-    for item in items:
-        if allowed and item not in allowed:
-            return Rejection("not-allowed", allowed)
+    if key.endswith(".assignors") and _is_within(version, "3.6"):
+        return _validate_assignors(items)
+    allowed = choices(definition.valid)
+    if allowed and any(item not in allowed for item in items):
+        return Rejection("not-allowed", allowed)
     return None
+
+
+def _is_illegally_empty(key: str, items: tuple[str, ...], version: str) -> bool:
+    """Return whether Kafka rejects a list because it is empty or has an empty item."""
+    if key in _NEVER_EMPTY and not any(items):
+        return True
+    if not _is_within(version, "4.2"):
+        return False
+    return "" in items or (key in _NEVER_EMPTY_SINCE_4_2 and not items)
+
+
+def _validate_throttled_replicas(items: tuple[str, ...]) -> Rejection | None:
+    if items == ("*",) or all(map(_REPLICA.fullmatch, items)):
+        return None
+    return Rejection("not-allowed", ("*", "PARTITION:BROKER"))
+
+
+def _validate_assignors(items: tuple[str, ...]) -> Rejection | None:
+    if all(item in _ASSIGNORS or _CLASS.fullmatch(item) for item in items):
+        return None
+    return Rejection("not-class-name")
 
 
 def _validate_string(definition: settings.Definition, word: str, version: str) -> Rejection | None:
@@ -181,22 +205,28 @@ def _validate_string(definition: settings.Definition, word: str, version: str) -
         return Rejection("empty")
     if definition.type == "class" and not _CLASS.fullmatch(word):
         return Rejection("not-class-name" if word else "empty")
-    if (
-        definition.key == "compression.type" and word not in _CODECS
-    ):  # looked at elsewhere until 3.3
+    # Until 3.3, Kafka checks the codec outside ConfigDef.
+    if definition.key == "compression.type" and word not in _CODECS:
         return Rejection("not-allowed", _CODECS)
     if definition.valid in _ANY_VALUE or definition.type == "password":
         return None
-    if definition.valid == "non-empty string":
+    return _apply_string_validator(definition.valid, word, version)
+
+
+def _apply_string_validator(valid: str, word: str, version: str) -> Rejection | None:
+    """Check a string against a validator description such as "[a, b]" or "non-empty string"."""
+    if valid == "non-empty string":
         return None if word else Rejection("empty")
-    allowed = choices(definition.valid)
-    if allowed:
-        fold = definition.valid.startswith("(case")
-        if word in allowed or (fold and word.upper() in (choice.upper() for choice in allowed)):
+    if allowed := choices(valid):
+        if word in allowed:
+            return None
+        ignores_case = valid.startswith("(case")
+        if ignores_case and word.upper() in (choice.upper() for choice in allowed):
             return None
         return Rejection("not-allowed", allowed)
-    if ", ..., " in definition.valid:
-        return _not_released(word, definition.valid.strip("[]").split(", ")[-1], version)
+    if ", ..., " in valid:
+        newest = valid.strip("[]").split(", ")[-1]
+        return _not_released(word, newest, version)
     return None
 
 
@@ -208,7 +238,7 @@ def _not_released(word: str, newest: str, version: str) -> Rejection | None:
     match = _VERSION.fullmatch(word)
     last = versions.parts(newest if "-IV" in word else version) or versions.FIRST
     parts = versions.parts(word)
-    known = versions.released().keys() | {"0.8", "0.9"}
-    if match and parts and parts <= last and versions.minor(word) in known:
+    released = versions.released().keys() | {"0.8", "0.9"}
+    if match and parts and parts <= last and versions.minor(word) in released:
         return None
     return Rejection("not-allowed", ("0.8.0", "...", version))
