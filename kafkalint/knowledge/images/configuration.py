@@ -26,7 +26,7 @@ from kafkalint.syntax.text import Text
 CONTAINER_ADDRESS = "${CONTAINER_ADDRESS}"
 """The IP address that Docker gives to the container, in a text that an image writes by itself."""
 CONTAINER_ADDRESS_INPUT = MissingInput(InputKind.SHELL_VARIABLE, "CONTAINER_ADDRESS")
-"""What a value lacks that contains `CONTAINER_ADDRESS`."""
+"""The missing input of a value that contains `CONTAINER_ADDRESS`."""
 RANDOM_ID = as_reason("every start of a container makes up a cluster id")
 """Why the id with which a node formats its storage is not known."""
 _YES = ("1", "y", "yes", "true")
@@ -158,8 +158,8 @@ class ImageConfiguration:
     def refuse(self, kind: str, name: str, *values: Value[str] | None, **details: object) -> None:
         """Record that the image exits because of `values`. See `StartupError`."""
         origins = [origin for value in values if value for origin in value.origins]
-        where = tuple(dict.fromkeys(origins)) or (self.anchor,)
-        self.refusals.append(StartupError(kind, name, where, details))
+        distinct_origins = tuple(dict.fromkeys(origins)) or (self.anchor,)
+        self.refusals.append(StartupError(kind, name, distinct_origins, details))
 
     def fail_missing_variable(self, variable: str, *causes: Value[str] | None) -> None:
         """Record that the image exits without a variable that `causes` make necessary."""
@@ -167,13 +167,20 @@ class ImageConfiguration:
 
     def check_myid_location(self, directory: str, variable: str) -> None:
         """Record a startup error if an ensemble member's myid is written outside `dataDir`."""
-        identity = self.first_set(variable)
-        data = self.settings.get("dataDir")
-        others = [key for key in self.settings if key.startswith("server.")]
-        is_elsewhere = data and data.is_known and data.data.rstrip("/") != directory.rstrip("/")
-        if identity and data and is_elsewhere and len(others) > 1:
+        myid = self.first_set(variable)
+        data_dir = self.settings.get("dataDir")
+        servers = [key for key in self.settings if key.startswith("server.")]
+        is_elsewhere = (
+            data_dir and data_dir.is_known and data_dir.data.rstrip("/") != directory.rstrip("/")
+        )
+        if myid and data_dir and is_elsewhere and len(servers) > 1:
             self.refuse(
-                "myid-misplaced", variable, data, identity, directory=directory, data_dir=data.data
+                "myid-misplaced",
+                variable,
+                data_dir,
+                myid,
+                directory=directory,
+                data_dir=data_dir.data,
             )
 
     def need_file(self, name: str, *values: Value[str] | None) -> None:
@@ -206,9 +213,9 @@ class ImageConfiguration:
     @property
     def variables(self) -> tuple[MappedVariable, ...]:
         """The variables that are set, with their setting keys."""
-        written = self.written.items()
         return tuple(
-            MappedVariable(name, value, self.keys.get(name, "")) for name, value in written
+            MappedVariable(name, value, self.keys.get(name, ""))
+            for name, value in self.written.items()
         )
 
     def finish(self) -> ImageConfiguration:
@@ -256,21 +263,23 @@ def _count(value: Value[str], text: str) -> Value[int]:
         return absent(*value.origins)
     if placeholder(text):
         return unknown(no_value(placeholder(text) or text), *value.origins)
-    return Value(whole_number(text) or 0, value.origins)  # kafka-topics.sh wants a number
+    return Value(whole_number(text) or 0, value.origins)  # kafka-topics.sh requires a number
 
 
 def _property_lines(key: str, value: Value[str]) -> list[tuple[str, Value[str]]]:
     """Return the entries that Java parses from an unescaped `key=value` line.
 
-    One, trimmed, as a rule. A backslash is an escape, though, and a line break ends an entry and
-    begins another, in the key as well.
+    This is usually one entry with a trimmed value. However, a backslash is an escape, and a line
+    break starts another entry, even in the key.
     """
     text = value.data.strip() if value.is_known else ""
     entries = [(key, text)]
     if _UNUSUAL.search(line := f"{key}={text}"):
         with suppress(SyntaxProblem):
             entries = [(item.key, item.value.strip()) for item in properties.read(Text("", line))]
-    return [(name, value.with_data(data) if value.is_known else value) for name, data in entries]
+    if not value.is_known:
+        return [(name, value) for name, _ in entries]
+    return [(name, value.with_data(data)) for name, data in entries]
 
 
 def listen_everywhere(advertised: str) -> str:

@@ -1,8 +1,8 @@
 """Image families by repository name, and the Kafka versions of their tags.
 
-`schemas/data/images/index.json` lists repositories and costs a fraction of a millisecond to
-read; `schemas/data/images/<family>.json` is read when that family is met. They are JSON because
-the static check may spend a few milliseconds on them at most, and YAML would take them all.
+`schemas/data/images/index.json` lists the repositories. `schemas/data/images/<family>.json` is
+loaded on the first use of that family. They are JSON because the static check may spend only a few
+milliseconds on them, and parsing YAML is too slow for that.
 """
 
 from __future__ import annotations
@@ -49,26 +49,27 @@ class Family(NamedTuple):
     config_directory_variable: str = ""  # moves the first of `config_files`
     latest_tag: str = ""  # the tag that `latest` stands for in `config_files`
     replaces: tuple[str, ...] = ()
-    """Patterns of files that its start replaces: none may be a mount itself; "A<3.3" before 3.3."""
-    writes: tuple[str, ...] = ()  # those that its start writes to: none may be mounted read-only
+    """Patterns of files that its start script replaces, which therefore must not be mount points.
+    "A<3.3" applies before 3.3."""
+    writes: tuple[str, ...] = ()  # files that its start script writes; they must not be read-only
     starts: tuple[str, ...] = ()  # a command with one of these still runs the image's own start
     tools: str = ""  # the directory of Kafka's tools; "" where it has none, or it is unknown
     lacks: Mapping[str, str] = _NOTHING
     """Programs that others of its kind have, each with the first tag without it ("" for all)."""
     cluster_id: str = ""  # the variable of the cluster id
-    default_cluster_id: str = ""  # the image's own; "" where it makes one up or refuses to start
+    default_cluster_id: str = ""  # "" if the image generates one, or fails to start without one
     heap: str = ""  # its default: "-Xmx1G -Xms1G"
     java: Mapping[str, int] = MappingProxyType({})  # Kafka versions from which it has this Java
-    sources: tuple[str, ...] = ()  # what it was taken from
+    sources: tuple[str, ...] = ()  # the upstream sources of this data
     covered_tags: tuple[str, ...] = ()  # the first and last that `sources` describe; none: all
     discontinued_at: str = ""  # the first release of its vendor that has no such image
-    oldest: str = ""  # its first Kafka version; "" where all that matter were in it
+    oldest: str = ""  # its first Kafka version; "" if it has all relevant versions
     newest: str = ""  # the last Kafka version of an image that gets no new ones
-    tags: str = ""  # how a tag tells Kafka's version: see `kafkalint.knowledge.images.family`
+    tags: str = ""  # how a tag identifies the Kafka version: a key of `_READERS`
     tag_versions: Mapping[str, str] = _NOTHING
-    behaviour: str = ""  # the module of `behaviours` that knows it; "" where none does
-    excluded: frozenset[str] = frozenset()  # never become a key
-    own: frozenset[str] = frozenset()  # the image itself reads them; as keys they mean nothing
+    behaviour: str = ""  # the module of `behaviours` that simulates it; "" if there is none
+    excluded: frozenset[str] = frozenset()  # variables that never become a key
+    own: frozenset[str] = frozenset()  # variables for the image itself, not for Kafka
     keys: Mapping[str, str] = _NOTHING  # variables with a key of their own
     defaults: Mapping[str, str] = _NOTHING  # what it sets by default
 
@@ -103,9 +104,11 @@ class Family(NamedTuple):
     def runs_start_script(self, command: str) -> bool:
         """Return whether this command (or entrypoint) still runs the image's own start."""
         words = command.split()
-        return any(
-            start in (command if "." in start or "/" in start else words) for start in self.starts
-        )
+        for script in self.starts:
+            is_path = "." in script or "/" in script
+            if script in words or (is_path and script in command):
+                return True
+        return False
 
 
 @lru_cache(maxsize=512)

@@ -3,13 +3,13 @@
 Source: bitnami/containers, bitnami/kafka/<version>: scripts/libkafka.sh (kafka_initialize,
 kafka_create_alias_environment_variables, kafka_validate), kafka-env.sh, kafka/setup.sh.
 
-Its scripts were written anew in the summer of 2023 (README, "Notable Changes"). Later builds of 3.2
-to 3.5 have the new ones too, so the Kafka version alone does not always tell which scripts a tag
-stands for: one like 3.4 is taken for those that start.
+Its scripts were rewritten in mid-2023 (README, "Notable Changes"). Later builds of 3.2 to 3.5 have
+the new ones too, so the Kafka version alone does not always identify the scripts of a tag. A tag
+such as 3.4 is assumed to have the scripts with which the container starts.
 
-Up to the summer of 2023 (bitnami/kafka/2, 3.1, and 3.3 to 3.5 of early 2023: kafka-env.sh,
-kafka/setup.sh, kafka_initialize) the scripts edit Kafka's own file, leaving in it what is not set,
-and refuse to listen in the clear unless ALLOW_PLAINTEXT_LISTENER says so.
+The legacy scripts (bitnami/kafka/2, 3.1, and 3.3 to 3.5 of early 2023: kafka-env.sh,
+kafka/setup.sh, kafka_initialize) edit Kafka's sample file and keep the settings that no variable
+overrides. They reject plaintext listeners unless ALLOW_PLAINTEXT_LISTENER allows them.
 """
 
 from __future__ import annotations
@@ -60,7 +60,7 @@ _COMMENTED_OUT = (  # by kafka_server_unify_conf: what depends on ZooKeeper or K
 )
 _PROTOCOL = "KAFKA_ZOOKEEPER_PROTOCOL"
 _EARLY_2_5 = regex(r"2\.5\.0-debian-\d+-r(?:\d|[1-8]\d|9[0-3])\Z")
-"""Builds before July 2020, which did not look at the connection to ZooKeeper."""
+"""Builds before July 2020, which do not validate the connection to ZooKeeper."""
 _BUILD = regex(r"(\d\.\d\.\d)-debian-11-r(\d{1,4})\Z")
 _FIRST_WITH_NEW_SCRIPTS = {"3.2.3": 161, "3.3.2": 176, "3.4.1": 50, "3.5.1": 4}
 _FIRST_BUILDS = regex(r"3\.(?:2\.[0-2]|3\.1|4\.0|5\.0)(?![.\d])")
@@ -75,7 +75,7 @@ CERTIFICATES = "/opt/bitnami/kafka/config/certs/"
 MECHANISMS = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512"
 _PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
 _SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required"
-_USERS = {  # the image's own names and passwords, which it uses where none are given
+_USERS = {  # the image's default user names and passwords
     "KAFKA_CLIENT_USERS": "user",
     "KAFKA_CLIENT_PASSWORDS": "bitnami",
     "KAFKA_INTER_BROKER_USER": "user",
@@ -83,13 +83,15 @@ _USERS = {  # the image's own names and passwords, which it uses where none are 
     "KAFKA_CONTROLLER_USER": "controller_user",
     "KAFKA_CONTROLLER_PASSWORD": "bitnami",
 }
+_OLDER_NAMES = {
+    "KAFKA_CLIENT_USERS": "KAFKA_BROKER_USER",
+    "KAFKA_CLIENT_PASSWORDS": "KAFKA_BROKER_PASSWORD",
+}
 _CLIENTS = ("KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS")
 _BROKERS = ("KAFKA_INTER_BROKER_USER", "KAFKA_INTER_BROKER_PASSWORD")
 _CONTROLLERS = ("KAFKA_CONTROLLER_USER", "KAFKA_CONTROLLER_PASSWORD")
-_STILL_DEFAULTED = (
-    "KAFKA_INTER_BROKER_USER",
-    "KAFKA_CONTROLLER_USER",
-)  # since 4.3: the names alone
+_STILL_DEFAULTED = ("KAFKA_INTER_BROKER_USER", "KAFKA_CONTROLLER_USER")
+"""The credentials that still have a default in 4.3 and later."""
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
@@ -98,7 +100,7 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
     KAFKA_CFG_* become keys; KAFKA_* only where an older name of the image was the same.
     """
     if not variable.isidentifier():
-        return None  # no variable of Bash, whose scripts read them
+        return None  # The scripts can only read valid Bash variables.
     if variable.startswith(_PREFIX):
         return variable_names.bitnami(variable[len(_PREFIX) :])
     new = family.keys.get(variable)
@@ -109,11 +111,11 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 def _is_no_alias(variable: str, version: Value[str]) -> bool:
     """Return whether a version lacks the alias; 4.1 replaced voters with bootstrap servers."""
-    late = versions.at_least(version, "4.1")
+    is_recent = versions.at_least(version, "4.1")
     if variable == "KAFKA_CONTROLLER_QUORUM_VOTERS":
-        return late.or_else(False) is True
+        return is_recent.is_true
     if variable == "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS":
-        return late.or_else(True) is False
+        return is_recent.is_false
     return False
 
 
@@ -123,7 +125,7 @@ def apply(draft: ImageConfiguration) -> None:
     if draft.takes(_mounted(draft, legacy)):
         pass
     elif legacy:
-        configure(draft)
+        _configure_legacy(draft)
         _write_variables(draft)
     else:
         _configure(draft)
@@ -143,14 +145,14 @@ def _has_legacy_scripts(draft: ImageConfiguration) -> bool:
         return int(build[2]) < _FIRST_WITH_NEW_SCRIPTS.get(build[1], 0)
     if _FILE in draft.mounted:
         return False  # The file may set the mode.
-    late = draft.at_least("3.6").or_else(True) or draft.tag.startswith("3.5.")
+    is_recent = draft.at_least("3.6").or_else(True) or draft.tag.startswith("3.5.")
     has_mode = setting(draft, "PROCESS_ROLES") or setting(draft, "ZOOKEEPER_CONNECT")
-    return not late and has_mode is None
+    return not is_recent and has_mode is None
 
 
 def _mounted(draft: ImageConfiguration, legacy: bool) -> list[Property] | None:
-    place = draft.text("/bitnami/kafka/config", "KAFKA_MOUNTED_CONF_DIR").rstrip("/")
-    copied = f"{place}/server.properties"
+    directory = draft.text("/bitnami/kafka/config", "KAFKA_MOUNTED_CONF_DIR").rstrip("/")
+    copied = f"{directory}/server.properties"
     paths = (copied, "/opt/bitnami/kafka/conf/server.properties") if legacy else (_FILE, copied)
     for path in paths:
         if path in draft.mounted:
@@ -170,8 +172,8 @@ def _configure(draft: ImageConfiguration) -> None:
 
 def _write_variables(draft: ImageConfiguration) -> None:
     """Apply KAFKA_CFG_* variables, then the legacy aliases that override them."""
-    of_the_image = {name for name in draft.environment if name.startswith(_PREFIX)}
-    for names in (of_the_image, draft.environment.keys() - of_the_image):
+    prefixed = {name for name in draft.environment if name.startswith(_PREFIX)}
+    for names in (prefixed, draft.environment.keys() - prefixed):
         draft.map_environment(names)
     for name, key in _COMMANDS.items():
         command = draft.first_set(name)
@@ -182,10 +184,10 @@ def _write_variables(draft: ImageConfiguration) -> None:
 def _set_cluster_id(draft: ImageConfiguration) -> None:
     if "process.roles" not in draft.settings:
         return
-    written = draft.first_set("KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
-    if written is None and draft.ignores_environment:
+    cluster_id = draft.first_set("KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
+    if cluster_id is None and draft.ignores_environment:
         return
-    draft.metadata["cluster.id"] = written or unknown(
+    draft.metadata["cluster.id"] = cluster_id or unknown(
         phrase("image.generated-id", image=draft.family.title),
         draft.anchor,
     )
@@ -225,49 +227,80 @@ def _validate_controller(draft: ImageConfiguration, roles: Value[str]) -> None:
         draft.fail_missing_variable("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", roles)
 
 
-def configure(draft: ImageConfiguration) -> None:
+def _configure_legacy(draft: ImageConfiguration) -> None:
     """Write the defaults and record the startup errors of the scripts from before mid-2023."""
-    kraft = _is_kraft(draft)
-    mounted = draft.mounted.get(_FILE)  # These scripts edit it as if it were their own.
-    sample = "kraft/server.properties" if kraft else "server.properties"
+    is_kraft = _is_kraft(draft)
+    _supply_legacy_defaults(draft, is_kraft)
+    if is_kraft:
+        _refuse_zookeeper(draft)
+
+    listener_settings = _listener_settings(draft)
+    listeners = " ".join(value.data for value in listener_settings if value.is_known)
+    if "SSL" in listeners:
+        _configure_tls(draft)
+    _write_logins(draft)
+    if draft.at_least("2.5").is_false or _EARLY_2_5.search(draft.tag):
+        _secure_brokers(draft, listeners)
+    _validate_legacy_zookeeper_tls(draft)
+    if not any(value.is_unknown for value in listener_settings):
+        _refuse_plaintext(draft, listeners, is_kraft)
+
+
+def _supply_legacy_defaults(draft: ImageConfiguration, is_kraft: bool) -> None:
+    mounted = draft.mounted.get(_FILE)  # These scripts edit it in place of the sample.
+    sample = "kraft/server.properties" if is_kraft else "server.properties"
     distribution.load_file_or_sample(draft, mounted, sample)
     draft.supply("log.dirs", "/bitnami/kafka/data")
     draft.supply("advertised.listeners", "PLAINTEXT://:9092")
     draft.supply("sasl.enabled.mechanisms", MECHANISMS)
-    if kraft:
+    if is_kraft:
         draft.supply("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093")
-        _refuse_zookeeper(draft)
     else:
         draft.supply("listeners", "PLAINTEXT://:9092")
         draft.supply("broker.id", "-1")
         draft.supply("zookeeper.connect", "localhost:2181")
-    written = [setting(draft, name) for name in ("LISTENERS", "LISTENER_SECURITY_PROTOCOL_MAP")]
-    texts = [value.data for value in written if value is not None and value.is_known]
-    if any("SSL" in text for text in texts):
-        _configure_tls(draft)
-    _write_logins(draft)
-    if draft.at_least("2.5").or_else(True) is False or _EARLY_2_5.search(draft.tag):
-        _secure_brokers(draft, " ".join(map(str, texts)))
+
+
+def _listener_settings(draft: ImageConfiguration) -> list[Value[str]]:
+    """Return the variables in which the legacy scripts look for security protocols."""
+    values = (setting(draft, "LISTENERS"), setting(draft, "LISTENER_SECURITY_PROTOCOL_MAP"))
+    return [value for value in values if value is not None]
+
+
+def _validate_legacy_zookeeper_tls(draft: ImageConfiguration) -> None:
     protocol = draft.first_set(_PROTOCOL)
-    if protocol is not None and "SSL" in str(protocol.or_else("")):
-        _need_truststore_for_zookeeper(draft, protocol)
-        file = (
-            "KAFKA_ZOOKEEPER_TLS_TRUSTSTORE_FILE"  # run.sh passes on the whole directory without it
-        )
-        if draft.at_least("3.2").or_else(False) and draft.first_set(file) is None:
-            draft.fail_missing_variable(file, protocol)
-    unclear = any(value is not None and value.is_unknown for value in written)
-    allowed = draft.first_set("ALLOW_PLAINTEXT_LISTENER")
-    if unclear or (allowed is not None and (allowed.is_unknown or _YES.match(allowed.data))):
+    if protocol is None or "SSL" not in protocol.or_else(""):
         return
-    older = draft.at_least("2.5").or_else(True) is False
-    secure = ("SASL_SSL",) if older else ("SSL", "SASL")
-    if not any(name in text for name in secure for text in texts):
-        draft.refuse("plaintext-not-allowed", "KAFKA_CFG_LISTENERS", allowed or written[0])
-    elif not kraft and draft.at_least("2.5").or_else(False) and not _EARLY_2_5.search(draft.tag):
-        connect = setting(draft, "ZOOKEEPER_CONNECT")
-        if protocol is None or not re.search("SSL|SASL", str(protocol.or_else("SSL"))):
-            draft.refuse("plaintext-not-allowed", _PROTOCOL, allowed, protocol or connect)
+    _need_truststore_for_zookeeper(draft, protocol)
+    # Without this variable, run.sh passes the whole directory as the truststore.
+    variable = "KAFKA_ZOOKEEPER_TLS_TRUSTSTORE_FILE"
+    if draft.at_least("3.2").is_true and draft.first_set(variable) is None:
+        draft.fail_missing_variable(variable, protocol)
+
+
+def _refuse_plaintext(draft: ImageConfiguration, listeners: str, is_kraft: bool) -> None:
+    """Record an error for plaintext listeners or ZooKeeper connections, unless they are allowed."""
+    allowed = draft.first_set("ALLOW_PLAINTEXT_LISTENER")
+    if allowed is not None and (allowed.is_unknown or _YES.match(allowed.data)):
+        return
+
+    secure_protocols = ("SASL_SSL",) if draft.at_least("2.5").is_false else ("SSL", "SASL")
+    if not any(protocol in listeners for protocol in secure_protocols):
+        cause = allowed or setting(draft, "LISTENERS")
+        draft.refuse("plaintext-not-allowed", "KAFKA_CFG_LISTENERS", cause)
+    elif not is_kraft and _rejects_zookeeper_protocol(draft):
+        cause = draft.first_set(_PROTOCOL) or setting(draft, "ZOOKEEPER_CONNECT")
+        draft.refuse("plaintext-not-allowed", _PROTOCOL, allowed, cause)
+
+
+def _rejects_zookeeper_protocol(draft: ImageConfiguration) -> bool:
+    """Return whether the connection to ZooKeeper is in plaintext, and the build validates it."""
+    if not draft.at_least("2.5").is_true or _EARLY_2_5.search(draft.tag):
+        return False
+    protocol = draft.first_set(_PROTOCOL)
+    if protocol is None:
+        return True
+    return protocol.is_known and not re.search("SSL|SASL", protocol.data)
 
 
 def _refuse_zookeeper(draft: ImageConfiguration) -> None:
@@ -282,25 +315,25 @@ def _refuse_zookeeper(draft: ImageConfiguration) -> None:
 
 def _is_kraft(draft: ImageConfiguration) -> bool:
     """Return whether KRaft is enabled, which is the default in later builds from 3.3 on."""
-    wanted = draft.first_set("KAFKA_ENABLE_KRAFT")
-    if wanted is not None and wanted.is_known:
-        return bool(_YES.match(wanted.data))
+    enabled = draft.first_set("KAFKA_ENABLE_KRAFT")
+    if enabled is not None and enabled.is_known:
+        return bool(_YES.match(enabled.data))
     if _BEFORE_KRAFT.match(draft.tag):
         return False
     return bool(draft.at_least("3.3").or_else(True))
 
 
 def _configure_security(draft: ImageConfiguration) -> None:
-    """Write ssl.*, sasl.* and the JAAS lines, before the variables that may write over them."""
+    """Write ssl.*, sasl.* and the JAAS lines, which variables may override later."""
     _configure_zookeeper(draft)
     draft.supply("sasl.enabled.mechanisms", MECHANISMS)
     if _has_listener(draft, "SSL", "SASL_SSL").or_else(False):
         _configure_tls(draft)
     for listener, protocol in _protocols(draft):
         if protocol in ("SSL", "SASL_SSL"):
-            own = draft.first_set(f"KAFKA_TLS_{listener.upper()}_CLIENT_AUTH")
-            if own is not None:
-                draft.write(f"listener.name.{listener.lower()}.ssl.client.auth", own)
+            client_auth = draft.first_set(f"KAFKA_TLS_{listener.upper()}_CLIENT_AUTH")
+            if client_auth is not None:
+                draft.write(f"listener.name.{listener.lower()}.ssl.client.auth", client_auth)
         if protocol.startswith("SASL_"):
             _configure_sasl(draft, listener)
 
@@ -321,9 +354,9 @@ def _configure_zookeeper(draft: ImageConfiguration) -> None:
 
 def _need_truststore_for_zookeeper(draft: ImageConfiguration, protocol: Value[str]) -> None:
     """Record the truststore file that TLS to ZooKeeper requires."""
-    kind = draft.first_set("KAFKA_ZOOKEEPER_TLS_TYPE")
-    if protocol.is_known and not (kind and kind.is_unknown):
-        name = (kind.data if kind else "JKS").lower()
+    store_type = draft.first_set("KAFKA_ZOOKEEPER_TLS_TYPE")
+    if protocol.is_known and not (store_type and store_type.is_unknown):
+        name = (store_type.data if store_type else "JKS").lower()
         draft.need_file(f"zookeeper.truststore.{name}", protocol)
 
 
@@ -341,7 +374,7 @@ def _protocols(draft: ImageConfiguration) -> list[tuple[str, str]]:
 
 
 def _has_listener(draft: ImageConfiguration, *protocols: str) -> Value[bool]:
-    """Return whether a listener has one of these protocols, as far as the script looks."""
+    """Return whether a listener has one of these protocols, as the script determines it."""
     listeners = setting(draft, "LISTENERS")
     if listeners is None:
         return known(False)
@@ -355,20 +388,24 @@ def _has_listener(draft: ImageConfiguration, *protocols: str) -> Value[bool]:
 
 
 def _configure_tls(draft: ImageConfiguration) -> None:
-    """Write the stores where the image expects them, and that clients must show a certificate."""
+    """Write the image's keystore and truststore settings, and require client certificates."""
     draft.write_or("required", "ssl.client.auth", "KAFKA_TLS_CLIENT_AUTH")
     draft.write_or("JKS", "ssl.keystore.type", "KAFKA_TLS_TYPE")
     draft.write_or("JKS", "ssl.truststore.type", "KAFKA_TLS_TYPE")
-    kind = draft.settings["ssl.keystore.type"]
+    store_type = draft.settings["ssl.keystore.type"]
     password = draft.first_set("KAFKA_CERTIFICATE_PASSWORD")
     if password is not None:
         draft.write("ssl.key.password", password)
-    if kind.is_known and kind.data == "PEM":
+    if store_type.is_known and store_type.data == "PEM":
         for key in ("ssl.keystore.key", "ssl.keystore.certificate.chain"):
-            draft.set_unknown(key, phrase("image.from-directory", path=CERTIFICATES), *kind.origins)
-        draft.set_unknown("ssl.truststore.certificates", phrase("image.from-file"), *kind.origins)
+            draft.set_unknown(
+                key, phrase("image.from-directory", path=CERTIFICATES), *store_type.origins
+            )
+        draft.set_unknown(
+            "ssl.truststore.certificates", phrase("image.from-file"), *store_type.origins
+        )
         return
-    if kind.is_known:
+    if store_type.is_known:
         listeners = setting(draft, "LISTENERS") or setting(draft, "LISTENER_SECURITY_PROTOCOL_MAP")
         draft.need_file("kafka.keystore.jks", listeners)
     draft.supply("ssl.keystore.location", f"{CERTIFICATES}kafka.keystore.jks")
@@ -385,10 +422,10 @@ def _configure_tls(draft: ImageConfiguration) -> None:
 
 
 def _configure_sasl(draft: ImageConfiguration, listener: str) -> None:
-    between = setting(draft, "INTER_BROKER_LISTENER_NAME")
+    inter_broker = setting(draft, "INTER_BROKER_LISTENER_NAME")
     controllers = draft.first_set("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
     prefix = f"listener.name.{listener.lower()}"
-    if listener == (between.data if between else "INTERNAL"):
+    if listener == (inter_broker.data if inter_broker else "INTERNAL"):
         mechanism = draft.first_set("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
         if mechanism is None:
             draft.fail_missing_variable("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
@@ -403,7 +440,7 @@ def _configure_sasl(draft: ImageConfiguration, listener: str) -> None:
 
 def _mechanisms(draft: ImageConfiguration) -> list[str]:
     value = draft.first_set("KAFKA_CFG_SASL_ENABLED_MECHANISMS")
-    text = MECHANISMS if value is None else value.data if value.is_known else ""
+    text = MECHANISMS if value is None else value.or_else("")
     return [name.strip() for name in text.split(",") if name.strip()]
 
 
@@ -462,12 +499,18 @@ def _write_users(
         is_plain = mechanism == "PLAIN"
 
         def line(*texts: str, is_plain: bool = is_plain) -> str:
-            known = [*zip(*map(_split, texts[:2]), strict=False)] if users else []
-            own = texts[-2:] if login else ()
-            begin = ' username="{}" password="{}"'.format(*own) if own else ""
-            known += [own] if own else []
-            listed = "".join(f' user_{name}="{secret}"' for name, secret in known)
-            return f"{_PLAIN}{begin}{listed};" if is_plain else f"{_SCRAM}{begin};"
+            accounts: list[tuple[str, str]] = []
+            if users:
+                accounts += zip(_split(texts[0]), _split(texts[1]), strict=False)
+            login_options = ""
+            if login:
+                name, password = texts[-2:]
+                login_options = f' username="{name}" password="{password}"'
+                accounts.append((name, password))
+            if not is_plain:
+                return f"{_SCRAM}{login_options};"
+            user_options = "".join(f' user_{name}="{password}"' for name, password in accounts)
+            return f"{_PLAIN}{login_options}{user_options};"
 
         if is_plain or "SCRAM" in mechanism:
             key = f"{prefix}.{mechanism.lower()}.sasl.jaas.config"
@@ -478,13 +521,10 @@ def _credential(draft: ImageConfiguration, name: str) -> Value[str]:
     file = draft.first_set(f"{name}_FILE")
     if file is not None:
         return unknown(f"{name} is read from {file.data or 'a file'}", *file.origins)
-    older = {
-        "KAFKA_CLIENT_USERS": "KAFKA_BROKER_USER",
-        "KAFKA_CLIENT_PASSWORDS": "KAFKA_BROKER_PASSWORD",
-    }
-    written = draft.first_set(*(older[name],) if name in older else (), name)
-    if written is not None:
-        return written
+    variables = (_OLDER_NAMES[name], name) if name in _OLDER_NAMES else (name,)
+    explicit = draft.first_set(*variables)
+    if explicit is not None:
+        return explicit
     if name not in _STILL_DEFAULTED and draft.at_least("4.3").or_else(False):
         draft.fail_missing_variable(name)
         return unknown(phrase("unknown.variable-not-set", name=name), draft.anchor)
@@ -495,10 +535,10 @@ def _jaas(draft: ImageConfiguration, line: Callable[..., str], *values: Value[st
     login = collect(values).map(lambda texts: line(*texts))
     if not login.is_known:
         return login
-    written = [value for value in values if not value.is_default]
-    places: tuple[Origin, ...] = all_origins(written) or (draft.anchor,)
-    how = Provenance.EXPLICIT if written else Provenance.IMAGE
-    return Value(login.data, places, how, login.reason, sensitive=True)
+    explicit = [value for value in values if not value.is_default]
+    origins: tuple[Origin, ...] = all_origins(explicit) or (draft.anchor,)
+    provenance = Provenance.EXPLICIT if explicit else Provenance.IMAGE
+    return Value(login.data, origins, provenance, login.reason, sensitive=True)
 
 
 def _split(text: str) -> list[str]:
