@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from itertools import takewhile
 from re import Pattern
+from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.secrets.detection import (
@@ -20,9 +21,9 @@ from kafkalint.knowledge.secrets.detection import (
 from kafkalint.knowledge.secrets.key_names import SENSITIVE_WORD, is_sensitive
 
 Columns = tuple[int, int]
-"""From (counted from 0) and up to, exclusive."""
+"""A start column and an exclusive end column, counted from 0."""
 Place = tuple[int, int, int]
-"""The number of a line (from 0) and its columns."""
+"""A line number, counted from 0, and its `Columns`."""
 
 _KEY = regex(r"""(?<![\w.-])(user_[\w.@+-]{1,200}|[\w.-]{1,200})\\{0,7}["']?\s*(?:=>|[:=])\s*""")
 _OPTION = regex(
@@ -57,7 +58,7 @@ _SETTING = regex(
 )
 """A setting or variable in YAML, JSON or a sentence, which Kafka may not know."""
 _PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
-"""The same as an option of Java."""
+"""A setting that is passed as a Java system property."""
 _JVM_OPTION = regex(r"(?<![\w-])-(?:D[\w.-]{1,200}=|agent(?:path|lib):|javaagent:)(\S+)")
 _TOKEN = regex(
     r"(?<![A-Za-z\d])(?:(?=[A-Za-z]*+\d|[a-z]*+(?:[A-Z]++[a-z]{1,2}+){4})[A-Za-z\d]{16,}"
@@ -91,7 +92,7 @@ _FREE_TEXT = regex(
     r"""(?<![\w.-])["']?(?:command|entrypoint|args|test|value)["']?\s*:"""
     r"|^(?:RUN|CMD|ENTRYPOINT|HEALTHCHECK)\s"
 )
-"""Keys and instructions whose texts can hold a secret that no key of its own announces."""
+"""Keys and instructions whose texts can contain a secret without a key."""
 COMMENT = regex(r"(?<!\S)(?:#|//).*")
 """A comment, which can also contain a secret without a key."""
 _PASSWORDS = regex(r"""(?i)(?<![\w.-])[\w.-]{0,80}passwords["']?\s*:\s*$""")
@@ -99,13 +100,21 @@ _CLUSTER_ID = regex(r"(?i)cluster.?id|kafka-storage")
 # A cluster ID is a UUID in unpadded Base64: it looks random, but is not a secret.
 _ID_LENGTH = 22
 _OPTION_ENDS = ("storepass", "keypass", "passin", "passout", "token")
-"""Of keytool, OpenSSL and agents of Java."""
+"""Suffixes of the secret options of keytool, OpenSSL and Java agents."""
 _NEAR = 3
-"""Lines between a name and its value, where both have keys of their own."""
+"""The maximum lines between a name and its value, if they are separate entries."""
 _FAR = 20
-"""Lines between what declares a secret and its default."""
+"""The maximum lines between the declaration of a secret and its default."""
 
 Continues = Callable[[str], bool]
+"""A test whether the next line continues a secret. It may keep state between lines."""
+
+
+class _KeyedValue(NamedTuple):
+    """The start columns of a secret value and of its key."""
+
+    start: int
+    key_column: int
 
 
 def find(lines: Sequence[str]) -> Iterator[Place]:
@@ -116,33 +125,59 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
     if _SECRET.search(text):
         yield from _secret_data(lines)
     yield from _below_keys(lines)
-    rare = [pattern for pattern in (CREDENTIALS, _USER_OPTION) if pattern.search(text)]
+    yield from _secret_values(lines, text)
+
+
+def _secret_values(lines: Sequence[str], text: str) -> Iterator[Place]:
+    """Yield the spans of the values of secret keys, options and names, with their continuations."""
+    # Most files match none of these, which saves a search in every line.
+    rare_patterns = [pattern for pattern in (CREDENTIALS, _USER_OPTION) if pattern.search(text)]
     has_private_key = _PRIVATE_KEY.search(text) is not None
+
     continues: Continues | None = None
-    named = -_NEAR - 1
+    name_line = -_NEAR - 1  # the last line with the name of a secret
     for number, line in enumerate(lines):
+        end = len(line.rstrip())
         if continues is not None and continues(line):
-            yield number, _indent(line), len(line.rstrip())
+            yield number, _indent(line), end
             continue
-        continues = None
-        named += line.lstrip().startswith("#") and number - named <= _NEAR
-        for start, column in _starts(line):
-            yield number, start, len(line.rstrip())
-            continues = _continuation(line[start:].strip(), column)
-            named = named if line[start:].strip(" {") else number
-        yield from _inline_secrets(number, line, rare)
-        if any(_is_secret_key(match[1]) for match in _NAME.finditer(line)):
-            named = number
-        is_named = number - named <= _NEAR or _is_named_later(lines, number)
-        value = _VALUE.search(line) if is_named else None
-        if value is not None:
-            yield number, value.end(), len(line.rstrip())
-            continues = _continuation(line[value.end() :].strip(), value.start())
-        if has_private_key and _PRIVATE_KEY.search(line):
-            continues = _next_while(lambda line: "-----END" not in line)
-        last = _LAST_OPTION.search(line)
-        if last is not None and _is_secret_key(last[1]):
-            continues = _next_while(lambda line: False)
+
+        values = list(_keyed_values(line))
+        for value in values:
+            yield number, value.start, end
+        yield from _inline_secrets(number, line, rare_patterns)
+
+        if _names_secret(line, values):
+            name_line = number
+        elif line.lstrip().startswith("#") and number - name_line <= _NEAR:
+            name_line += 1  # A comment does not count towards the distance from the name.
+        is_named = number - name_line <= _NEAR or _is_named_later(lines, number)
+        if is_named and (value_key := _VALUE.search(line)):
+            yield number, value_key.end(), end
+            values.append(_KeyedValue(value_key.end(), key_column=value_key.start()))
+        continues = _continuation_of_line(line, values, has_private_key)
+
+
+def _names_secret(line: str, values: Sequence[_KeyedValue]) -> bool:
+    """Return whether a line names a secret whose value follows under a key such as `value`."""
+    if any(not line[value.start :].strip(" {") for value in values):
+        return True
+    return any(_is_secret_key(match[1]) for match in _NAME.finditer(line))
+
+
+def _continuation_of_line(
+    line: str, values: Sequence[_KeyedValue], has_private_key: bool
+) -> Continues | None:
+    """Return a predicate for the lines that continue a secret of this line, if it has one."""
+    last_option = _LAST_OPTION.search(line)
+    if last_option is not None and _is_secret_key(last_option[1]):
+        return _next_while(lambda _: False)  # Its argument is the next line.
+    if has_private_key and _PRIVATE_KEY.search(line):
+        return _next_while(lambda following: "-----END" not in following)
+    if not values:
+        return None
+    last_value = values[-1]
+    return _continuation(line[last_value.start :].strip(), last_value.key_column)
 
 
 def _inline_secrets(number: int, line: str, patterns: Sequence[Pattern[str]]) -> Iterator[Place]:
@@ -167,23 +202,34 @@ def _is_named_later(lines: Sequence[str], number: int) -> bool:
 
 def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
     """Yield the spans of password list items and of random words in free text and comments."""
-    margin, is_list = -1, False  # the column of the key, -1 where there is none above
+    key_column: int | None = None  # of the enclosing key for free text or passwords
+    is_password_list = False
     for number, line in enumerate(lines):
         column = _indent(line)
-        start = 0
         is_item = line.startswith("- ", column)
-        if margin < 0 or (line.strip() and column + is_item <= margin):
-            key = _FREE_TEXT.search(line) or _PASSWORDS.search(line)
-            margin, start = (key.start(), key.end()) if key else (-1, 0)
-            is_list = _PASSWORDS.search(line) is not None
-        elif is_list and is_item:
-            yield number, column + 2, len(line.rstrip())
-        comment = COMMENT.search(line) if margin < 0 else None
-        start = comment.start() if comment else start
-        for word in random_words(line, start) if margin >= 0 or comment else ():
-            around = lines[max(0, number - 1) : number + 2]
-            if len(word[0]) != _ID_LENGTH or not any(map(_CLUSTER_ID.search, around)):
-                yield number, *word.span()
+        start = 0
+        if key_column is None or (line.strip() and column + is_item <= key_column):
+            passwords_key = _PASSWORDS.search(line)
+            is_password_list = passwords_key is not None
+            key_column = None
+            if key := _FREE_TEXT.search(line) or passwords_key:
+                key_column, start = key.span()
+        elif is_password_list and is_item:
+            yield number, column + len("- "), len(line.rstrip())
+
+        if key_column is not None:
+            yield from _random_word_spans(lines, number, start)
+        elif comment := COMMENT.search(line):
+            yield from _random_word_spans(lines, number, comment.start())
+
+
+def _random_word_spans(lines: Sequence[str], number: int, start: int) -> Iterator[Place]:
+    """Yield the spans of the random words in a line from column `start`, except cluster IDs."""
+    for word in random_words(lines[number], start):
+        context = lines[max(0, number - 1) : number + 2]
+        is_cluster_id = len(word[0]) == _ID_LENGTH and any(map(_CLUSTER_ID.search, context))
+        if not is_cluster_id:
+            yield number, *word.span()
 
 
 def misplaced(text: str) -> Iterator[str]:
@@ -233,27 +279,28 @@ def _secret_data(lines: Sequence[str]) -> Iterator[Place]:
 
 
 def _below_data(lines: Sequence[str], start: int, end: int) -> Iterator[Place]:
-    margin, keys = -1, 0  # columns of `data` (-1 outside of it) and of its keys
+    margin = -1  # the column of `data`; -1 outside of it
+    key_column = 0
     for number in range(start, end):
         line = lines[number]
         column = _indent(line)
         if margin >= 0 and (column > margin or not line.strip()):
-            keys = keys or column
-            key = _DATA_KEY.match(line) if column == keys else None
+            key_column = key_column or column
+            key = _DATA_KEY.match(line) if column == key_column else None
             yield number, key.end() if key else column, len(line.rstrip())
             continue
         data = _DATA.search(line)
-        margin, keys = (column, 0) if data else (-1, 0)
+        margin = column if data else -1
+        key_column = 0
         if data:
             yield number, data.end(), len(line.rstrip())
 
 
-def _starts(line: str) -> Iterator[Columns]:
-    """Yield the start columns of secret values and of their keys."""
+def _keyed_values(line: str) -> Iterator[_KeyedValue]:
     for pattern in (_KEY, _OPTION, _OF_DOCKERFILE):
         for match in pattern.finditer(line):
             if _is_secret_key(match[1]):
-                yield match.end(), match.start(1)
+                yield _KeyedValue(match.end(), key_column=match.start(1))
                 break  # the rest of the line is hidden
 
 
@@ -275,23 +322,25 @@ def _declared_sensitive(lines: Sequence[str]) -> Iterator[Place]:
         if number - previous[0] < _NEAR and margin == previous[1]:
             continue  # the same block
         previous = (number, margin)
-        for near in (*_block(lines, number, margin, -1), *_block(lines, number, margin, 1)):
-            default = _DEFAULT.search(lines[near])
-            if default is not None and (near == number or _indent(lines[near]) == margin):
-                yield near, default.end(), len(lines[near].rstrip())
-                going_on = _continuation(lines[near][default.end() :].strip(), margin)
-                for later in range(near + 1, len(lines)):
-                    if not going_on(lines[later]):
+        for neighbour in (*_block(lines, number, margin, -1), *_block(lines, number, margin, 1)):
+            default = _DEFAULT.search(lines[neighbour])
+            if default is not None and (neighbour == number or _indent(lines[neighbour]) == margin):
+                yield neighbour, default.end(), len(lines[neighbour].rstrip())
+                continues = _continuation(lines[neighbour][default.end() :].strip(), margin)
+                for later in range(neighbour + 1, len(lines)):
+                    if not continues(lines[later]):
                         break
                     yield later, _indent(lines[later]), len(lines[later].rstrip())
 
 
 def _block(lines: Sequence[str], number: int, margin: int, step: int) -> Iterator[int]:
     """Yield the numbers of adjacent lines that are indented by at least `margin`."""
-    for near in range(number, number + step * _FAR, step):
-        if not 0 <= near < len(lines) or (lines[near].strip() and _indent(lines[near]) < margin):
+    for neighbour in range(number, number + step * _FAR, step):
+        if not 0 <= neighbour < len(lines) or (
+            lines[neighbour].strip() and _indent(lines[neighbour]) < margin
+        ):
             return
-        yield near
+        yield neighbour
 
 
 def _continuation(value: str, column: int) -> Continues:
@@ -304,7 +353,7 @@ def _continuation(value: str, column: int) -> Continues:
         return _next_while(lambda line: quote not in line)
     if value.endswith("\\"):
         return _next_while(lambda line: line.rstrip().endswith("\\"))
-    if not value:  # keys and items below it speak for themselves
+    if not value:  # nested keys and items are checked separately
         return lambda line: _indent(line) > column and not _ENTRY.match(line)
     return lambda line: not line.strip() or _indent(line) > column
 
