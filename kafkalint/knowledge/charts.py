@@ -17,11 +17,12 @@ Version = tuple[int, ...]
 BITNAMI = "bitnami-kafka"
 CONFLUENT = "cp-helm-charts"
 PRIVATE = "private"
-"""Any chart that is kept elsewhere; nothing is known of it but the values that it gets."""
+"""A chart that is not in the files. Only the values that it receives are known."""
 _EXACT = regex(r"\s*[=v]*(\d+)\.(\d+)\.(\d+)\s*\Z")
 _WITHIN = regex(r"\s*[~^=v]*(\d+)(?:\.(?:\d+|[xX*]))*\s*\Z")
 _FROM = regex(r"\s*>=\s*v?(\d+)(?:\.\d+)*\s*\Z")
-_FIRST, _LAST = 10, 1000
+_FIRST = 10
+_LAST = 1000
 """Major versions before and after those that are known."""
 _ANY: tuple[Version, Version] = ((0,), (_LAST,))
 
@@ -73,9 +74,9 @@ class Chart(NamedTuple):
 
     @property
     def settings(self) -> Mapping[str, str]:
-        """Values that are settings of Kafka, with their keys."""
-        defaults: Mapping[str, str] = _data(self.name)["settings"]
-        return defaults
+        """The Kafka setting that each chart value sets."""
+        keys: Mapping[str, str] = _data(self.name)["settings"]
+        return keys
 
     def ignores(self, key: str) -> bool:
         """Return whether a top-level value is supported only by versions outside this range."""
@@ -106,16 +107,18 @@ class Chart(NamedTuple):
 
     def _values_in_range(self, changes: Mapping[str, Any]) -> list[Any]:
         """Return the values in effect within the range, given the changes by version."""
-        held: list[Any] = []
-        for version, value in changes.items() if self.is_covered else ():
+        if not self.is_covered:
+            return []
+        values: list[Any] = []
+        for version, value in changes.items():
             since = parts(version)
             if since > self.newest:
                 break
             if since <= self.oldest:
-                held = [value]
-            elif value not in held:
-                held.append(value)
-        return held
+                values = [value]
+            elif value not in values:
+                values.append(value)
+        return values
 
 
 def chart(name: str, version: str = "", within: tuple[Version, Version] = _ANY) -> Chart:

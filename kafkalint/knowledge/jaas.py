@@ -63,14 +63,17 @@ def modules(text: str) -> tuple[LoginModule, ...]:
 
 def is_valid(text: str) -> bool:
     """Return whether every module has a class, a flag, valid options and a final semicolon."""
-    *statements, rest = ([token for token, _ in statement] for statement in _statements(text))
-    return not rest and all(
-        len(tokens) > 1
-        and tokens[1].lower() in _FLAGS
-        and "=" not in tokens[:2]
-        and tokens[3:4] in ([], ["="])
-        for tokens in statements
-    )
+    *statements, remainder = _statements(text)
+    return not remainder and all(map(_is_valid_module, statements))
+
+
+def _is_valid_module(statement: list[tuple[str, bool]]) -> bool:
+    if len(statement) < 2:
+        return False
+    class_name, flag, *options = (token for token, _ in statement)
+    if class_name == "=" or flag.lower() not in _FLAGS:
+        return False
+    return len(options) < 2 or options[1] == "="
 
 
 def _statements(text: str) -> list[list[tuple[str, bool]]]:
@@ -137,5 +140,5 @@ def jaas_text(read: Callable[[str], Text | None], path: str, named: Value[str]) 
     if text is None:
         return unknown(phrase("security.jaas-file-missing", path=path), *named.origins)
     login = _FIRST_SECRET.search(text.content)
-    inside = Lines(text).origin(*login.span(1)) if login else text.origin(1, 1, 1, 1)
-    return Value(text.content, (*named.origins, inside), sensitive=True)
+    origin_in_file = Lines(text).origin(*login.span(1)) if login else text.origin(1, 1, 1, 1)
+    return Value(text.content, (*named.origins, origin_in_file), sensitive=True)

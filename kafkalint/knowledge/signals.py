@@ -101,7 +101,8 @@ def _jmx_name(mbean: re.Match[str], like: str) -> str:
     attribute = MBean(domain, kind, name).attribute
     labels = ""
     if like.endswith("{name}"):
-        name, labels = attribute, f'{{name="{name}"}}'
+        labels = f'{{name="{name}"}}'
+        name = attribute
     elif like.endswith("_value"):
         name = f"{name}_{attribute}"
         if domain == "server" and "_total_" in like:  # the rules of bitnami/kafka
@@ -188,7 +189,7 @@ def watched(
     return _watched(metric, tuple(labels.items()), tuple(functions))
 
 
-@lru_cache(maxsize=1000)  # alerts that several clusters share are asked for each
+@lru_cache(maxsize=1000)  # an alert is evaluated for each cluster that shares it
 def _watched(
     metric: str, pairs: tuple[tuple[str, str], ...], functions: tuple[str, ...]
 ) -> tuple[str, ...]:
@@ -197,13 +198,20 @@ def _watched(
     name = plain("".join([metric, *mbeans]))
     is_missing = not _MISSING.isdisjoint(functions)
     is_broker = _may_be_broker(labels)
-    return tuple(
-        signal.name
-        for signal in load().values()
-        if (any(part in name for part in signal.metrics) and not is_missing)
-        or (any(part in name for part in signal.missing) and (is_missing or "count" in functions))
-        or (is_broker and name.startswith(signal.processes or ("-",)))
-    )
+    tests_presence = is_missing or "count" in functions
+
+    names = []
+    for signal in load().values():
+        watches_value = not is_missing and _contains_any(name, signal.metrics)
+        watches_presence = tests_presence and _contains_any(name, signal.missing)
+        watches_process = is_broker and name.startswith(signal.processes)
+        if watches_value or watches_presence or watches_process:
+            names.append(signal.name)
+    return tuple(names)
+
+
+def _contains_any(name: str, parts: tuple[str, ...]) -> bool:
+    return any(part in name for part in parts)
 
 
 def plain(name: str) -> str:

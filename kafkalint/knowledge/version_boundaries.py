@@ -25,7 +25,10 @@ class VersionRange:
         """Parse a version or a constraint in Terraform's syntax. Other text allows any version."""
         oldest = cls.oldest
         newest = cls.newest
-        for match in filter(None, (_CONSTRAINT.fullmatch(x.strip()) for x in text.split(","))):
+        for constraint in text.split(","):
+            match = _CONSTRAINT.fullmatch(constraint.strip())
+            if match is None:
+                continue
             sign = match[1]
             numbers = tuple(map(int, match[2].split(".")))
             if not sign.startswith("<"):
@@ -67,7 +70,7 @@ class Boundary:
 
 @dataclass(frozen=True)
 class Artifact:
-    """Something with a version of its own, on which a cluster depends.
+    """A separately versioned component of a cluster, such as a chart, module or image.
 
     Attributes:
         notes: The address of its upgrade notes.
@@ -82,19 +85,17 @@ class Artifact:
     def covers(self, before: VersionRange, after: VersionRange) -> bool:
         """Return False if a step certainly changes the major version in an unrecorded way."""
         crossed = range(before.newest[0] + 1, after.oldest[0] + 1)
-        return after.newest[0] >= before.oldest[0] and all(x in self.majors for x in crossed)
+        is_downgrade = after.newest[0] < before.oldest[0]
+        return not is_downgrade and all(major in self.majors for major in crossed)
 
 
 @cache
 def artifacts() -> Mapping[str, Artifact]:
     """Return the artifacts by each of their names, such as an image family or a module address."""
-    return {
-        name: Artifact(
-            entry["title"],
-            entry["notes"],
-            tuple(entry["majors"]),
-            tuple(Boundary(**row) for row in entry["boundaries"]),
-        )
-        for entry in json_table("changes", "versions.json")["artifacts"]
-        for name in entry["names"]
-    }
+    by_name = {}
+    for entry in json_table("changes", "versions.json")["artifacts"]:
+        boundaries = tuple(Boundary(**row) for row in entry["boundaries"])
+        artifact = Artifact(entry["title"], entry["notes"], tuple(entry["majors"]), boundaries)
+        for name in entry["names"]:
+            by_name[name] = artifact
+    return by_name

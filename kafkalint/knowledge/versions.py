@@ -2,7 +2,7 @@
 
 A version here is a minor one, "3.9"; for 0.x that is "0.10" and "0.11".
 
-They are in schemas/data/kafka/vulnerabilities.json and faults.json.
+The defects are in schemas/data/kafka/vulnerabilities.json and faults.json.
 """
 
 from __future__ import annotations
@@ -62,8 +62,8 @@ def released() -> dict[str, date]:
 
 def supported(on: date = AS_OF) -> tuple[str, ...]:
     """Return the minor versions that got bug fixes on the day `on`: the three newest lines."""
-    out = [version for version, day in _RELEASED.items() if day <= on]
-    return tuple(out[-_SUPPORTED_LINES:])
+    published = [version for version, day in _RELEASED.items() if day <= on]
+    return tuple(published[-_SUPPORTED_LINES:])
 
 
 def known_from(oldest: str) -> tuple[str, ...]:
@@ -74,9 +74,9 @@ def known_from(oldest: str) -> tuple[str, ...]:
 
 def before(version: str) -> str:
     """Return the minor version before the minor `version`; "" before the first."""
-    line = list(_RELEASED)
-    place = line.index(version)
-    return line[place - 1] if place else ""
+    minors = list(_RELEASED)
+    index = minors.index(version)
+    return minors[index - 1] if index else ""
 
 
 @lru_cache(maxsize=1024)
@@ -121,8 +121,8 @@ class Defect(NamedTuple):
         last = first if len(first) > 2 else (*first, _ANY_PATCH)
         if any(low <= (*first, 0) and last <= high for low, high in self.affected):
             return True
-        apart = all(last < low or high < first for low, high in self.affected)
-        return False if apart else None
+        is_disjoint = all(last < low or high < first for low, high in self.affected)
+        return False if is_disjoint else None
 
 
 def release_numbers(version: str) -> Release:
@@ -174,18 +174,14 @@ def known_bugs() -> tuple[Defect, ...]:
 @cache
 def _defects(table: str, section: str = "") -> tuple[Defect, ...]:
     entries = json_table("kafka", f"{table}.json")[section or table]
-    return tuple(
-        Defect(
-            **{
-                **entry,
-                "affected": tuple(
-                    (release_numbers(low), release_numbers(high)) for low, high in entry["affected"]
-                ),
-                "fixed": tuple(entry["fixed"]),
-            }
-        )
-        for entry in entries
+    return tuple(map(_defect, entries))
+
+
+def _defect(entry: Mapping[str, Any]) -> Defect:
+    affected = tuple(
+        (release_numbers(first), release_numbers(last)) for first, last in entry["affected"]
     )
+    return Defect(**entry)._replace(affected=affected, fixed=tuple(entry["fixed"]))
 
 
 @cache
