@@ -8,10 +8,10 @@ take over. Partitions that are already offline or below min.insync.replicas coun
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Literal, NamedTuple
 
-from kafkalint.core.phrases import as_reason, phrase
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
@@ -35,6 +35,9 @@ _MIN_ISR = "min.insync.replicas"
 
 _NONE: frozenset[int] = frozenset()
 
+DomainKind = Literal["broker", "host", "rack"]
+"""The extent of a failure."""
+
 
 class PartitionId(NamedTuple):
     """A topic name and a partition number."""
@@ -56,11 +59,11 @@ class Loss(NamedTuple):
     """The state after the loss of a broker, host or rack (`kind`) called `name`.
 
     `offline` and `refusing` count partitions out of `partitions`; `uncounted` are those whose
-    state is unknown. `quorum` tells whether a majority of the voters is left.
+    state is unknown. `quorum` is whether a majority of the voters remains.
     `worst` are up to ten topics with the most affected partitions.
     """
 
-    kind: str
+    kind: DomainKind
     name: str
     brokers: tuple[int, ...]
     partitions: int
@@ -73,17 +76,17 @@ class Loss(NamedTuple):
     @property
     def is_harmless(self) -> bool:
         """Whether nothing is known to fail."""
-        return not (self.offline or self.refusing) and self.quorum.or_else(True) is not False
+        return not (self.offline or self.refusing) and not self.quorum.is_false
 
 
 class _Domain(NamedTuple):
-    """Brokers and voters that fail together; `maybe` are voters that may fail with them."""
+    """Brokers and voters that fail together. The `unlocated_voters` may fail with them."""
 
-    kind: str
+    kind: DomainKind
     name: str
     brokers: frozenset[int]
     voters: frozenset[int]
-    maybe: frozenset[int] = _NONE
+    unlocated_voters: frozenset[int] = _NONE
 
 
 class UnavailablePartitions(NamedTuple):
@@ -113,15 +116,25 @@ def _groups(cluster: Cluster) -> list[PartitionGroup]:
     recent = {versions.at_least(node.version, "3.7").or_else(None) for node in brokers(cluster)}
     is_capped = True in recent or False not in recent
     for topic in cluster.declared_topics:
-        least = enforced_min_isr(topic)
+        required_isr = enforced_min_isr(topic)
         unclean = unclean_election(topic).or_else(False)
-        for part in topic.placement.or_else(()):
-            replicas = tuple(sorted(part.replicas))
-            in_sync = tuple(sorted(part.in_sync))
-            key = replicas, in_sync, part.eligible, part.offline, part.leader == -1, least, unclean
+        for partition in topic.placement.or_else(()):
+            replicas = tuple(sorted(partition.replicas))
+            in_sync = tuple(sorted(partition.in_sync))
+            key = (
+                replicas,
+                in_sync,
+                partition.eligible,
+                partition.offline,
+                partition.leader == -1,
+                required_isr,
+                unclean,
+            )
             if (group := groups.get(key)) is None:
-                group = groups[key] = PartitionGroup(part, least, unclean, is_capped, [])
-            group.members.append(PartitionId(topic.name, part.id))
+                group = groups[key] = PartitionGroup(
+                    partition, required_isr, unclean, is_capped, []
+                )
+            group.members.append(PartitionId(topic.name, partition.id))
     return [*groups.values()]
 
 
@@ -138,7 +151,8 @@ def _groups_on(cluster: Cluster, ids: Iterable[int]) -> list[PartitionGroup]:
     """Return the groups with a replica on any of these brokers, in the order of the topics."""
     groups = _groups(cluster)
     indexes = _group_indexes(cluster)
-    return [groups[index] for index in sorted({i for number in ids for i in indexes[number]})]
+    selected = {index for number in ids for index in indexes[number]}
+    return [groups[index] for index in sorted(selected)]
 
 
 class Impact(NamedTuple):
@@ -168,8 +182,8 @@ def impacts(cluster: Cluster, stopped: frozenset[int]) -> Iterator[Impact]:
         if after is None:
             doubts = ["min.insync.replicas of some affected topics is unknown"]
         elif suspect and before == after != group.state(lost | suspect):
-            silent = sorted(suspect.intersection(group.part.replicas))
-            doubts = [f"broker {number} is needed but unreachable" for number in silent]
+            unreachable = sorted(suspect.intersection(group.part.replicas))
+            doubts = [f"broker {number} is needed but unreachable" for number in unreachable]
         is_unclean = group.unclean and after != group._replace(unclean=False).state(lost)
         yield Impact(group, before, after, tuple(doubts), is_unclean)
 
@@ -194,11 +208,12 @@ def _distinct_min_isr(cluster: Cluster) -> Iterable[Value[str]]:
 
 @once
 def _current_states(cluster: Cluster) -> dict[int | None, Counter[str]]:
-    """Return the partitions of each topic by their state."""
-    now: dict[int | None, list[PartitionId]] = {end: [] for end in (FINE, REFUSES, OFFLINE, None)}
+    """Return the number of partitions of each topic, by their state."""
+    down = brokers_down(cluster)
+    topics: dict[int | None, list[str]] = {FINE: [], REFUSES: [], OFFLINE: [], None: []}
     for group in _groups(cluster):
-        now[group.state(brokers_down(cluster))] += group.members
-    return {end: Counter(member.topic for member in members) for end, members in now.items()}
+        topics[group.state(down)] += [member.topic for member in group.members]
+    return {partition_state: Counter(names) for partition_state, names in topics.items()}
 
 
 @fact
@@ -218,16 +233,18 @@ def losses(cluster: Cluster) -> tuple[Loss, ...]:
     if cluster.running is None or not brokers(cluster):
         return ()
     return tuple(
-        _partition_loss(cluster, lost)._replace(
-            kind=kind, name=name, quorum=quorum_left(cluster, voters, maybe)
+        _partition_loss(cluster, domain.brokers)._replace(
+            kind=domain.kind,
+            name=domain.name,
+            quorum=quorum_left(cluster, domain.voters, domain.unlocated_voters),
         )
-        for kind, name, lost, voters, maybe in _domains(cluster)
+        for domain in _domains(cluster)
     )
 
 
 @once_per_key
 def _partition_loss(cluster: Cluster, lost: frozenset[int]) -> Loss:
-    """Return the loss of these brokers, without its kind, name and quorum."""
+    """Return the loss of these brokers. The caller sets its kind, name and quorum."""
     changes: defaultdict[int | None, Counter[str]] = defaultdict(Counter)
     uncounted = 0
     for group, before, after, doubts, _ in impacts(cluster, lost):
@@ -237,29 +254,40 @@ def _partition_loss(cluster: Cluster, lost: frozenset[int]) -> Loss:
             for member in group.members:
                 changes[before][member.topic] -= 1
                 changes[after][member.topic] += 1
-    now = _current_states(cluster)
     unavailable = unavailable_now(cluster)
-    # No topic recovers by a loss, so an unchanged topic cannot enter the list of the worst.
-    names = {*changes[OFFLINE], *changes[REFUSES], *_worst_now(cluster)}
-    affected = (
-        AffectedTopic(
-            name,
-            sum(counts[name] for counts in now.values()),
-            *(now[end][name] + changes[end][name] for end in (OFFLINE, REFUSES)),
-        )
-        for name in names
+    return Loss(
+        kind="broker",
+        name="",
+        brokers=tuple(sorted(lost)),
+        partitions=broker_load(cluster).leaders.total(),  # offline ones count for the leader -1
+        offline=unavailable.offline + changes[OFFLINE].total(),
+        refusing=unavailable.refusing + changes[REFUSES].total(),
+        uncounted=uncounted,
+        quorum=absent(),
+        worst=_worst_after(cluster, changes[OFFLINE], changes[REFUSES]),
     )
-    worst = sorted(affected, key=lambda hit: (-hit.offline, -hit.refusing, hit.topic))
-    offline = unavailable.offline + changes[OFFLINE].total()
-    refusing = unavailable.refusing + changes[REFUSES].total()
-    partitions = broker_load(cluster).leaders.total()  # offline ones count for the leader -1
-    counts = partitions, offline, refusing, uncounted
-    return Loss("", "", tuple(sorted(lost)), *counts, absent(), tuple(worst[:MAX_LISTED_TOPICS]))
+
+
+def _worst_after(
+    cluster: Cluster, added_offline: Counter[str], added_refusing: Counter[str]
+) -> tuple[AffectedTopic, ...]:
+    """Return the most affected topics, given the changes of their partition counts."""
+    current = _current_states(cluster)
+    affected = []
+    # No topic recovers by a loss, so an unchanged topic cannot enter the list of the worst.
+    for name in {*added_offline, *added_refusing, *_worst_now(cluster)}:
+        partitions = sum(counts[name] for counts in current.values())
+        offline = current[OFFLINE][name] + added_offline[name]
+        refusing = current[REFUSES][name] + added_refusing[name]
+        affected.append(AffectedTopic(name, partitions, offline, refusing))
+    affected.sort(key=lambda entry: (-entry.offline, -entry.refusing, entry.topic))
+    return tuple(affected[:MAX_LISTED_TOPICS])
 
 
 @once
 def _worst_now(cluster: Cluster) -> list[str]:
-    offline, refusing = (_current_states(cluster)[end] for end in (OFFLINE, REFUSES))
+    offline = _current_states(cluster)[OFFLINE]
+    refusing = _current_states(cluster)[REFUSES]
     names = sorted(offline + refusing, key=lambda name: (-offline[name], -refusing[name], name))
     return names[:MAX_LISTED_TOPICS]
 
@@ -289,49 +317,69 @@ def state(
 
 def _domains(cluster: Cluster) -> Iterator[_Domain]:
     """Yield the failure domains, without machines or racks if that of any broker is unknown."""
-    members = {broker_id(node): node for node in brokers(cluster)}
-    voters = cluster.running.members if cluster.running else ()
-    votes = frozenset(member.id for member in voters if member.is_voter)
-    for number, node in members.items():
+    by_id = {broker_id(node): node for node in brokers(cluster)}
+    members = cluster.running.members if cluster.running else ()
+    voters = frozenset(member.id for member in members if member.is_voter)
+    for number, node in by_id.items():
         if node.is_up.or_else(True):  # any other one is already lost
-            yield _Domain("broker", str(number), frozenset({number}), votes & {number})
-    others = {broker_id(node): node.host for node in controllers(cluster)}
-    hosts = {number: node.host for number, node in members.items()}
-    racks = {number: rack(node) for number, node in members.items()}
-    for kind, by_broker, places in (("host", hosts, {**others, **hosts}), ("rack", racks, racks)):
-        if all(value.is_known for value in by_broker.values()):
-            named = {number: str(value.data) for number, value in places.items() if value.is_known}
-            for name in sorted({named[number] for number in by_broker}):
-                here = frozenset(number for number, place in named.items() if place == name)
-                yield _Domain(
-                    kind, name, here.intersection(by_broker), here & votes, votes - named.keys()
-                )
+            yield _Domain("broker", str(number), frozenset({number}), voters & {number})
+
+    broker_ids = frozenset(by_id)
+    hosts = {broker_id(node): node.host for node in (*controllers(cluster), *by_id.values())}
+    yield from _shared_domains("host", hosts, broker_ids, voters)
+    racks = {number: rack(node) for number, node in by_id.items()}
+    yield from _shared_domains("rack", racks, broker_ids, voters)
+
+
+def _shared_domains(
+    kind: DomainKind,
+    locations: Mapping[int, Value[str]],
+    broker_ids: frozenset[int],
+    voters: frozenset[int],
+) -> Iterator[_Domain]:
+    """Yield a domain for each host or rack with a broker, given the locations by node ID."""
+    names = {number: str(value.data) for number, value in locations.items() if value.is_known}
+    if not broker_ids.issubset(names):
+        return
+    unlocated_voters = voters.difference(names)
+    for name in sorted({names[number] for number in broker_ids}):
+        node_ids = frozenset(number for number in names if names[number] == name)
+        yield _Domain(kind, name, node_ids & broker_ids, node_ids & voters, unlocated_voters)
 
 
 def quorum_left(
-    cluster: Cluster, lost: frozenset[int], maybe: frozenset[int] = _NONE
+    cluster: Cluster, lost: frozenset[int], unlocated_voters: frozenset[int] = _NONE
 ) -> Value[bool]:
     """Return whether a majority of caught-up voters remains; absent with ZooKeeper.
 
-    `maybe` are voters whose location is unknown, so that they may fail with the nodes `lost`.
+    The location of the `unlocated_voters` is unknown, so they may fail with the nodes `lost`.
     """
-    running = cluster.running or Running(quorum_error=as_reason("the cluster is not running"))
-    if not has_active_controller(cluster).or_else(True):
+    if has_active_controller(cluster).is_false:
         return known(False, cluster.anchor)
-    if not running.has_quorum:
-        uses_zookeeper = any("zookeeper.connect" in node.settings for node in cluster.nodes)
-        # Without an error, the brokers do not offer DescribeQuorum: the quorum is not among them.
-        if uses_zookeeper or not (running.quorum_error or controllers(cluster)):
-            return absent(cluster.anchor)
-        return unknown(phrase("quorum.unread"))
+    running = cluster.running
+    if running is None or not running.has_quorum:
+        if _may_have_kraft_quorum(cluster):
+            return unknown(phrase("quorum.unread"))
+        return absent(cluster.anchor)
+
     voters = [member for member in running.members if member.is_voter]
-    well = {member.id for member in voters if not is_lagging(member).or_else(False)} - lost
-    needed = failure_formulas.majority(len(voters))
-    if len(well) < needed:
+    majority = failure_formulas.majority(len(voters))
+    caught_up = {voter.id for voter in voters if not is_lagging(voter).is_true} - lost
+    if len(caught_up) < majority:
         return known(False, cluster.anchor)
-    well &= {voter.id for voter in voters if is_following(voter)}
-    if len(well) < needed:
+    following = caught_up & {voter.id for voter in voters if is_following(voter)}
+    if len(following) < majority:
         return unknown(phrase("quorum.doubtful-voter"), cluster.anchor)
-    if len(well - maybe) < needed:
+    if len(following - unlocated_voters) < majority:
         return unknown(phrase("placement.controllers"), cluster.anchor)
     return known(True, cluster.anchor)
+
+
+def _may_have_kraft_quorum(cluster: Cluster) -> bool:
+    """Return whether a cluster that reported no quorum may still have one."""
+    if any("zookeeper.connect" in node.settings for node in cluster.nodes):
+        return False
+    if cluster.running is None:
+        return True
+    # Without an error, the brokers do not offer DescribeQuorum: the quorum is not among them.
+    return bool(cluster.running.quorum_error or controllers(cluster))

@@ -37,7 +37,7 @@ class Stop:
 
     def counts(self, partitions: Collection[PartitionId]) -> bool:
         """Return whether any of the partitions belongs to a topic that is not excepted."""
-        return any(part.topic not in self.excepted for part in partitions)
+        return any(partition.topic not in self.excepted for partition in partitions)
 
     @property
     def is_safe(self) -> bool | None:
@@ -73,33 +73,43 @@ def restart_order(cluster: Cluster) -> list[Node]:
 
 def evaluate(cluster: Cluster, names: Collection[str], except_topics: Collection[str] = ()) -> Stop:
     """Return the damage of stopping the targets `names` together; `except_topics` are globs."""
-    excepted = frozenset(
-        topic.name
-        for pattern in except_topics
-        for topic in cluster.declared_topics
-        if fnmatchcase(topic.name, pattern)
-    )
-    valid = targets(cluster)
-    stopped = frozenset(number for name in names for number in valid.get(name, ()))
+    excepted = _matching_topics(cluster, except_topics)
+    valid_targets = targets(cluster)
+    stopped = frozenset(number for name in names for number in valid_targets.get(name, ()))
     quorum = running_losses.quorum_left(cluster, stopped)
-    reasons = [*_missing_data(cluster, names, excepted), quorum.reason if quorum.is_unknown else ""]
-    reasons += [f"{name} is not among the nodes read" for name in names if name not in valid]
+
+    reasons = list(_missing_data(cluster, names, excepted))
+    if quorum.is_unknown:
+        reasons.append(quorum.reason)
+    for name in names:
+        if name not in valid_targets:
+            reasons.append(f"{name} is not among the nodes read")
+
     added: dict[int, list[PartitionId]] = {OFFLINE: [], REFUSES: []}
     unclean: list[PartitionId] = []
     for group, before, after, doubts, is_unclean in running_losses.impacts(cluster, stopped):
-        if any(part.topic not in excepted for part in group.members):
+        if any(partition.topic not in excepted for partition in group.members):
             reasons += doubts
         if after is not None and after != before:
             added[after] += group.members
         if is_unclean:
             unclean += group.members
     return Stop(
-        tuple(sorted(added[OFFLINE])),
-        tuple(sorted(added[REFUSES])),
-        tuple(sorted(unclean)),
-        not quorum.or_else(True),
-        tuple(dict.fromkeys(str(reason) for reason in reasons if reason)),
-        excepted,
+        offline=tuple(sorted(added[OFFLINE])),
+        refusing=tuple(sorted(added[REFUSES])),
+        unclean=tuple(sorted(unclean)),
+        quorum_lost=quorum.is_false,
+        unknown=tuple(dict.fromkeys(str(reason) for reason in reasons if reason)),
+        excepted=excepted,
+    )
+
+
+def _matching_topics(cluster: Cluster, patterns: Collection[str]) -> frozenset[str]:
+    return frozenset(
+        topic.name
+        for pattern in patterns
+        for topic in cluster.declared_topics
+        if fnmatchcase(topic.name, pattern)
     )
 
 
@@ -113,11 +123,13 @@ def _missing_data(
     ):
         yield "the partitions of some topics were not read"
     if any(name.startswith(ZONE) for name in names):
-        is_kraft = any(
-            "process.roles" in node.settings for node in cluster.nodes if not node.partial
-        )
-        if is_kraft and not (cluster.running and cluster.running.has_quorum):
-            yield "the controllers and their zones are unknown"
-        alive = (node for node in cluster.nodes if node.is_up.or_else(True))
-        if unplaced := ", ".join(node.name for node in alive if not zone(node).is_known):
-            yield f"no zone is known for {unplaced}: set `zones:` in .kafkalint.yaml"
+        yield from _missing_zone_data(cluster)
+
+
+def _missing_zone_data(cluster: Cluster) -> Iterator[str]:
+    is_kraft = any("process.roles" in node.settings for node in cluster.nodes if not node.partial)
+    if is_kraft and not (cluster.running and cluster.running.has_quorum):
+        yield "the controllers and their zones are unknown"
+    alive = (node for node in cluster.nodes if node.is_up.or_else(True))
+    if without_zone := ", ".join(node.name for node in alive if not zone(node).is_known):
+        yield f"no zone is known for {without_zone}: set `zones:` in .kafkalint.yaml"
