@@ -8,6 +8,7 @@ differ during a rolling upgrade (versions, protocol versions) are left out.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from itertools import combinations
 
 from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value
@@ -47,22 +48,34 @@ def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
     if len(members) < 2 or not all(may_run_together(members[0], node) for node in members):
         return
     for key in (*SHARED, INTER_BROKER):
-        values: list[Value[object]] = []
-        if key == INTER_BROKER:
-            values = [inter_broker_listener(node) for node in members]
-        if any(is_set(node, synonym) for node in members for synonym in alternatives(key)):
-            values = values or [_value(node, key) for node in members]
-        if key == "zookeeper.connect":
-            values = _ensembles(values)
-        if any(value.is_unknown for value in values):
+        values = _comparable_values(members, key)
+        if not values or any(value.is_unknown for value in values):
             continue
-        sides: dict[str, list[Node]] = {}
-        for node, value in zip(members, values, strict=False):
-            sides.setdefault(_canonical_text(key, value), []).append(node)
+        sides = _sides(key, members, values)
         if len(sides) > 1:
-            ordered = sorted(sides.items(), key=lambda side: len(side[1]))
-            pairs = tuple((text, tuple(nodes)) for text, nodes in ordered)
-            yield ConfigMismatch(key, origin_of(key, pairs[0][1][0]), cluster=cluster, sides=pairs)
+            _, minority = sides[0]
+            yield ConfigMismatch(key, origin_of(key, minority[0]), cluster=cluster, sides=sides)
+
+
+def _comparable_values(members: Sequence[Node], key: str) -> list[Value[object]]:
+    """Return each broker's value of a setting; empty if none of them sets it."""
+    if key == INTER_BROKER:
+        return [inter_broker_listener(node) for node in members]
+    if not any(is_set(node, synonym) for node in members for synonym in alternatives(key)):
+        return []
+    values = [_value(node, key) for node in members]
+    return _ensembles(values) if key == "zookeeper.connect" else values
+
+
+def _sides(
+    key: str, members: Sequence[Node], values: Sequence[Value[object]]
+) -> tuple[tuple[str, tuple[Node, ...]], ...]:
+    """Group the brokers by their value of a setting, the smallest group first."""
+    by_text: dict[str, list[Node]] = {}
+    for node, value in zip(members, values, strict=True):
+        by_text.setdefault(_canonical_text(key, value), []).append(node)
+    texts = sorted(by_text, key=lambda text: len(by_text[text]))
+    return tuple((text, tuple(by_text[text])) for text in texts)
 
 
 def _value(node: Node, key: str) -> Value[object]:
@@ -79,28 +92,37 @@ def _ensembles(values: list[Value[object]]) -> list[Value[object]]:
 
     Lists of several servers that have none in common are two ensembles.
     """
-    servers = [{*str(value.data or "").partition("/")[0].split(",")} for value in values]
-    several = [hosts for hosts in servers if len(hosts) > 1]
-    is_one = all(hosts & other for hosts in several for other in several)
-    return [
-        value.map(lambda text: f"/{str(text).partition('/')[2]}" if is_one else text)
-        for value in values
-    ]
+    server_sets = [_servers(str(value.or_else("") or "")) for value in values]
+    ensembles = [servers for servers in server_sets if len(servers) > 1]
+    if any(one.isdisjoint(other) for one, other in combinations(ensembles, 2)):
+        return values
+    return [value.map(_chroot) for value in values]
+
+
+def _servers(connect: str) -> set[str]:
+    return set(connect.partition("/")[0].split(","))
+
+
+def _chroot(connect: object) -> str:
+    return "/" + str(connect).partition("/")[2]
 
 
 def _canonical_text(key: str, value: Value[object]) -> str:
     """Return the value as text, the same for equivalent values."""
-    data = value.data
+    data = value.or_else(None)
+    if data is None:
+        return ""
     if isinstance(data, tuple):
         return ",".join(sorted(map(str, data)))
     if key == "super.users":
-        return ";".join(sorted(part.strip() for part in str(data or "").split(";")))
-    return "" if data is None else str(data).lower() if isinstance(data, bool) else str(data)
+        return ";".join(sorted(user.strip() for user in str(data).split(";")))
+    return str(data).lower() if isinstance(data, bool) else str(data)
 
 
 def origin_of(key: str, node: Node) -> Origin:
     """Return where a node sets the key or an alternative to it, or else the node's location."""
-    written = (
-        node.settings[synonym].origins for synonym in alternatives(key) if synonym in node.settings
-    )
-    return next(iter(next(written, ())), node.anchor)
+    for synonym in alternatives(key):
+        if synonym in node.settings:
+            origins = node.settings[synonym].origins
+            return origins[0] if origins else node.anchor
+    return node.anchor

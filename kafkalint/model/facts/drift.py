@@ -103,11 +103,11 @@ def difference(
     how: str,
     written: Value[object],
     running: Value[object],
-    **more: Unpack[_Details],
+    **details: Unpack[_Details],
 ) -> Difference:
     """Create a difference, located in the file if possible."""
-    place = _origins(how, written, running)[0]
-    return Difference(name, place, how=how, written=written, running=running, **more)
+    anchor = _origins(how, written, running)[0]
+    return Difference(name, anchor, how=how, written=written, running=running, **details)
 
 
 def only_written(name: str, entity: Entity, kind: DifferenceKind) -> Difference:
@@ -127,10 +127,10 @@ def only_running(name: str, entity: Entity, kind: DifferenceKind) -> Difference:
     return difference(name, ONLY_RUNNING, absent(), known(_EXISTS, entity.anchor), kind=kind)
 
 
-def deployment_tool(written: Entity) -> str:
+def deployment_tool(entity: Entity) -> str:
     """Return the tool that applies the entity to the cluster, or "" if none is known."""
-    path = written.anchor.path
-    cluster = getattr(written, "cluster", None)
+    path = entity.anchor.path
+    cluster = getattr(entity, "cluster", None)
     if path.endswith((".tf", ".tf.json", ".hcl")):
         return "terraform"
     if cluster is not None and cluster.platform == "strimzi":
@@ -221,7 +221,7 @@ def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Differ
     if not _has_one_file_for_all(described, running):
         yield from _membership_differences(described, running)
     for node in running.nodes:
-        # One that is down has a finding of its own.
+        # A node that is down has a separate finding.
         if node.is_from_files or node.is_up.is_false:
             continue
         if in_files := _node_in_files(described, node):
@@ -231,53 +231,63 @@ def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Differ
 def _membership_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
     """Yield the nodes that only one side has, or else a difference in their number."""
     if _is_described_by_pools(described):
-        wanted = broker_count(described)
+        declared = broker_count(described)
         actual = broker_count(running)
-        if differs(wanted, actual):
+        if differs(declared, actual):
             name = "the number of brokers"
-            yield difference(name, UNAPPLIED, wanted, actual, kind="broker-count")
+            yield difference(name, UNAPPLIED, declared, actual, kind="broker-count")
         return
 
-    in_files = {numeric_node_id(node): node for node in kafka_nodes(described)}
-    running_ids = {numeric_node_id(node) for node in running.nodes}
-    has_quorum = running.running is not None and running.running.has_quorum
-    for number, node in in_files.items():
-        would_be_seen = has_quorum or is_broker(node).is_true
-        is_missing = number is not None and number not in running_ids
-        if is_missing and would_be_seen and not running.gaps.unknown_nodes_reason:
-            yield only_written(f"node {number}", node, "node")
-
-    if described.gaps.unknown_nodes_reason or None in in_files:
+    nodes_in_files = {numeric_node_id(node): node for node in kafka_nodes(described)}
+    if not running.gaps.unknown_nodes_reason:
+        yield from _nodes_not_running(nodes_in_files, running)
+    if described.gaps.unknown_nodes_reason or None in nodes_in_files:
         return
     for node in brokers(running):
-        if numeric_node_id(node) not in in_files and not node.is_up.is_false:
+        if numeric_node_id(node) not in nodes_in_files and not node.is_up.is_false:
             yield only_running(node.name, node, "node")
+
+
+def _nodes_not_running(
+    nodes_in_files: Mapping[int | None, Node], running: Cluster
+) -> Iterator[Difference]:
+    running_ids = {numeric_node_id(node) for node in running.nodes}
+    has_quorum = running.running is not None and running.running.has_quorum
+    for number, node in nodes_in_files.items():
+        would_be_seen = has_quorum or is_broker(node).is_true
+        if number is not None and number not in running_ids and would_be_seen:
+            yield only_written(f"node {number}", node, "node")
 
 
 def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
     """Yield the topics that only one side has, and what differs between those that both have."""
-    wanted = {topic.name: topic for topic in described.declared_topics if not topic.unnamed}
-    there = {topic.name: topic for topic in running.declared_topics}
+    declared_topics = {
+        topic.name: topic for topic in described.declared_topics if not topic.unnamed
+    }
+    running_topics = {topic.name: topic for topic in running.declared_topics}
     # A topic whose name is unknown may be any of the running ones.
-    is_whole = wanted and all(topic.name in wanted for topic in described.declared_topics)
-    for name, written, actual in pair_by_key(wanted, there):
-        if written and actual:
-            yield from topic_setting_differences(written, actual)
-        elif written and not running.gaps.unknown_topics_reason:
-            yield only_written(f"topic {name}", written, "topic")
-        elif actual and is_whole and not name.startswith("_") and actual.kind == "declared":
+    declares_all = declared_topics and all(
+        topic.name in declared_topics for topic in described.declared_topics
+    )
+    for name, declared, actual in pair_by_key(declared_topics, running_topics):
+        if declared and actual:
+            yield from topic_setting_differences(declared, actual)
+        elif declared and not running.gaps.unknown_topics_reason:
+            yield only_written(f"topic {name}", declared, "topic")
+        elif actual and declares_all and not name.startswith("_") and actual.kind == "declared":
             yield only_running(f"topic {name}", actual, "topic")
 
 
 def _acl_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
-    wanted, there = (
-        {_acl_identity(acl): acl for acl in cluster.acls} for cluster in (described, running)
+    declared_acls = {_acl_identity(acl): acl for acl in described.acls}
+    running_acls = {_acl_identity(acl): acl for acl in running.acls}
+    declares_all = not described.gaps.unknown_acls_reason and all(
+        None not in identity for identity in declared_acls
     )
-    is_whole = not described.gaps.unknown_acls_reason and all(None not in terms for terms in wanted)
-    for terms, written, actual in pair_by_key(wanted, there):
-        if written and not actual and None not in terms:
-            yield only_written(f"ACL {written.name}", written, "acl")
-        elif actual and not written and is_whole:
+    for identity, declared, actual in pair_by_key(declared_acls, running_acls):
+        if declared and not actual and None not in identity:
+            yield only_written(f"ACL {declared.name}", declared, "acl")
+        elif actual and not declared and declares_all:
             yield only_running(f"ACL {actual.name}", actual, "acl")
 
 
@@ -304,48 +314,50 @@ def _comparable_value(key: str, value: Value[Any], scope: str, unit: int = 1) ->
     return kafka_settings.scaled(parsed, unit).or_else(str(value.data).strip())
 
 
-def _compared_keys(written: Node, running: Node) -> list[str]:
+def _compared_keys(described: Node, running: Node) -> list[str]:
     """Return the keys to compare, without those that an operator or managed service sets."""
-    in_files = [key for key in written.settings if is_set(written, key)]
-    if written.cluster.managed is not None:
-        configurable = platform_of(written.cluster).keys
+    in_files = [key for key in described.settings if is_set(described, key)]
+    if described.cluster.managed is not None:
+        configurable = platform_of(described.cluster).keys
         changed_by_user = [key for key in sorted(running.changed) if key in configurable]
         return in_files + changed_by_user
-    if is_operated(written.cluster):
+    if is_operated(described.cluster):
         return in_files
-    return [*written.settings, *running.settings]
+    return [*described.settings, *running.settings]
 
 
-def _node_setting_differences(written: Node, running: Node) -> Iterator[Difference]:
+def _node_setting_differences(described: Node, running: Node) -> Iterator[Difference]:
     """Yield the settings of one broker that differ, each once whatever its synonyms."""
     compared = set(_IDS)
-    for key in _compared_keys(written, running):
+    for key in _compared_keys(described, running):
         if key not in compared:
             synonyms = kafka_settings.alternatives(key)
             compared.update(synonyms)
-            for entry in _setting_differences(synonyms, written, running):
+            for entry in _setting_differences(synonyms, described, running):
                 yield replace(entry, key=entry.key or key, broker=running.name)
 
 
 def _setting_differences(
-    synonyms: Mapping[str, int], written: Node, running: Node
+    synonyms: Mapping[str, int], described: Node, running: Node
 ) -> Iterator[Difference]:
-    wanted = _effective_setting(synonyms, written.settings)
+    expected = _effective_setting(synonyms, described.settings)
     actual = _effective_setting(synonyms, running.settings)
-    if wanted is None:
-        if actual is not None and actual.value.is_known and not written.partial:
-            yield from _unwritten(synonyms, actual, written, running)
+    if expected is None:
+        if actual is not None and actual.value.is_known and not described.partial:
+            yield from _undeclared_setting(synonyms, actual, described, running)
         return
-    if not wanted.value.is_known or placeholder(str(wanted.value.data)):
+    if not expected.value.is_known or placeholder(str(expected.value.data)):
         return
     actual = actual or _effective_setting(synonyms, running.defaults or {})
     if actual is None:
         if not running.partial:
-            name = f"{wanted.key} of {running.name}"
-            nothing = absent(running.anchor)
-            yield difference(name, UNAPPLIED, wanted.value, nothing, tool=_restart_tool(written))
-    elif actual.value.is_known and actual.amount != wanted.amount:
-        yield from _differing(wanted, actual, written, running)
+            name = f"{expected.key} of {running.name}"
+            not_set = absent(running.anchor)
+            yield difference(
+                name, UNAPPLIED, expected.value, not_set, tool=_restart_tool(described)
+            )
+    elif actual.value.is_known and actual.amount != expected.amount:
+        yield from _value_difference(expected, actual, described, running)
 
 
 def _effective_setting(
@@ -358,27 +370,27 @@ def _effective_setting(
     return None
 
 
-def _restart_tool(written: Node) -> str:
-    return deployment_tool(written) or ("process" if written.container is None else "container")
+def _restart_tool(described: Node) -> str:
+    return deployment_tool(described) or ("process" if described.container is None else "container")
 
 
-def _differing(
-    wanted: _EffectiveSetting, actual: _EffectiveSetting, written: Node, running: Node
+def _value_difference(
+    expected: _EffectiveSetting, actual: _EffectiveSetting, described: Node, running: Node
 ) -> Iterator[Difference]:
     key = actual.key
-    text = wanted.value
-    if wanted.key != key:
-        text = text.map(lambda value: f"{value} ({wanted.key})")
+    text = expected.value
+    if expected.key != key:
+        text = text.map(lambda value: f"{value} ({expected.key})")
     how = UNAPPLIED
-    more: _Details = {"tool": _restart_tool(written)}
+    details: _Details = {"tool": _restart_tool(described)}
     if key == _MIN_ISR and uses_eligible_replicas(running.cluster):
-        if _is_stored_from(written, actual):
+        if _is_stored_from(described, actual):
             return
-        more = {"kind": "stored-min-isr", "key": key, "target": _ALL_BROKERS_TARGET}
+        details = {"kind": "stored-min-isr", "key": key, "target": _ALL_BROKERS_TARGET}
     elif key in running.changed:
         how = CHANGED
-        more = _revert_arguments(actual, running)
-    yield difference(f"{key} of {running.name}", how, text, actual.value, **more)
+        details = _revert_arguments(actual, running)
+    yield difference(f"{key} of {running.name}", how, text, actual.value, **details)
 
 
 def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
@@ -392,94 +404,111 @@ def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
     return {"key": actual.key, "target": target}
 
 
-def _is_stored_from(written: Node, actual: _EffectiveSetting) -> bool:
+def _is_stored_from(described: Node, actual: _EffectiveSetting) -> bool:
     """Return whether the stored value comes from another node's file, such as a controller's."""
-    texts = [node.settings.get(actual.key, absent()) for node in written.cluster.nodes]
+    texts = [node.settings.get(actual.key, absent()) for node in described.cluster.nodes]
     amounts = [_comparable_value(actual.key, text, "broker") for text in texts if text.is_known]
     return actual.amount in amounts
 
 
-def _unwritten(
-    synonyms: Mapping[str, int], actual: _EffectiveSetting, written: Node, running: Node
+def _undeclared_setting(
+    synonyms: Mapping[str, int], actual: _EffectiveSetting, described: Node, running: Node
 ) -> Iterator[Difference]:
     """Yield a difference for a non-default setting that is in no file."""
     defaults = {key: kafka_settings.default(key, running.version, "broker") for key in synonyms}
-    usual = _effective_setting(synonyms, defaults)
-    is_kept = actual.key == _MIN_ISR and uses_eligible_replicas(running.cluster)
-    is_usual = usual is not None and (not usual.value.is_known or usual.amount == actual.amount)
-    if is_usual or (is_kept and _is_stored_from(written, actual)):
+    default = _effective_setting(synonyms, defaults)
+    is_stored = actual.key == _MIN_ISR and uses_eligible_replicas(running.cluster)
+    is_default = default is not None and (
+        not default.value.is_known or default.amount == actual.amount
+    )
+    if is_default or (is_stored and _is_stored_from(described, actual)):
         return
     how = ONLY_RUNNING
-    more: _Details = {"kind": "stored-min-isr" if is_kept else "broker-setting"}
-    if not is_kept and actual.key in running.changed:
+    details: _Details = {"kind": "stored-min-isr" if is_stored else "broker-setting"}
+    if not is_stored and actual.key in running.changed:
         how = CHANGED
-        more = _revert_arguments(actual, running)
+        details = _revert_arguments(actual, running)
     name = f"{actual.key} of {running.name}"
-    nothing = absent(written.anchor)
-    yield difference(name, how, nothing, actual.value, **more)
+    not_set = absent(described.anchor)
+    yield difference(name, how, not_set, actual.value, **details)
 
 
 def merge_cluster_wide(differences: Iterable[Difference]) -> Iterator[Difference]:
     """Merge the per-broker differences that come from one cluster-wide setting."""
     groups: dict[object, list[Difference]] = {}
     for entry in differences:
-        same = (entry.key, entry.how, entry.written.data, entry.running.data)
-        groups.setdefault(same if entry.target == _ALL_BROKERS_TARGET else id(entry), []).append(
-            entry
-        )
+        identity = (entry.key, entry.how, entry.written.data, entry.running.data)
+        is_cluster_wide = entry.target == _ALL_BROKERS_TARGET
+        groups.setdefault(identity if is_cluster_wide else id(entry), []).append(entry)
     for first, *others in groups.values():
         written = first.written.at(all_origins([member.written for member in (first, *others)]))
         name = f"{first.key} of {_ALL}" if others else first.name
         yield replace(first, name=name, written=written)
 
 
-def topic_setting_differences(written: Topic, running: Topic) -> Iterator[Difference]:
+def topic_setting_differences(declared: Topic, running: Topic) -> Iterator[Difference]:
     """Yield the partitions, replicas and settings of a topic that differ."""
-    yield from _count_differences(written, running)
-    tool = deployment_tool(written)
-    for key, declared, own in pair_by_key(written.settings, running.settings):
-        text = declared or absent(written.anchor)
-        here = own or (running.defaults or {}).get(key)
-        if here is None or not here.is_known or text.is_unknown or placeholder(str(text.data)):
+    yield from _count_differences(declared, running)
+    tool = deployment_tool(declared)
+    defaults = running.defaults or {}
+    for key, in_files, override in pair_by_key(declared.settings, running.settings):
+        actual = override or defaults.get(key)
+        if actual is None or not actual.is_known:
             continue
-        if text.is_absent and (written.partial or _is_inherited(key, here, running)):
+        expected = in_files or absent(declared.anchor)
+        if expected.is_absent and declared.partial:
             continue
-        if text.is_known and _comparable_value(key, text, "topic") == _comparable_value(
-            key, here, "topic"
-        ):
+        if not _topic_setting_differs(key, expected, actual, running):
             continue
-        more: _Details = {
-            "kind": "topic-setting",
-            "tool": tool,
-            "source": "default" if own is None else "",
-        }
+
+        details: _Details = {"kind": "topic-setting", "tool": tool}
+        how = CHANGED
+        if override is None:
+            how = UNAPPLIED
+            details["source"] = "default"
         if not tool:  # a deployment tool would revert a manual change
-            name = shell_words.quote(visible(written.name))
-            more |= {"key": key, "target": f"--entity-type topics --entity-name {name}"}
-        how = CHANGED if own is not None else UNAPPLIED
-        yield difference(f"{key} of topic {written.name}", how, text, here, **more)
+            name = shell_words.quote(visible(declared.name))
+            details |= {"key": key, "target": f"--entity-type topics --entity-name {name}"}
+        yield difference(f"{key} of topic {declared.name}", how, expected, actual, **details)
 
 
-def _count_differences(written: Topic, running: Topic) -> Iterator[Difference]:
+def _topic_setting_differs(
+    key: str, expected: Value[str], actual: Value[str], running: Topic
+) -> bool:
+    """Return whether a topic's value is known to differ from the files, or else its brokers."""
+    if expected.is_absent:
+        return not _is_inherited(key, actual, running)
+    if expected.is_unknown or placeholder(str(expected.data)):
+        return False
+    return bool(
+        _comparable_value(key, expected, "topic") != _comparable_value(key, actual, "topic")
+    )
+
+
+def _count_differences(in_files: Topic, running: Topic) -> Iterator[Difference]:
     """Yield differences in partition and replica counts. Kafka never removes partitions."""
     counts: tuple[tuple[DifferenceKind, str, Value[int], Value[int]], ...] = (
-        ("partitions", "num.partitions", written.partitions, running.partitions),
-        ("replicas", "default.replication.factor", written.replicas, running.replicas),
+        ("partitions", "num.partitions", in_files.partitions, running.partitions),
+        ("replicas", "default.replication.factor", in_files.replicas, running.replicas),
     )
-    for what, key, declared, actual in counts:
+    for kind, key, declared, actual in counts:
         if not differs(declared, actual) or declared.data == -1:
             continue
         defaults = [effective(node, key).or_else(None) for node in brokers(running.cluster)]
-        how = UNAPPLIED if actual.data in defaults or actual.data < declared.data else CHANGED
-        source = "default" if actual.data in defaults else ""
-        tool = (
-            deployment_tool(written) if what == "partitions" and actual.data < declared.data else ""
+        is_default = actual.data in defaults
+        is_lower = actual.data < declared.data
+        yield difference(
+            f"{kind} of topic {in_files.name}",
+            UNAPPLIED if is_default or is_lower else CHANGED,
+            declared,
+            actual,
+            kind=kind,
+            source="default" if is_default else "",
+            tool=deployment_tool(in_files) if kind == "partitions" and is_lower else "",
         )
-        name = f"{what} of topic {written.name}"
-        yield difference(name, how, declared, actual, kind=what, source=source, tool=tool)
 
 
-def _is_inherited(key: str, own: Value[str], topic: Topic) -> bool:
+def _is_inherited(key: str, topic_value: Value[str], topic: Topic) -> bool:
     """Return whether the topic would have the value anyway, from its brokers."""
     for node in brokers(topic.cluster)[:1]:
         for synonym in kafka_settings.synonyms(key):
@@ -488,7 +517,7 @@ def _is_inherited(key: str, own: Value[str], topic: Topic) -> bool:
                 unit = kafka_settings.factor(key, synonym)
                 return bool(
                     _comparable_value(synonym, value, "broker", unit)
-                    == _comparable_value(key, own, "topic")
+                    == _comparable_value(key, topic_value, "topic")
                 )
     return False
 
@@ -528,25 +557,25 @@ def keys_overridden_alone(node: Node) -> Value[str]:
 
 def _deletable(node: Node, for_all: bool) -> Value[str]:
     """Return the overridden keys that kafka-configs.sh can delete, separated by commas."""
-    own = f"{node.name} "
-    keys = [
-        override.key
-        for override in _unreported_overrides(node)
-        if KEY.fullmatch(override.key)
-        and any(origin.logical.startswith(own) for origin in override.dynamic.origins)
-        is not for_all
-        and not (override.key == "min.insync.replicas" and uses_eligible_replicas(node.cluster))
-    ]
+    broker_prefix = f"{node.name} "
+    keys = []
+    for override in _unreported_overrides(node):
+        origins = override.dynamic.origins
+        is_for_all = not any(origin.logical.startswith(broker_prefix) for origin in origins)
+        if is_for_all != for_all or not KEY.fullmatch(override.key):
+            continue
+        if override.key == _MIN_ISR and uses_eligible_replicas(node.cluster):
+            continue
+        keys.append(override.key)
     return known(",".join(keys), node.anchor) if keys else absent(node.anchor)
 
 
 def _unreported_overrides(node: Node) -> Iterator[OverriddenSetting]:
     """Yield the overrides that are not a difference from the files or from other brokers."""
     for override in node.overridden_settings:
-        synonyms = kafka_settings.alternatives(override.key)
-        if not any(
-            entry.is_about(node, override.key) for entry in differences(node.cluster)
-        ) and _mismatched_keys(node.cluster).isdisjoint(synonyms):
+        if any(entry.is_about(node, override.key) for entry in differences(node.cluster)):
+            continue
+        if _mismatched_keys(node.cluster).isdisjoint(kafka_settings.alternatives(override.key)):
             yield override
 
 

@@ -71,9 +71,9 @@ def has_clients_without_iam(cluster: Cluster) -> Value[bool]:
 
 def _uses_authentication(cluster: Cluster, *kinds: str, otherwise: bool) -> Value[bool]:
     """Return whether one of these authentication kinds is enabled; `otherwise` if none is set."""
-    written = managed_settings(cluster).authentication
-    own = [written[kind] for kind in kinds if kind in written]
-    return any_of(own) if own else known(otherwise, cluster.anchor)
+    methods = managed_settings(cluster).authentication
+    is_enabled = [methods[kind] for kind in kinds if kind in methods]
+    return any_of(is_enabled) if is_enabled else known(otherwise, cluster.anchor)
 
 
 @fact
@@ -119,21 +119,16 @@ def inherits_unclean_election(cluster: Cluster) -> Value[bool]:
 @fact
 def violates_public_access_rules(cluster: Cluster) -> Value[bool]:
     """Return whether the cluster lacks the authentication, TLS or ACLs needed for public access."""
-    checks = [_uses_authentication(cluster, "unauthenticated", otherwise=False)]
+    violations = [_uses_authentication(cluster, "unauthenticated", otherwise=False)]
     has_acls = _uses_authentication(cluster, "scram", "mtls", otherwise=False).or_else(False)
-    for node in brokers(cluster)[:1] if has_acls else ():
-        if _EVERYONE in node.settings:
-            checks.append(node.settings[_EVERYONE].map(lambda text: text.strip().lower() == "true"))
-    return any_of(
-        [
-            *checks,
-            *(
-                listener.protocol.map(lambda name: name == "PLAINTEXT")
-                for node in cluster.nodes
-                for listener in node.explicit_listeners or ()
-            ),
-        ]
-    )
+    if has_acls and brokers(cluster):
+        allows_everyone = brokers(cluster)[0].settings.get(_EVERYONE)
+        if allows_everyone is not None:
+            violations.append(allows_everyone.map(lambda text: text.strip().lower() == "true"))
+    for node in cluster.nodes:
+        for listener in node.explicit_listeners or ():
+            violations.append(listener.protocol.map(lambda name: name == "PLAINTEXT"))
+    return any_of(violations)
 
 
 @fact
@@ -143,7 +138,9 @@ def msk_target(cluster: Cluster) -> dict[str, str]:
     They are empty for a module call, which cannot have blocks.
     """
     keys = ("client_access", "broker_encryption")
-    return {key: "" if cluster.module else fragment("msk", key) for key in keys}
+    if cluster.module:
+        return dict.fromkeys(keys, "")
+    return {key: fragment("msk", key) for key in keys}
 
 
 @fact
@@ -158,15 +155,15 @@ def has_supported_version(node: Node) -> Value[bool]:
 
     For a managed cluster, the support of the platform counts.
     """
-    promised = is_in_support(node.cluster, node.version)
-    if promised is not None:
-        return promised
+    platform_support = is_in_support(node.cluster, node.version)
+    if platform_support is not None:
+        return platform_support
     supported = versions.supported()
     if not node.version.is_known:
         return unknown(node.version.reason or phrase("unknown.version"), *node.version.origins)
     oldest = versions.parts(supported[0])
-    own = versions.parts(node.version.data)
-    return node.version.map(lambda _: bool(own and oldest and own >= oldest))
+    current = versions.parts(node.version.data)
+    return node.version.map(lambda _: bool(current and oldest and current >= oldest))
 
 
 @fact

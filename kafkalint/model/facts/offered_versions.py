@@ -75,13 +75,17 @@ def upgrade_for(node: Node, is_wanted: IsWanted) -> Upgrade:
         return _confluent_upgrade(node, is_wanted)
     if chart_name(cluster) == charts.BITNAMI:
         return Upgrade("other-chart")
+    return _apache_upgrade(node, is_wanted)
 
+
+def _apache_upgrade(node: Node, is_wanted: IsWanted) -> Upgrade:
+    """Return the upgrade of a node that runs Apache Kafka from an archive or an image."""
     image = _image_family(node)
     if image is not None and (image.newest or not image.maintained):
         return Upgrade("other-image")
     is_apache_image = image is not None and image.behaviour == "apache"
     is_repackaged = image is not None and image.is_known and not is_apache_image
-    if is_repackaged or cluster.platform == "koperator":
+    if is_repackaged or node.cluster.platform == "koperator":
         return Upgrade("unknown")
     release = next(filter(is_wanted, versions.notable_releases()), "")
     if not release:
@@ -191,4 +195,5 @@ def _strimzi_upgrade(node: Node, operator: Operator, is_wanted: IsWanted) -> Upg
 def _common_kafka_releases(operator_releases: Sequence[str]) -> list[str]:
     """Return the Kafka releases that all of these Strimzi releases run, oldest first."""
     first, *others = (strimzi_operator.releases()[name].kafka for name in operator_releases)
-    return [version for version in first if all(version in other for other in others)]
+    common = set(first).intersection(*others)
+    return [version for version in first if version in common]

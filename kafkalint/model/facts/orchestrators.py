@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, any_of, known
 from kafkalint.knowledge import targets
-from kafkalint.model import Cluster, Listener, Node, platform_of
+from kafkalint.model import Cluster, Container, Listener, Node, platform_of
 from kafkalint.model.facts import fact, once
 from kafkalint.model.kubernetes.strimzi import StrimziKafka
 from kafkalint.syntax.placeholders import placeholder
@@ -45,11 +45,12 @@ def share_host(one: Node, other: Node) -> bool:
     if platform_of(one.cluster).is_single_host:
         is_same_file = one.anchor.path == other.anchor.path
         return one is other or (is_same_file and not spans_machines(one.cluster))
-    mine, theirs = (
-        {_SPACE.sub("", value.data) for value in container.constraints if value.is_known}
-        for container in (one.container, other.container)
-    )
-    return any(map(_MACHINE.match, mine & theirs))
+    shared_constraints = _known_constraints(one.container) & _known_constraints(other.container)
+    return any(map(_MACHINE.match, shared_constraints))
+
+
+def _known_constraints(container: Container) -> set[str]:
+    return {_SPACE.sub("", value.data) for value in container.constraints if value.is_known}
 
 
 @fact

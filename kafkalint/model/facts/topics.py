@@ -421,6 +421,11 @@ def common_broker_value(cluster: Cluster, key: str) -> Value[Any]:
 
     if key.endswith(_REPLICA_COUNT_SUFFIXES) and _is_lowest_count_known(values):
         values = [value for value in values if value.is_known]
+    return _lowest(key, values)
+
+
+def _lowest(key: str, values: list[Value[Any]]) -> Value[Any]:
+    """Return the lowest of the brokers' values, or else the first that is not known."""
     for value in values:
         if not value.is_known:
             return value

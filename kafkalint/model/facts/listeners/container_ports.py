@@ -20,6 +20,7 @@ from kafkalint.model import (
     Node,
     Port,
     RelatedService,
+    Variable,
     platform_of,
 )
 from kafkalint.model.facts import fact, once, subject
@@ -121,14 +122,14 @@ def _host_ports(node: Node) -> Iterator[PublishedPort]:
     container = node.container
     if container is None or not is_on_host_network(container):
         return
-    place = container.network_mode.origins[0]
+    origin = container.network_mode.origins[0]
     for node_listener in listeners(node):
         if node_listener.port.is_known and not is_bound_to_loopback(node_listener).or_else(True):
             port = Port(
-                node_listener.port, node_listener.port, node_listener.host, place, mode="host"
+                node_listener.port, node_listener.port, node_listener.host, origin, mode="host"
             )
             yield PublishedPort(
-                str(node_listener.port.data), place, node.name, port, container, node
+                str(node_listener.port.data), origin, node.name, port, container, node
             )
 
 
@@ -151,11 +152,11 @@ def is_broker_port(port: PublishedPort) -> Value[bool]:
     node = port.node
     if node is None or node.software != "kafka" or not is_broker(node).or_else(True):
         return known(False, port.anchor)
-    own = listener(port)
-    if own is not None and is_bound_to_loopback(own).or_else(False):
-        return known(False, *own.host.origins)
-    if own is not None:
-        return own.is_controller.map(lambda controllers: not controllers)
+    port_listener = listener(port)
+    if port_listener is not None and is_bound_to_loopback(port_listener).or_else(False):
+        return known(False, *port_listener.host.origins)
+    if port_listener is not None:
+        return port_listener.is_controller.map(lambda is_controller: not is_controller)
     for value in (port.target, *(candidate.port for candidate in listeners(node))):
         if value.is_unknown:
             return unknown(value.reason, *value.origins)
@@ -217,43 +218,49 @@ def _listens_only_on_loopback(cluster: Cluster) -> bool:
 @fact
 def exposure(listener: Listener) -> Value[Exposure]:
     """Return from where the listener can be reached."""
-    bound = is_bound_to_loopback(listener)
-    if bound.is_known and bound.data:
-        return known("loopback", *bound.origins)
+    is_on_loopback = is_bound_to_loopback(listener)
+    if is_on_loopback.is_true:
+        return known("loopback", *is_on_loopback.origins)
     if listener.name.endswith("_PUBLIC") and listener.node.cluster.managed is not None:
         return known("public", *listener.port.origins)
     if listener.is_external.or_else(False):
         return known("public", *listener.is_external.origins)
     container = listener.node.container
     if container is None:
-        return bound.map(lambda _: "network")
+        return is_on_loopback.map(lambda _: "network")
     spans_machines = platform_of(listener.node.cluster).has_scheduler
     if is_on_host_network(container):
-        return bound.map(lambda _: "public" if spans_machines else "network")
+        return is_on_loopback.map(lambda _: "public" if spans_machines else "network")
     if is_in_network_of_another(container):
         return unknown(phrase("port.other-container"), *container.network_mode.origins)
-    if not listener.port.is_known:
-        return unknown(listener.port.reason or phrase("port.missing"), *listener.port.origins)
+    return _port_exposure(listener.port, container, spans_machines)
+
+
+def _port_exposure(
+    number: Value[int], container: Container, spans_machines: bool
+) -> Value[Exposure]:
+    """Return from where a port in the container's own network can be reached."""
+    if not number.is_known:
+        return unknown(number.reason or phrase("port.missing"), *number.origins)
     for port in container.ports:
         if not port.target.is_known or not port.host_ip.is_known:
             return unknown(phrase("port.published-unknown"), port.origin)
-        if port.target.data == listener.port.data and not is_loopback(port.host_ip.data):
+        if port.target.data == number.data and not is_loopback(port.host_ip.data):
             return known("public", port.origin)
-    if spans_machines:
-        return known("network", *listener.port.origins)
-    return known("loopback", *listener.port.origins)
+    return known("network" if spans_machines else "loopback", *number.origins)
 
 
 def host_name(node: Node) -> str:
     """Return the node's unique container host name; "" for pods, which share their variables."""
     container = node.container
-    has_own = container is not None and container.names and node.pod is None
-    return container.names[0] if container is not None and has_own else ""
+    if container is None or not container.names or node.pod is not None:
+        return ""
+    return container.names[0]
 
 
 def taken_ports(cluster: Cluster) -> set[int]:
     """Return all ports that something listens on, or that are published."""
-    own = [
+    ports = [
         port.or_else(None)
         for node in cluster.nodes
         for listener in listeners(node)
@@ -263,8 +270,8 @@ def taken_ports(cluster: Cluster) -> set[int]:
     for container in (*containers, *(service.container for service in cluster.related_services)):
         if isinstance(container, Container):
             for mapping in container.ports:
-                own += (mapping.target.or_else(None), mapping.published.or_else(None))
-    return {port for port in own if port}
+                ports += (mapping.target.or_else(None), mapping.published.or_else(None))
+    return {port for port in ports if port}
 
 
 @fact
@@ -316,9 +323,13 @@ def _runs_scripts(container: Container) -> bool:
     return any(target.endswith((".sh", ".jar")) or "docker" in target for target in scripts)
 
 
+def _variables(node: Node) -> tuple[Variable, ...]:
+    return node.container.variables if node.container else ()
+
+
 def _texts(node: Node) -> Iterator[Value[str]]:
     """Yield the values that may name a port to listen on, without advertised addresses."""
-    for variable in node.container.variables if node.container else ():
+    for variable in _variables(node):
         if may_name_port(variable.name) or node.software == "zookeeper":
             yield variable.value
     for key, value in node.settings.items():
@@ -331,8 +342,8 @@ def _unresolved_port(node: Node) -> Value[object] | None:
     """Return a value that may name a port and is not known."""
     keys = ("port", "clientPort")
     values: list[Value[object]] = [node.settings[key] for key in keys if key in node.settings]
-    values += [bound.port for bound in listeners(node)]  # a host may be open
-    for variable in node.container.variables if node.container else ():
+    values += [bound.port for bound in listeners(node)]  # only the ports: a host may be unknown
+    for variable in _variables(node):
         if may_name_port(variable.name):
             values.append(variable.value)
     for value in (*values, *node.jvm_options):
@@ -382,7 +393,7 @@ def listening_ports(related_service: RelatedService) -> set[int | None] | None:
             continue
         if value.is_unknown or "{" in value.data:
             return None
-        ports = [point.port for point in endpoints(value.data)] or [value.data.strip()]
+        ports = [endpoint.port for endpoint in endpoints(value.data)] or [value.data.strip()]
         numbers.update(number for port in ports if (number := whole_number(port)) is not None)
     return numbers
 
@@ -390,29 +401,45 @@ def listening_ports(related_service: RelatedService) -> set[int | None] | None:
 def service_listens_on(related_service: RelatedService, number: int) -> Value[bool]:
     """Return whether the program answers on a port of its container."""
     container = related_service.container
-    usual = default_port(related_service)
-    if not isinstance(container, Container) or container.is_built or usual is None:
+    default = default_port(related_service)
+    if not isinstance(container, Container) or container.is_built or default is None:
         return unknown(phrase("port.all-unknown"), related_service.anchor)
     ports = listening_ports(related_service)
-    is_own_start = container.command.is_absent and container.entrypoint.is_absent
-    targets = (mount.target.or_else("") or "" for mount in container.mounts)
-    if ports is None or not is_own_start or any(map(_CONFIG.search, targets)):
+    if ports is None or _is_customized(container):
         return unknown(phrase("port.other-process", port=number), related_service.anchor)
-    listeners = related_service.settings.get("listeners", absent())
-    for point in endpoints(str(listeners.or_else("") or "")):
-        if point.port == str(number) and is_loopback(point.host):
-            return known(False, *listeners.origins)
-    if number in (ports or {usual}):
+
+    settings = related_service.settings
+    listener_list = settings.get("listeners", absent())
+    if _binds_loopback(listener_list, number):
+        return known(False, *listener_list.origins)
+    if number in (ports or {default}):
         return known(True)
     for variable in container.variables:
-        text = str(variable.value.or_else("${}") or "")
-        is_about_ports = may_name_port(variable.name) or "port:" in text
-        if is_about_ports and ("{" in text or str(number) in NUMBER.findall(text)):
-            return unknown(
-                phrase("port.variable", name=variable.name, port=number), *variable.value.origins
-            )
-    written = (related_service.settings.get(key) for key in _KEYS)
-    return known(False, *all_origins(value for value in written if value is not None))
+        if _may_open_port(variable, number):
+            reason = phrase("port.variable", name=variable.name, port=number)
+            return unknown(reason, *variable.value.origins)
+    return known(False, *all_origins(settings[key] for key in _KEYS if key in settings))
+
+
+def _is_customized(container: Container) -> bool:
+    """Return whether it has a custom command, or a mounted configuration, script or agent."""
+    if not container.command.is_absent or not container.entrypoint.is_absent:
+        return True
+    return any(_CONFIG.search(mount.target.or_else("") or "") for mount in container.mounts)
+
+
+def _binds_loopback(listener_list: Value[str], number: int) -> bool:
+    return any(
+        endpoint.port == str(number) and is_loopback(endpoint.host)
+        for endpoint in endpoints(listener_list.or_else(""))
+    )
+
+
+def _may_open_port(variable: Variable, number: int) -> bool:
+    """Return whether a variable about ports contains this number, or is not resolved."""
+    text = str(variable.value.or_else("${}") or "")
+    is_about_ports = may_name_port(variable.name) or "port:" in text
+    return is_about_ports and ("{" in text or str(number) in NUMBER.findall(text))
 
 
 @lru_cache(maxsize=4096)
@@ -427,7 +454,7 @@ def advertised_listeners(node: Node) -> tuple[Listener, ...]:
     return tuple(
         listener
         for listener in listeners(node)
-        if listener.is_controller.or_else(False) is False
+        if not listener.is_controller.is_true
         and not listener.advertised_host.is_absent
         and listener.name != "?"
     )
@@ -448,18 +475,16 @@ def is_overridable(value: Value[str]) -> bool:
 
 def misdirected_port(node: Node) -> Port | None:
     """Return a published port that one listener advertises but that maps to another."""
-    shown = advertised_listeners(node)
+    advertised = advertised_listeners(node)
     container = node.container
     if container is None or any(not port.target.is_known for port in container.ports):
         return None
     targets = {port.target.data for port in container.ports}
-    bound = {listener.port.data for listener in shown if listener.port.is_known}
-    for listener in shown:
+    bound = {listener.port.data for listener in advertised if listener.port.is_known}
+    for listener in advertised:
         host = str(listener.advertised_host.or_else("") or "")
-        if not is_published_host(host, container) or listener.port.or_else(None) in {
-            *targets,
-            None,
-        }:
+        is_unpublished = listener.port.is_known and listener.port.data not in targets
+        if not is_unpublished or not is_published_host(host, container):
             continue
         for port in container.ports:
             number = port.published.or_else(None)
@@ -486,11 +511,11 @@ def is_virtual_host(node: Node, host: str) -> bool:
     return node.container is not None and host.lower() in node.container.virtual_names
 
 
-def binds_foreign_address(node: Node, point: Endpoint) -> bool:
+def binds_foreign_address(node: Node, endpoint: Endpoint) -> bool:
     """Return whether the listener binds an address of another machine or container."""
-    own = {name.lower() for name in node.container.names} if node.container else set()
-    host = point.host.lower()
-    if host in own or host == "0.0.0.0" or is_loopback(host):
+    container_names = {name.lower() for name in node.container.names} if node.container else set()
+    host = endpoint.host.lower()
+    if host in container_names or host == "0.0.0.0" or is_loopback(host):
         return is_virtual_host(node, host)
     if node.pod is not None:
         return False
@@ -498,5 +523,5 @@ def binds_foreign_address(node: Node, point: Endpoint) -> bool:
         others = (other.container for other in node.cluster.nodes if other is not node)
         return any(host in map(str.lower, container.names) for container in others if container)
     ports = node.container.ports if node.container else ()
-    is_published = point.port in {port.target.map(str).or_else("") for port in ports}
+    is_published = endpoint.port in {port.target.map(str).or_else("") for port in ports}
     return is_published and not _DOCKER_ADDRESS.match(host)  # the host's address is for clients

@@ -72,11 +72,13 @@ def listeners(node: Node) -> tuple[Listener, ...]:
         return node.explicit_listeners
     bound = listeners_setting(node)
     if not bound.is_known:
-        shown = tuple(_from_advertised(node))
-        return (not shown and _from_map(node, bound)) or (*shown, _unknown_listener(node, bound))
+        advertised = tuple(_from_advertised(node))
+        if not advertised and (mapped := _from_map(node, bound)):
+            return mapped
+        return (*advertised, _unknown_listener(node, bound))
     points = endpoints(bound.data)
-    if not points and (listed := _from_map(node, bound)):
-        return listed
+    if not points and (mapped := _from_map(node, bound)):
+        return mapped
     names = [point.name for point in points]
     by_name: dict[str, Listener] = {}
     for point in points:
@@ -107,14 +109,18 @@ def _unknown_listener(node: Node, bound: Value[str]) -> Listener:
 
 def _from_advertised(node: Node) -> Iterator[Listener]:
     """Yield the advertised listeners: Kafka starts only if `listeners` contains them all."""
-    shown = node.settings.get("advertised.listeners")
-    shown = shown or _legacy_listener(node, ("advertised.host.name",), ("advertised.port",))
-    if shown is None or not shown.is_known:
+    advertised = node.settings.get("advertised.listeners")
+    advertised = advertised or _legacy_listener(
+        node, ("advertised.host.name",), ("advertised.port",)
+    )
+    if advertised is None or not advertised.is_known:
         return
-    points = endpoints(shown.data)
+    points = endpoints(advertised.data)
     names = [point.name for point in points]
     for point in points:
-        yield _listener(node, point._replace(host=_UNKNOWN_PART, port=_UNKNOWN_PART), shown, names)
+        yield _listener(
+            node, point._replace(host=_UNKNOWN_PART, port=_UNKNOWN_PART), advertised, names
+        )
 
 
 def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
@@ -126,7 +132,11 @@ def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
     if not mapping.is_known or mapping.is_default:
         return ()
     controllers = controller_listener_names(node).or_else(()) or ()
-    names = [n for n in mapping.data if n not in controllers and "CONTROLLER" not in n]
+    names = [
+        listener_name
+        for listener_name in mapping.data
+        if listener_name not in controllers and "CONTROLLER" not in listener_name
+    ]
     protocols = {mapping.data[name] for name in names}
     if len(protocols) != 1 or any(map(placeholder, (*names, *protocols))):
         return ()
@@ -137,14 +147,14 @@ def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
 @fact
 def listeners_setting(node: Node) -> Value[str]:
     """Return the text of `listeners`; PLAINTEXT://:9092 by default, in every version."""
-    written = _text_value(node, "listeners")
-    if written is not None:
-        return written
+    explicit = _text_value(node, "listeners")
+    if explicit is not None:
+        return explicit
     if node.partial:
         return unknown(not_set_here("listeners", node.partial), node.anchor)
-    older = _legacy_listener(node, ("host.name",), ("port",))
-    if older is not None:
-        return older
+    legacy = _legacy_listener(node, ("host.name",), ("port",))
+    if legacy is not None:
+        return legacy
     reason = defaults_to("Kafka", f"listeners={_DEFAULT}")
     return Value(_DEFAULT, (node.anchor,), Provenance.KAFKA, reason)
 
@@ -159,16 +169,11 @@ def _legacy_listener(
         return None
     host = _first_text(node, hosts)
     port = _first_text(node, ports)
-    written = [part for part in (host, port) if part is not None]
-    text = f"PLAINTEXT://{_or_placeholder(host, '')}:{_or_placeholder(port, '9092')}"
-    return known(text, *all_origins(written))
-
-
-def _or_placeholder(part: Value[str] | None, default: str) -> str:
-    """Return the value, or a placeholder if it is unknown: the protocol is known all the same."""
-    if part is None:
-        return default
-    return part.data if part.is_known else UNKNOWN_HOST if not default else "${port}"
+    # The protocol is known even if the host or the port is not.
+    host_text = "" if host is None else host.or_else(UNKNOWN_HOST)
+    port_text = "9092" if port is None else port.or_else("${port}")
+    origins = all_origins(part for part in (host, port) if part is not None)
+    return known(f"PLAINTEXT://{host_text}:{port_text}", *origins)
 
 
 def _first_text(node: Node, keys: tuple[str, ...]) -> Value[str] | None:
@@ -182,7 +187,7 @@ def _listener(node: Node, point: Endpoint, bound: Value[str], names: Sequence[st
     inter_broker = _is_inter_broker(node, name, names)
     host, port = _advertised(node, point, bound)
     client = _is_client(node, name, controller, inter_broker, names)
-    if not client.or_else(False) and controller.or_else(True) is False:
+    if not client.is_true and controller.is_false:
         client = _is_published_for_clients(node, point, host, inter_broker) or client
     return Listener(
         name,
@@ -201,24 +206,26 @@ def _listener(node: Node, point: Endpoint, bound: Value[str], names: Sequence[st
 
 def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[str], Value[int]]:
     """Return the advertised host and port; absent if the listener is not advertised."""
-    shown = _text_value(node, "advertised.listeners") or _legacy_listener(
+    advertised = _text_value(node, "advertised.listeners") or _legacy_listener(
         node, ("advertised.host.name", "host.name"), ("advertised.port", "port")
     )
-    if shown is None:
+    if advertised is None:
         if node.partial:
             reason = not_set_here("advertised.listeners", node.partial)
             return unknown(reason, node.anchor), unknown(reason, node.anchor)
         return _part(point.host, bound), _port(point.port, bound)
-    if shown.is_unknown:
-        return unknown(shown.reason, *shown.origins), unknown(shown.reason, *shown.origins)
-    for other in endpoints(shown.data):
+    if advertised.is_unknown:
+        return unknown(advertised.reason, *advertised.origins), unknown(
+            advertised.reason, *advertised.origins
+        )
+    for other in endpoints(advertised.data):
         if other.name == point.name:
-            return _part(other.host, shown), _port(other.port, shown)
-    unresolved = unresolved_entry(shown.data)
+            return _part(other.host, advertised), _port(other.port, advertised)
+    unresolved = unresolved_entry(advertised.data)
     if unresolved:
         reason = no_value(unresolved, phrase("part.in-advertised", text=unresolved))
-        return unknown(reason, *shown.origins), unknown(reason, *shown.origins)
-    return absent(*shown.origins), absent(*shown.origins)
+        return unknown(reason, *advertised.origins), unknown(reason, *advertised.origins)
+    return absent(*advertised.origins), absent(*advertised.origins)
 
 
 def _is_controller_listener(node: Node, name: str) -> Value[bool]:
@@ -232,10 +239,10 @@ def _is_controller_listener(node: Node, name: str) -> Value[bool]:
 
 def _is_advertised_to_clients(node: Node, name: str) -> bool:
     """Return whether it is advertised under a name that is not a controller's."""
-    written = node.settings.get("advertised.listeners")
-    if written is None or not written.is_known or "CONTROLLER" in name:
+    advertised = node.settings.get("advertised.listeners")
+    if advertised is None or not advertised.is_known or "CONTROLLER" in name:
         return False
-    return any(point.name == name for point in endpoints(written.data))
+    return any(point.name == name for point in endpoints(advertised.data))
 
 
 @fact
@@ -263,11 +270,15 @@ def voter_listener_names(node: Node) -> Value[tuple[str, ...]] | None:
 def voter_ports(node: Node) -> Value[set[str]]:
     """Return the node's ports in controller.quorum.voters; absent if the voters are unknown."""
     voters = node.settings.get("controller.quorum.voters")
-    own = effective(node, "node.id")
+    node_id = effective(node, "node.id")
     if voters is None or not voters.is_known:
         return absent(node.anchor)
     entries = [entry.strip().partition("@") for entry in split_list(voters.data)]
-    ports = {rest.rpartition(":")[2] for id, _, rest in entries if id == own.map(str).or_else("")}
+    ports = {
+        address.rpartition(":")[2]
+        for voter_id, _, address in entries
+        if voter_id == node_id.map(str).or_else("")
+    }
     return known(ports, *voters.origins)
 
 
@@ -280,7 +291,9 @@ def _is_inter_broker(node: Node, name: str, names: Sequence[str]) -> Value[bool]
     if chosen.is_known:
         return chosen.map(lambda listed: listed == name)
     controllers = controller_listener_names(node)
-    if controllers.is_known and [n for n in names if n not in controllers.data] == [name]:
+    if controllers.is_known and [other for other in names if other not in controllers.data] == [
+        name
+    ]:
         return known(True, *controllers.origins)
     if len(names) == 1 and broker.is_known:
         return known(True, *broker.origins)
@@ -305,11 +318,11 @@ def _is_client(
     has_others = any(
         other != name and not _is_controller_listener(node, other).or_else(False) for other in names
     )
-    chosen = any(is_set(node, key) for key in _BETWEEN_BROKERS)
+    has_inter_broker_setting = any(is_set(node, key) for key in _BETWEEN_BROKERS)
     is_named = inter_broker.is_unknown and "CLIENT" in name
-    if not has_others or is_named or (not chosen and inter_broker.is_known):
+    if not has_others or is_named or (not has_inter_broker_setting and inter_broker.is_known):
         return known(True, *controller.origins)
-    return inter_broker.map(lambda between: not between)
+    return inter_broker.map(lambda is_inter_broker: not is_inter_broker)
 
 
 def _is_published_for_clients(
@@ -320,9 +333,9 @@ def _is_published_for_clients(
     if container is None or not is_broker(node).or_else(False):
         return None
     if inter_broker.or_else(False):  # brokers on other machines may need what is published
-        inside = {"", *(name.lower() for name in container.names)}
-        known_as = host.data.lower() if host.is_known and host.data is not None else "?"
-        if known_as not in inside and not is_loopback(known_as):
+        container_names = {"", *(name.lower() for name in container.names)}
+        advertised_host = host.data.lower() if host.is_known and host.data is not None else "?"
+        if advertised_host not in container_names and not is_loopback(advertised_host):
             return None
     for port in container.ports:
         if port.protocol == "tcp" and port.target.map(str).or_else("") == point.port:
@@ -365,22 +378,22 @@ def _text_value(node: Node, key: str) -> Value[str] | None:
     return value if value is not None and (value.is_unknown or value.data) else None
 
 
-def _part(text: str, whole: Value[str]) -> Value[str]:
+def _part(text: str, setting: Value[str]) -> Value[str]:
     unresolved = placeholder(text)
     if unresolved:
-        return unknown(no_value(unresolved), *whole.origins)
-    return Value(text.strip("[]"), whole.origins, whole.provenance, whole.reason)
+        return unknown(no_value(unresolved), *setting.origins)
+    return Value(text.strip("[]"), setting.origins, setting.provenance, setting.reason)
 
 
-def _port(text: str, whole: Value[str]) -> Value[int]:
+def _port(text: str, setting: Value[str]) -> Value[int]:
     unresolved = placeholder(text)
     if unresolved:
-        return unknown(no_value(unresolved), *whole.origins)
+        return unknown(no_value(unresolved), *setting.origins)
     number = whole_number(text)
     if number is None:
         reason = phrase("port.invalid", text=text)
-        return unknown(reason, *whole.origins) if text else absent(*whole.origins)
-    return Value(number, whole.origins, whole.provenance, whole.reason)
+        return unknown(reason, *setting.origins) if text else absent(*setting.origins)
+    return Value(number, setting.origins, setting.provenance, setting.reason)
 
 
 def extended_protocol_map(node: Node, more: Mapping[str, str]) -> str:
@@ -388,18 +401,18 @@ def extended_protocol_map(node: Node, more: Mapping[str, str]) -> str:
 
     Setting the map replaces all of Kafka's default entries.
     """
-    written = node.settings.get(PROTOCOL_MAP)
-    if written is not None and written.is_known:
-        present = [written.data]
-        names = {entry.partition(":")[0].strip().upper() for entry in written.data.split(",")}
+    explicit_map = node.settings.get(PROTOCOL_MAP)
+    if explicit_map is not None and explicit_map.is_known:
+        entries = [explicit_map.data]
+        names = {entry.partition(":")[0].strip().upper() for entry in explicit_map.data.split(",")}
     else:
         protocols = {listener.name: listener.protocol.or_else("") for listener in listeners(node)}
-        controllers = node.settings.get("controller.listener.names")
-        for name in (controllers.or_else("") or "").split(",") if controllers else ():
-            protocols.setdefault(name.strip().upper(), "PLAINTEXT")
+        if controllers := node.settings.get("controller.listener.names"):
+            for name in (controllers.or_else("") or "").split(","):
+                protocols.setdefault(name.strip().upper(), "PLAINTEXT")
         names = {name for name, protocol in protocols.items() if protocol in PROTOCOLS}
-        present = [f"{name}:{protocols[name]}" for name in protocols if name in names]
-    return ",".join([*present, *(f"{name}:{more[name]}" for name in more if name not in names)])
+        entries = [f"{name}:{protocols[name]}" for name in protocols if name in names]
+    return ",".join([*entries, *(f"{name}:{more[name]}" for name in more if name not in names)])
 
 
 @fact
@@ -492,8 +505,7 @@ def _named_after_protocol(node: Node, name: str, bound: Value[object]) -> Value[
 
 def _plaintext_by_default(node: Node, names: Sequence[str]) -> frozenset[str]:
     """Return the controller listeners that Kafka maps to PLAINTEXT by default, since 3.1."""
-    older = versions.at_least(node.version, "3.1").or_else(True) is False
-    if older or not is_kraft(node).or_else(False):
+    if versions.at_least(node.version, "3.1").is_false or not is_kraft(node).or_else(False):
         return frozenset()
     listed = effective(node, "controller.listener.names").or_else(()) or ()
     controllers = [str(item).upper() for item in listed]
@@ -553,8 +565,8 @@ def mapped_names(node: Node) -> Iterator[tuple[str, Value[bool]]]:
             required.setdefault(point.name, value)
     controllers = controller_listener_names(node)
     mapped_since = versions.at_least(node.version, "3.0").or_else(True)
-    alone = is_kraft(node).or_else(False) and roles(node).or_else(()) == ("broker",)
-    if controllers.is_known and alone and mapped_since:
+    is_broker_only = is_kraft(node).or_else(False) and roles(node).or_else(()) == ("broker",)
+    if controllers.is_known and is_broker_only and mapped_since:
         # Kafka 3.0 takes the name of an unmapped controller listener as its protocol.
         is_strict = versions.at_least(node.version, "3.1").or_else(True)
         for name in controllers.data:

@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import images
-from kafkalint.model import Cluster, Directory, Mount, Node, platform_of
+from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform_of
 from kafkalint.model.container import Definition
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.nodes import brokers, may_run_together
@@ -59,8 +59,12 @@ class DataLocation(NamedTuple):
         if other is None or self.kind != other.kind:
             return False
         short, long = sorted((self.name, other.name), key=len)
-        is_named = short == long or (short.startswith("_") and long.endswith(short))
-        return is_named and all(map(may_equal, self[2:], other[2:]))
+        has_same_name = short == long or (short.startswith("_") and long.endswith(short))
+        return (
+            has_same_name
+            and may_equal(self.namespace, other.namespace)
+            and may_equal(self.owner, other.owner)
+        )
 
 
 def is_ephemeral(directory: Directory) -> bool:
@@ -91,7 +95,8 @@ def data_location(directory: Directory) -> DataLocation | None:
         return None
     path = normalize_path(directory.path.data)
     definition = definition_of(node)
-    namespace, owner = (definition.namespace, definition.name) if definition else ("", "")
+    namespace = definition.namespace if definition else ""
+    owner = definition.name if definition else ""
     if is_ephemeral(directory):
         return DataLocation("container", path)
     if kind.data in ("anonymous", "hidden"):
@@ -104,19 +109,28 @@ def data_location(directory: Directory) -> DataLocation | None:
         return DataLocation("claim", f"{pool}:{path}", namespace, owner)
     if node.container is None:
         return DataLocation("directory", path)
+    return _mounted_location(directory, namespace if node.pod else "")
+
+
+def _mounted_location(directory: Directory, namespace: str) -> DataLocation | None:
     identity = storage_identity(directory)
     mount = mount_of(directory)
     if identity is None or mount is None:
         return None
+    _, volume, path = identity
     if mount.kind == "bind":
-        return DataLocation("directory", identity[2])
-    name = f"{'_' if mount.is_scoped else ''}{identity[1]}/{identity[2]}".removesuffix("/.")
-    return DataLocation("volume", name, namespace if node.pod else "")
+        return DataLocation("directory", path)
+    prefix = "_" if mount.is_scoped else ""
+    return DataLocation("volume", f"{prefix}{volume}/{path}".removesuffix("/."), namespace)
 
 
 def shares_storage(one: Cluster, other: Cluster) -> bool:
     """Return whether brokers of two clusters may use the same persistent storage."""
-    return any(own.may_be(location) for own in _locations(one) for location in _locations(other))
+    return any(
+        location.may_be(other_location)
+        for location in _locations(one)
+        for other_location in _locations(other)
+    )
 
 
 @once
@@ -124,7 +138,11 @@ def _locations(cluster: Cluster) -> set[DataLocation]:
     if managed := cluster.managed:
         return {DataLocation(cluster.platform, managed.name.or_else(cluster.name))}
     stored = (directory for node in brokers(cluster) for directory in directories(node))
-    return {place for place in map(data_location, stored) if place and place.kind != "container"}
+    return {
+        location
+        for location in map(data_location, stored)
+        if location and location.kind != "container"
+    }
 
 
 def holds_data(cluster: Cluster) -> bool:
@@ -152,17 +170,17 @@ def may_equal(one: str, other: str) -> bool:
 def shared_with(directory: Directory) -> Value[str]:
     """Return another node with the same data directory; "" if there is none."""
     node = directory.node
-    mine = storage_identity(directory)
-    if mine is None:
+    identity = storage_identity(directory)
+    if identity is None:
         return known("", directory.node.anchor)
     result = known("", node.anchor)
     for other_node in node.cluster.nodes:
         if other_node is node or not may_run_together(node, other_node):
             continue
         for other in directories(other_node):
-            if storage_identity(other) != mine:
+            if storage_identity(other) != identity:
                 continue
-            origins = all_origins([_place_value(directory), _place_value(other)])
+            origins = all_origins([_located_value(directory), _located_value(other)])
             if not _is_host_mount(directory) or share_host(node, other_node):
                 return known(other_node.name, *origins)
             is_apart = node.separation.or_else(None) == "required"
@@ -180,8 +198,8 @@ def _is_host_mount(directory: Directory) -> bool:
 
 
 def _constraints(node: Node) -> set[str]:
-    written = node.container.constraints if node.container else ()
-    return {" ".join(str(constraint.data).split()) for constraint in written}
+    constraints = node.container.constraints if node.container else ()
+    return {" ".join(str(constraint.data).split()) for constraint in constraints}
 
 
 def storage_identity(directory: Directory) -> tuple[str, str, str] | None:
@@ -204,7 +222,7 @@ def storage_identity(directory: Directory) -> tuple[str, str, str] | None:
     return ("volume", mount.source.data, inside)
 
 
-def _place_value(directory: Directory) -> Value[str]:
+def _located_value(directory: Directory) -> Value[str]:
     mount = mount_of(directory)
     return known("", mount.origin) if mount else directory.path
 
@@ -226,12 +244,12 @@ def usual_path(directory: Directory) -> str:
 def outranked_path(directory: Directory) -> Value[str]:
     """Return the persistent `log.dir` that Kafka ignores because `log.dirs` is set, if any."""
     node = directory.node
-    written = node.settings.get("log.dir")
-    if written is None or written.is_default or not written.is_known:
+    log_dir = node.settings.get("log.dir")
+    if log_dir is None or log_dir.is_default or not log_dir.is_known:
         return absent(node.anchor)
     mount = misplaced_mount(directory).or_else("")
-    if directory.purpose == "log" and mount and is_within(written.data, mount):
-        return written
+    if directory.purpose == "log" and mount and is_within(log_dir.data, mount):
+        return log_dir
     return absent(node.anchor)
 
 
@@ -244,9 +262,9 @@ def kept_path(directory: Directory) -> Value[str]:
     """
     node = directory.node
     container = directory.node.container
-    is_only = len(directories(node)) == 1 and directory.purpose == "log"
+    is_only_log_directory = len(directories(node)) == 1 and directory.purpose == "log"
     has_volume = _keeps_volumes(node) or misplaced_mount(directory).or_else("")
-    if container is None or not (is_only and has_volume):
+    if container is None or not (is_only_log_directory and has_volume):
         return absent(node.anchor)
     if outranked_path(directory).is_known:
         return outranked_path(directory)
@@ -254,15 +272,20 @@ def kept_path(directory: Directory) -> Value[str]:
         return known(posixpath.join(directory.parent, "data"), node.anchor)
     if not is_temporary(directory).or_else(False):
         return absent(node.anchor)
+    path = misplaced_mount(directory).or_else("") or _image_data_path(directory, container)
+    return known(path, node.anchor) if path else absent(node.anchor)
+
+
+def _image_data_path(directory: Directory, container: Container) -> str:
+    """Return the persistent path that the image provides for data, or "" if none is known."""
     image = container.image
     family = images.recognise(image.repository) if image and image.repository else None
-    own = (
-        [path for path in family.data_directories if not is_temporary_path(path)] if family else []
-    )
-    if usual_path(directory) in container.volumes_from_image:
-        own.append(usual_path(directory))
-    path = misplaced_mount(directory).or_else("") or next(iter(own), "")
-    return known(path, node.anchor) if path else absent(node.anchor)
+    if family is not None:
+        for path in family.data_directories:
+            if not is_temporary_path(path):
+                return path
+    path = usual_path(directory)
+    return path if path in container.volumes_from_image else ""
 
 
 @fact
@@ -283,8 +306,8 @@ def new_mount(directory: Directory) -> Value[str]:
         return absent(node.anchor)
     if not path or is_temporary_path(path) or not has_one_copy(node).data:
         return absent(node.anchor)
-    above = [volume for volume in container.volumes_from_image if is_within(path, volume)]
-    return known(_own_volume(node, max(above, key=len, default=path)), node.anchor)
+    enclosing = [volume for volume in container.volumes_from_image if is_within(path, volume)]
+    return known(_dedicated_volume(node, max(enclosing, key=len, default=path)), node.anchor)
 
 
 def _keeps_volumes(node: Node) -> bool:
@@ -293,7 +316,7 @@ def _keeps_volumes(node: Node) -> bool:
     return platform.is_single_host or (platform.runs_on_docker and is_pinned(node).or_else(False))
 
 
-def _own_volume(node: Node, target: str) -> str:
+def _dedicated_volume(node: Node, target: str) -> str:
     """Return a Compose volume entry for one node, such as "kafka-1-data:/var/lib/kafka/data"."""
     directory = posixpath.basename(normalize_path(target))
     return f"{node.name}-{'data' if directory in node.name else directory}:{target}"
@@ -311,7 +334,7 @@ def unshared_mount(directory: Directory) -> Value[str]:
     other = shared_with(directory).or_else("")
     if not other or mount is None or names.index(other) > names.index(node.name):
         return absent(node.anchor)
-    return mount.target.map(lambda target: _own_volume(node, target))
+    return mount.target.map(lambda target: _dedicated_volume(node, target))
 
 
 @fact
