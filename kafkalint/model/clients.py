@@ -42,16 +42,16 @@ _INTERNAL_TOPICS = ("config.storage", "offset.storage", "status.storage")
 def is_unsecured(container: Container) -> bool:
     """Return whether the container provably configures neither TLS nor authentication."""
     texts = (f"{variable.name}={variable.value.data}" for variable in container.variables)
-    is_alone = _starts_as_published(container) and not container.mounts
-    return is_alone and not any(map(_SECURES.search, texts))
+    has_only_variables = _starts_as_published(container) and not container.mounts
+    return has_only_variables and not any(map(_SECURES.search, texts))
 
 
 def _starts_as_published(container: Container) -> bool:
     """Return whether it runs a well-known image unchanged, so that all settings are visible."""
     image = container.image
     has_default_start = container.command.is_absent and container.entrypoint.is_absent
-    is_whole = has_default_start and not container.is_built and not container.partial
-    return is_whole and image is not None and _PUBLISHED.search(image.repository) is not None
+    is_unmodified = has_default_start and not container.is_built and not container.partial
+    return is_unmodified and image is not None and _PUBLISHED.search(image.repository) is not None
 
 
 def client_settings(container: Container) -> Iterator[Problem]:
@@ -87,8 +87,8 @@ def _store(path: str, origins: tuple[Origin, ...], container: Container) -> Iter
 
 def add_worker_defaults(settings: dict[str, Value[str]], anchor: Origin) -> None:
     """Add the default replication factors of a Connect worker where they are not set."""
-    written = settings.get(f"{_INTERNAL_TOPICS[0]}.topic", absent())
-    origins = written.origins or (anchor,)
+    config_topic = settings.get(f"{_INTERNAL_TOPICS[0]}.topic", absent())
+    origins = config_topic.origins or (anchor,)
     default = Value(
         "3",
         origins,
@@ -126,9 +126,13 @@ def unprefixed_client_settings(service: RelatedService) -> dict[str, str]:
 
     Source: Worker.baseProducerConfigs and baseConsumerConfigs, which read only prefixed keys.
     """
-    return {
-        key: client
-        for key in (service.settings if service.role == "connect" else ())
-        if "." in key and (client := _CLIENTS.get(unknown_keys.clients(key)))
-        if not definitions.exists_in_any_version(key, _WORKER)
-    }
+    if service.role != "connect":
+        return {}
+    prefixes = {}
+    for key in service.settings:
+        if "." not in key:
+            continue
+        client = _CLIENTS.get(unknown_keys.clients(key))
+        if client and not definitions.exists_in_any_version(key, _WORKER):
+            prefixes[key] = client
+    return prefixes

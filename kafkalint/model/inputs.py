@@ -87,13 +87,15 @@ class UnreadInput:
 
         A secret is kept, because it is exposed either way.
         """
-        return {
-            key: unknown(self.reason, *value.origins)
-            if key in self.edited and not value.sensitive
-            else value
-            for key, value in settings.items()
-            if not value.is_default or key in _IDENTITY
-        }
+        remaining: dict[str, Value[str]] = {}
+        for key, value in settings.items():
+            if value.is_default and key not in _IDENTITY:
+                continue
+            if key in self.edited and not value.sensitive:
+                remaining[key] = unknown(self.reason, *value.origins)
+            else:
+                remaining[key] = value
+        return remaining
 
 
 @dataclass(frozen=True)

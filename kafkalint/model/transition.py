@@ -31,7 +31,7 @@ _SOURCES = frozenset(
         "compose_options",
     }
 )
-"""Attributes that say where something was written."""
+"""Attributes that identify the source of a definition."""
 _SURROUNDINGS = frozenset({"index", "resolves", "moves", "released", "imported", "surroundings"})
 """Attributes that also list unrelated things, such as the other services of a Compose file."""
 _IGNORED = _SOURCES | _SURROUNDINGS
@@ -103,19 +103,19 @@ class Transition(Entity):
     @property
     def edited_configuration(self) -> dict[str, Value[str]]:
         """The new values of the settings that change in an MSK configuration."""
-        old, new = (
-            cluster.managed.configured_settings if cluster.managed else None
-            for cluster in (self.base, self.head)
-        )
-        if old is None or new is None:
+        if self.base.managed is None or self.head.managed is None:
             return {}
-        pairs = ((key, was or absent(), now or absent()) for key, now, was in pair_by_key(new, old))
-        return {
-            key: after
-            for key, before, after in pairs
-            if before.data != after.data and not (before.is_unknown or after.is_unknown)
-            if any(value.is_known and not value.is_default for value in (before, after))
-        }
+        base_settings = self.base.managed.configured_settings
+        head_settings = self.head.managed.configured_settings
+        if base_settings is None or head_settings is None:
+            return {}
+
+        edited = {}
+        for key, head_value, base_value in pair_by_key(head_settings, base_settings):
+            after = head_value or absent()
+            if _is_edited(base_value or absent(), after):
+                edited[key] = after
+        return edited
 
     @property
     def keeps_revision(self) -> bool:
@@ -132,6 +132,13 @@ class Transition(Entity):
     def former_location(self, removed: Entity) -> Origin:
         """Return the location for a removed part of the base, whose lines no longer exist."""
         return removed.anchor._replace(span=None) if removed.anchor.path else self.anchor
+
+
+def _is_edited(before: Value[str], after: Value[str]) -> bool:
+    """Return whether a setting is known to change, other than from one default to another."""
+    if before.is_unknown or after.is_unknown or before.get() == after.get():
+        return False
+    return any(value.is_known and not value.is_default for value in (before, after))
 
 
 def is_same_model(base: Cluster, head: Cluster) -> bool:
@@ -170,10 +177,17 @@ def _members(item: Any) -> Mapping[Any, object] | None:
         case Mapping():
             return item
         case _ if is_dataclass(item) or hasattr(item, "_fields"):
-            names = getattr(item, "_fields", ()) or [x.name for x in fields(item) if x.init]
-            return {name: getattr(item, name) for name in names if name not in _IGNORED}
+            return _significant_attributes(item)
         case tuple() | list() | tree_node.Sequence():
             return dict(enumerate(item))
         case _ if callable(item):  # a part that is loaded lazily
             return {"result": item()}
     return None
+
+
+def _significant_attributes(record: Any) -> dict[str, object]:
+    """Return the attributes of a dataclass or named tuple that a comparison considers."""
+    names = getattr(record, "_fields", ())
+    if not names:
+        names = [attribute.name for attribute in fields(record) if attribute.init]
+    return {name: getattr(record, name) for name in names if name not in _IGNORED}

@@ -64,22 +64,28 @@ class StrimziIndex:
         Where several `Kafka` have its name (an environment each, or alternatives), a resource
         belongs to the closest one; several that are equally close share node pools, and overlays
         share all kinds.
-        Of resources with one name the closest to `kafka` counts, and the last of a file.
+        Among resources with the same name, the closest to `kafka` wins, or the last in a file.
         """
         closest: dict[str, KubernetesObject] = {}
-        is_shared = kind == _POOL or kafka.unit is not None
-        has_own = kafka.unit and any(pool.unit is kafka.unit for pool in self.of_kind(_POOL))
-        for member in self.of_kind(kind):
-            if kind == _POOL and has_own and member.unit is not kafka.unit:
-                continue
-            owners = self._owners[id(member)]
-            if not any(owner is kafka for owner in owners[: None if is_shared else 1]):
-                continue
-            known = closest.get(member.name)
-            is_later = known is not None and known.root.path == member.root.path
-            if known is None or is_later or distance(member, kafka) < distance(known, kafka):
+        for member in self._owned(kafka, kind):
+            rival = closest.get(member.name)
+            is_redefined = rival is not None and rival.root.path == member.root.path
+            if rival is None or is_redefined or distance(member, kafka) < distance(rival, kafka):
                 closest[member.name] = member
         return list(closest.values())
+
+    def _owned(self, kafka: KubernetesObject, kind: str) -> Iterator[KubernetesObject]:
+        candidates = list(self.of_kind(kind))
+        if kind == _POOL and kafka.unit is not None:
+            pools_of_unit = [pool for pool in candidates if pool.unit is kafka.unit]
+            candidates = pools_of_unit or candidates
+        is_shared = kind == _POOL or kafka.unit is not None
+        for member in candidates:
+            owners = self._owners[id(member)]
+            if not is_shared:
+                owners = owners[:1]
+            if any(owner is kafka for owner in owners):
+                yield member
 
     def unowned(self) -> Iterator[KubernetesObject]:
         """Yield the node pools, topics and users that no `Kafka` in these files selects."""
@@ -148,19 +154,20 @@ def _owners(
         and (label == kafka.name or _may_name(label, kafka.name, distance(resource, kafka)))
     ]
     named = [kafka for kafka in named if kafka.name == label] or named
-    least = min((distance(resource, kafka) for kafka in named), default=0)
-    return [kafka for kafka in named if distance(resource, kafka) == least]
+    nearest = min((distance(resource, kafka) for kafka in named), default=0)
+    return [kafka for kafka in named if distance(resource, kafka) == nearest]
 
 
 def share_environment(member: KubernetesObject, kafka: KubernetesObject) -> bool:
     """Return whether a resource of one unit may be for the `Kafka` of another."""
     if member.unit is kafka.unit:
         return True
-    own, other = (
-        environment_of(environment_word(item.unit.name if item.unit else item.root.path))
-        for item in (member, kafka)
-    )
-    return own in ("", other or "production")
+    return _environment(member) in ("", _environment(kafka) or "production")
+
+
+def _environment(resource: KubernetesObject) -> str:
+    name = resource.unit.name if resource.unit else resource.root.path
+    return environment_of(environment_word(name))
 
 
 def _is_complete(kafka: KubernetesObject) -> bool:
@@ -168,17 +175,18 @@ def _is_complete(kafka: KubernetesObject) -> bool:
     return kafka.root.entry("spec", "kafka", "listeners") is not None
 
 
-def _may_name(label: str, name: str, apart: int) -> bool:
+def _may_name(label: str, name: str, file_distance: int) -> bool:
     """Return whether a label and a name in nearby templates may resolve to the same text."""
-    return apart <= NEARBY_DISTANCE and bool(
+    return file_distance <= NEARBY_DISTANCE and bool(
         label and (placeholder(name) or may_be_same_name(label, name))
     )
 
 
 def share_namespace(one: KubernetesObject, other: KubernetesObject) -> bool:
     """Return whether two namespaces may be equal; Kustomize or kubectl can set a missing one."""
-    both = one.namespace, other.namespace
-    return both[0] == both[1] or not all(both) or any(placeholder(name) for name in both)
+    if one.namespace == other.namespace or not one.namespace or not other.namespace:
+        return True
+    return bool(placeholder(one.namespace) or placeholder(other.namespace))
 
 
 def distance(one: KubernetesObject, other: KubernetesObject) -> int:
@@ -188,9 +196,14 @@ def distance(one: KubernetesObject, other: KubernetesObject) -> int:
     """
     if one.root.path == other.root.path and one.unit is other.unit:
         return 0
-    own = _location(one)
-    others = _location(other)
-    return 1 + own.count("/") + others.count("/") - 2 * _shared_depth(own, others)
+    directory = _location(one)
+    other_directory = _location(other)
+    return (
+        1
+        + directory.count("/")
+        + other_directory.count("/")
+        - 2 * _shared_depth(directory, other_directory)
+    )
 
 
 def _location(resource: KubernetesObject) -> str:
