@@ -4,8 +4,36 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Literal
 
 from kafkalint.core.values import Origin
+
+StartupErrorKind = Literal[
+    "anonymous-not-allowed",
+    "class-missing",
+    "controller-advertises",
+    "controller-listener-missing",
+    "file-not-mounted",
+    "file-not-replaceable",
+    "filesystem-read-only",
+    "heap-exceeds-limit",
+    "heap-size-invalid",
+    "jvm-option-removed",
+    "jvm-option-without-dash",
+    "jvm-options-quoted",
+    "kraft-by-default",
+    "mode-conflict",
+    "mount-read-only",
+    "myid-misplaced",
+    "plaintext-not-allowed",
+    "secret-file-missing",
+    "server-prefix-missing",
+    "store-not-mounted",
+    "variable-forbidden",
+    "variable-missing",
+    "zookeeper-jaas-missing",
+]
+"""The violated precondition. Checks use it as the name of the problem."""
 
 
 @dataclass(frozen=True)
@@ -18,7 +46,7 @@ class StartupError:
         details: Further names and numbers, which are the same for each kind.
     """
 
-    kind: str
+    kind: StartupErrorKind
     name: str
     origins: tuple[Origin, ...]
     details: Mapping[str, object] = field(default_factory=dict)

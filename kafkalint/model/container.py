@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.record import Record, field
 from kafkalint.core.values import Origin, Value, absent
-from kafkalint.model.kinds import MountKind
+from kafkalint.model.kinds import DefinitionKind, MountKind
 from kafkalint.syntax import tree_node
 
 
@@ -170,7 +170,7 @@ class Definition:
         is_partial: Whether templates or missing inputs may change the fields.
     """
 
-    kind: str
+    kind: DefinitionKind
     name: str
     namespace: str
     fields: Mapping[str, Value[str]]

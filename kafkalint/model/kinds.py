@@ -41,6 +41,17 @@ MountKind = Literal[
 ]
 """What is mounted in a container."""
 
+DefinitionKind = Literal[
+    "service",  # of Compose
+    "StatefulSet",
+    "workload",  # any other Kubernetes workload
+    "chart",  # the values for one role
+    "strimzi",
+    "cfk",
+    "koperator",
+]
+"""What defines a node's container."""
+
 AlertSystem = Literal["prometheus", "grafana", "datadog", "cloudwatch"]
 """The program that evaluates an alert."""
 
@@ -59,6 +70,17 @@ GrantKind = Literal[
     "role-binding",
 ]
 """How access to a managed cluster is granted."""
+
+AuthenticationKind = Literal[
+    "iam",
+    "scram",
+    "mtls",
+    "oauth",
+    "api-key",
+    "unauthenticated",
+    "other",  # only known not to be IAM
+]
+"""How clients authenticate to a managed cluster."""
 
 CredentialKind = Literal["scram-secret", "api-key", "inline"]
 """The form of the credentials for a managed cluster."""

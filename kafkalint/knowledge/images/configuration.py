@@ -16,7 +16,7 @@ from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.family import Family
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.knowledge.startup import StartupError
+from kafkalint.knowledge.startup import StartupError, StartupErrorKind
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import no_value, placeholder
 from kafkalint.syntax.properties import Property
@@ -155,7 +155,9 @@ class ImageConfiguration:
         """Set a key to an unknown value."""
         self.settings[key] = unknown(reason, *(origins or (self.anchor,)))
 
-    def refuse(self, kind: str, name: str, *values: Value[str] | None, **details: object) -> None:
+    def refuse(
+        self, kind: StartupErrorKind, name: str, *values: Value[str] | None, **details: object
+    ) -> None:
         """Record that the image exits because of `values`. See `StartupError`."""
         origins = [origin for value in values if value for origin in value.origins]
         distinct_origins = tuple(dict.fromkeys(origins)) or (self.anchor,)

@@ -19,6 +19,7 @@ from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Managed, Node, platform_of
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.kinds import AuthenticationKind
 
 _EVERYONE = "allow.everyone.if.no.acl.found"
 _UNCLEAN_ELECTION = "unclean.leader.election.enable"
@@ -65,11 +66,14 @@ def is_public(cluster: Cluster) -> Value[bool]:
 @fact
 def has_clients_without_iam(cluster: Cluster) -> Value[bool]:
     """Return whether clients can connect without IAM; Kafka's ACLs apply only to them."""
-    kinds = ("scram", "mtls", "unauthenticated", "other")
-    return _uses_authentication(cluster, *kinds, otherwise=True)
+    return _uses_authentication(
+        cluster, "scram", "mtls", "unauthenticated", "other", otherwise=True
+    )
 
 
-def _uses_authentication(cluster: Cluster, *kinds: str, otherwise: bool) -> Value[bool]:
+def _uses_authentication(
+    cluster: Cluster, *kinds: AuthenticationKind, otherwise: bool
+) -> Value[bool]:
     """Return whether one of these authentication kinds is enabled; `otherwise` if none is set."""
     methods = managed_settings(cluster).authentication
     is_enabled = [methods[kind] for kind in kinds if kind in methods]

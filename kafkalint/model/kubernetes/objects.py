@@ -205,14 +205,14 @@ class Field(NamedTuple):
         """Return a quantity of Kubernetes ("1400Mi", "2G") in bytes."""
         return self._value(_bytes, "a quantity of memory")
 
-    def _value(self, convert: Callable[[Scalar], T | None], kind: str) -> Value[T]:
+    def _value(self, convert: Callable[[Scalar], T | None], expected: str) -> Value[T]:
         if self.reason:
             return unknown(self.reason, self.place)
         if self.is_absent:
             return absent(self.place)
         data = convert(self.node) if isinstance(self.node, Scalar) else None
         if data is None:
-            return unknown(f"the value is not {kind}", self.place)
+            return unknown(f"the value is not {expected}", self.place)
         return Value(data, (self.place,))
 
 

@@ -26,7 +26,7 @@ from kafkalint.knowledge import images
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
 from kafkalint.model.container import Definition, flatten
-from kafkalint.model.kinds import Separation, StorageKind
+from kafkalint.model.kinds import DefinitionKind, Separation, StorageKind
 from kafkalint.model.kubernetes import selectors
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject
 from kafkalint.syntax import properties
@@ -92,7 +92,9 @@ def node(
     return built
 
 
-def definition(kind: str, owner: KubernetesObject, parts: Mapping[str, Field]) -> Definition:
+def definition(
+    kind: DefinitionKind, owner: KubernetesObject, parts: Mapping[str, Field]
+) -> Definition:
     """Build the definition of a resource's pods from fields, given by their paths in it."""
     fields: dict[str, Value[str]] = {}
     for path, part in parts.items():

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import posixpath
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import images
+from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform_of
 from kafkalint.model.container import Definition
 from kafkalint.model.facts import fact, once
@@ -35,6 +36,9 @@ _ON_THE_NETWORK = regex(
     r"(?i)(?:^|[/_-])(?:nfs|efs|gluster\w*|ceph\w*|cifs|smb|shared?)(?:[/_-]|\d*$)"
 )
 
+LocationKind = Literal["container", "anonymous", "claim", "directory", "volume"]
+"""The storage of a self-managed node. For a managed cluster, its platform is the kind."""
+
 
 class DataLocation(NamedTuple):
     """A volume, directory or managed cluster that holds data.
@@ -43,7 +47,7 @@ class DataLocation(NamedTuple):
     Compose prefixes with an unknown project name starts with "_".
     """
 
-    kind: str
+    kind: LocationKind | PlatformName
     name: str
     namespace: str = ""
     owner: str = ""

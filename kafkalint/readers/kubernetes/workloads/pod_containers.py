@@ -15,7 +15,7 @@ from kafkalint.model import Container, Image, Node
 from kafkalint.model import Pod as NodePod
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.container import Definition, PortProbe
-from kafkalint.model.kinds import SOFTWARE
+from kafkalint.model.kinds import SOFTWARE, DefinitionKind
 from kafkalint.model.kubernetes.objects import Field, root
 from kafkalint.readers.containers import command_lines, members, roles
 from kafkalint.readers.containers.files import ContainerFiles
@@ -146,7 +146,7 @@ def _definition(pod: Pod, resources: Resources) -> Definition:
     for name in workload.pod.find("volumes[].persistentVolumeClaim.claimName"):
         if claim := resources.named("PersistentVolumeClaim", name.word, pod.namespace):
             parts[f"claims.{name.word}.spec"] = root(claim).get("spec")
-    kind = "StatefulSet" if workload.is_stateful else "workload"
+    kind: DefinitionKind = "StatefulSet" if workload.is_stateful else "workload"
     return node_parts.definition(kind, workload.resource, parts)
 
 
