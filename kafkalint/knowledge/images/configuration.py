@@ -171,11 +171,10 @@ class ImageConfiguration:
         """Record a startup error if an ensemble member's myid is written outside `dataDir`."""
         myid = self.first_set(variable)
         data_dir = self.settings.get("dataDir")
+        if myid is None or data_dir is None or not data_dir.is_known:
+            return
         servers = [key for key in self.settings if key.startswith("server.")]
-        is_elsewhere = (
-            data_dir and data_dir.is_known and data_dir.data.rstrip("/") != directory.rstrip("/")
-        )
-        if myid and data_dir and is_elsewhere and len(servers) > 1:
+        if len(servers) > 1 and data_dir.data.rstrip("/") != directory.rstrip("/"):
             self.refuse(
                 "myid-misplaced",
                 variable,

@@ -336,9 +336,10 @@ def _declared_sensitive(lines: Sequence[str]) -> Iterator[Place]:
 def _block(lines: Sequence[str], number: int, margin: int, step: int) -> Iterator[int]:
     """Yield the numbers of adjacent lines that are indented by at least `margin`."""
     for neighbour in range(number, number + step * _FAR, step):
-        if not 0 <= neighbour < len(lines) or (
-            lines[neighbour].strip() and _indent(lines[neighbour]) < margin
-        ):
+        if not 0 <= neighbour < len(lines):
+            return
+        line = lines[neighbour]
+        if line.strip() and _indent(line) < margin:
             return
         yield neighbour
 

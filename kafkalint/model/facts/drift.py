@@ -266,9 +266,8 @@ def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Differe
     }
     running_topics = {topic.name: topic for topic in running.declared_topics}
     # A topic whose name is unknown may be any of the running ones.
-    declares_all = declared_topics and all(
-        topic.name in declared_topics for topic in described.declared_topics
-    )
+    has_all_names = all(topic.name in declared_topics for topic in described.declared_topics)
+    declares_all = bool(declared_topics) and has_all_names
     for name, declared, actual in pair_by_key(declared_topics, running_topics):
         if declared and actual:
             yield from topic_setting_differences(declared, actual)
@@ -281,9 +280,8 @@ def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Differe
 def _acl_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
     declared_acls = {_acl_identity(acl): acl for acl in described.acls}
     running_acls = {_acl_identity(acl): acl for acl in running.acls}
-    declares_all = not described.gaps.unknown_acls_reason and all(
-        None not in identity for identity in declared_acls
-    )
+    are_all_known = all(None not in identity for identity in declared_acls)
+    declares_all = are_all_known and not described.gaps.unknown_acls_reason
     for identity, declared, actual in pair_by_key(declared_acls, running_acls):
         if declared and not actual and None not in identity:
             yield only_written(f"ACL {declared.name}", declared, "acl")

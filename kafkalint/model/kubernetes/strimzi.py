@@ -177,9 +177,9 @@ def _is_complete(kafka: KubernetesObject) -> bool:
 
 def _may_name(label: str, name: str, file_distance: int) -> bool:
     """Return whether a label and a name in nearby templates may resolve to the same text."""
-    return file_distance <= NEARBY_DISTANCE and bool(
-        label and (placeholder(name) or may_be_same_name(label, name))
-    )
+    if file_distance > NEARBY_DISTANCE or not label:
+        return False
+    return bool(placeholder(name) or may_be_same_name(label, name))
 
 
 def share_namespace(one: KubernetesObject, other: KubernetesObject) -> bool:

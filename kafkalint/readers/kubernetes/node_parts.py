@@ -324,10 +324,9 @@ def _spreads_evenly(constraint: Field) -> Value[bool]:
 def _constraints(pod: Field) -> Iterator[tuple[Separation, Field, Field]]:
     """Yield the strength, field and selector of each spread or anti-affinity constraint."""
     for item in pod.get("topologySpreadConstraints").items():
-        is_required = (
-            item.get("whenUnsatisfiable").text().or_else("DoNotSchedule") == "DoNotSchedule"
-        )
-        yield "required" if is_required else "preferred", item, item.get("labelSelector")
+        policy = item.get("whenUnsatisfiable").text().or_else("DoNotSchedule")
+        strength: Separation = "required" if policy == "DoNotSchedule" else "preferred"
+        yield strength, item, item.get("labelSelector")
     anti_affinity = pod.get("affinity", "podAntiAffinity")
     for term in anti_affinity.get(_REQUIRED).items():
         key = term.get("topologyKey").text().or_else(_HOST_LABEL)

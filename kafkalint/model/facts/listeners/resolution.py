@@ -109,18 +109,16 @@ def _unknown_listener(node: Node, bound: Value[str]) -> Listener:
 
 def _from_advertised(node: Node) -> Iterator[Listener]:
     """Yield the advertised listeners: Kafka starts only if `listeners` contains them all."""
-    advertised = node.settings.get("advertised.listeners")
-    advertised = advertised or _legacy_listener(
-        node, ("advertised.host.name",), ("advertised.port",)
-    )
+    advertised = node.settings.get(ADVERTISED)
+    if advertised is None:
+        advertised = _legacy_listener(node, ("advertised.host.name",), ("advertised.port",))
     if advertised is None or not advertised.is_known:
         return
     points = endpoints(advertised.data)
     names = [point.name for point in points]
     for point in points:
-        yield _listener(
-            node, point._replace(host=_UNKNOWN_PART, port=_UNKNOWN_PART), advertised, names
-        )
+        unresolved = point._replace(host=_UNKNOWN_PART, port=_UNKNOWN_PART)
+        yield _listener(node, unresolved, advertised, names)
 
 
 def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
@@ -132,11 +130,7 @@ def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
     if not mapping.is_known or mapping.is_default:
         return ()
     controllers = controller_listener_names(node).or_else(()) or ()
-    names = [
-        listener_name
-        for listener_name in mapping.data
-        if listener_name not in controllers and "CONTROLLER" not in listener_name
-    ]
+    names = [name for name in mapping.data if name not in controllers and "CONTROLLER" not in name]
     protocols = {mapping.data[name] for name in names}
     if len(protocols) != 1 or any(map(placeholder, (*names, *protocols))):
         return ()
@@ -215,9 +209,8 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
             return unknown(reason, node.anchor), unknown(reason, node.anchor)
         return _part(point.host, bound), _port(point.port, bound)
     if advertised.is_unknown:
-        return unknown(advertised.reason, *advertised.origins), unknown(
-            advertised.reason, *advertised.origins
-        )
+        not_known = unknown(advertised.reason, *advertised.origins)
+        return not_known, not_known
     for other in endpoints(advertised.data):
         if other.name == point.name:
             return _part(other.host, advertised), _port(other.port, advertised)
@@ -270,15 +263,11 @@ def voter_listener_names(node: Node) -> Value[tuple[str, ...]] | None:
 def voter_ports(node: Node) -> Value[set[str]]:
     """Return the node's ports in controller.quorum.voters; absent if the voters are unknown."""
     voters = node.settings.get("controller.quorum.voters")
-    node_id = effective(node, "node.id")
+    node_id = effective(node, "node.id").map(str).or_else("")
     if voters is None or not voters.is_known:
         return absent(node.anchor)
     entries = [entry.strip().partition("@") for entry in split_list(voters.data)]
-    ports = {
-        address.rpartition(":")[2]
-        for voter_id, _, address in entries
-        if voter_id == node_id.map(str).or_else("")
-    }
+    ports = {address.rpartition(":")[2] for voter_id, _, address in entries if voter_id == node_id}
     return known(ports, *voters.origins)
 
 
@@ -291,10 +280,10 @@ def _is_inter_broker(node: Node, name: str, names: Sequence[str]) -> Value[bool]
     if chosen.is_known:
         return chosen.map(lambda listed: listed == name)
     controllers = controller_listener_names(node)
-    if controllers.is_known and [other for other in names if other not in controllers.data] == [
-        name
-    ]:
-        return known(True, *controllers.origins)
+    if controllers.is_known:
+        broker_listeners = [other for other in names if other not in controllers.data]
+        if broker_listeners == [name]:
+            return known(True, *controllers.origins)
     if len(names) == 1 and broker.is_known:
         return known(True, *broker.origins)
     return unknown(chosen.reason, *chosen.origins)

@@ -204,9 +204,8 @@ def _mount(volume_mount: Field, volume: _Volume) -> Mount:
 
 def _other_containers(container: Field, pod: Pod) -> list[Field]:
     spec = pod.workload.pod
-    siblings = (
-        other for other in spec.get("containers").items() if other.node is not container.node
-    )
+    containers = spec.get("containers").items()
+    siblings = [other for other in containers if other.node is not container.node]
     return [*spec.get("initContainers").items(), *siblings]
 
 
