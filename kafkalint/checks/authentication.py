@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import chain
-from typing import Final
+from typing import Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
@@ -32,7 +32,7 @@ from kafkalint.knowledge import jaas, versions
 from kafkalint.knowledge.jaas import LoginModule
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.model import Cluster, Listener, Node, RelatedService, Secret
+from kafkalint.model import Cluster, Container, Listener, Node, RelatedService, Secret
 from kafkalint.model.facts import fact, subject, tokens
 from kafkalint.model.facts.authentication import (
     CONTROLLER_MECHANISM,
@@ -58,24 +58,24 @@ from kafkalint.model.facts.releases import exact_release, possible_releases
 from kafkalint.model.facts.settings import effective, effective_for, is_set
 from kafkalint.syntax.placeholders import placeholder
 
-_PASSWORDS = frozenset({"PlainLoginModule", "ScramLoginModule"})
-_FAMILIES = ("SCRAM", "OAUTH", "SASL")
+_PASSWORD_LOGIN_MODULES = frozenset({"PlainLoginModule", "ScramLoginModule"})
+_MECHANISM_PREFIXES = ("SCRAM", "OAUTH", "SASL")
 
-_FORMATTING = ("cp-kafka", "cp-server", "apache-kafka", "apache-kafka-native")
+_FORMATTING_IMAGES = ("cp-kafka", "cp-server", "apache-kafka", "apache-kafka-native")
 """Images that format the storage of a KRaft node at its first start."""
-_SCRIPTS = "/docker"  # the directory where they have their start scripts
+_START_SCRIPT_DIRECTORY = "/docker"
 
 _CLAIMS = ("issuer", "audience")
 _CLAIMS_REQUIRED_SINCE = (4, 4)
 """The first version whose BrokerJwtValidator needs the expected claims (CVE-2026-110952)."""
-_OPTIONS = "some of Java's options are not known"
-_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls"
+_UNKNOWN_JVM_OPTIONS = "some of Java's options are not known"
+_ALLOWED_URLS_PROPERTY = "org.apache.kafka.sasl.oauthbearer.allowed.urls"
 
-_KEY: Final = "ssl.client.auth"
+_CLIENT_AUTH: Final = "ssl.client.auth"
 
 _KNOWN_MECHANISMS = frozenset({"GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})
 
-_WELL_KNOWN = frozenset(
+_WELL_KNOWN_PASSWORDS = frozenset(
     """
     admin admin123 admin-secret alice-secret bitnami bob-secret broker-secret changeit changeme
     client-secret confluent fastdata kafka kafka123 kafka-secret passw0rd password password123
@@ -83,24 +83,20 @@ _WELL_KNOWN = frozenset(
     """.split()
 )
 # Our list of fillers for required but unused passwords. Like masks and paths, they leak nothing.
-_NO_SECRETS = frozenset({"", "dummy", "none", "null", "true", "false", "n/a", "unset", "empty"})
+_FILLERS = frozenset({"", "dummy", "none", "null", "true", "false", "n/a", "unset", "empty"})
 _MASK = regex(r"[*xX.]{3,}$")
 _PATH = regex(r"\.{0,2}/[\w./@-]+$")
 # Kafka gives these PEM settings the type `password`, but certificates are public.
-_PUBLIC = ("certificate.chain", "truststore.certificates")
-_IN_OPTIONS = regex(r"-D[\w.]*(?i:password|secret)=(\"[^\"]*\"|'[^']*'|\S+)")
-_IN_COMMAND = regex(r"\bpassword\s?=\s?\\?[\"']?([^\s\"'\\;,\])}$`<]+)")
+_CERTIFICATE_SUFFIXES = ("certificate.chain", "truststore.certificates")
+_SECRET_IN_JVM_OPTIONS = regex(r"-D[\w.]*(?i:password|secret)=(\"[^\"]*\"|'[^']*'|\S+)")
+_PASSWORD_IN_COMMAND = regex(r"\bpassword\s?=\s?\\?[\"']?([^\s\"'\\;,\])}$`<]+)")
 # A service's other secrets, such as its database password, are out of scope.
-_FOR_KAFKA = regex(r"(?:^|_)KAFKA_")
-_BY_NAME: tuple[ServiceRole, ...] = (
-    "init",
-    "client",
-    "rest-proxy",
-)  # roles whose variables are matched by name
+_KAFKA_VARIABLE = regex(r"(?:^|_)KAFKA_")
+_ROLES_MATCHED_BY_VARIABLE_NAME: tuple[ServiceRole, ...] = ("init", "client", "rest-proxy")
 _JAAS_FILE = "the JAAS file"
-_STORE = regex(r"(?i)keystore|truststore|(?:key|certificate).password")
-_DATABASE = regex(r"(?i)database|datasource|jdbc|postgres|mysql|mongo|(?:^|[._])db[._]")
-_LIST = regex(r"[,;\s]+")
+_STORE_PASSWORD_NAME = regex(r"(?i)keystore|truststore|(?:key|certificate).password")
+_DATABASE_NAME = regex(r"(?i)database|datasource|jdbc|postgres|mysql|mongo|(?:^|[._])db[._]")
+_LIST_SEPARATOR = regex(r"[,;\s]+")
 
 
 @check
@@ -108,7 +104,6 @@ def sasl_config(listener: Listener) -> Problems:
     """Yield the errors that prevent SASL authentication, except on managed platforms."""
     if listener.node.cluster.managed is not None:
         return
-    enabled = mechanisms(listener)
     misspelt = list(_misspelt_mechanisms(listener))
     invalid = list(_invalid_jaas(listener))
     yield from misspelt
@@ -125,14 +120,19 @@ def sasl_config(listener: Listener) -> Problems:
         return
     yield from _plain_users(listener)
     # Mechanisms that are about to be replaced need no JAAS configuration.
-    is_replaced = any(isinstance(result, Problem) for result in disabled) and (
-        enabled.is_default or _mechanisms_to_enable(listener) or _mechanism_of_password(listener)
-    )
+    has_disabled_mechanism = any(isinstance(result, Problem) for result in disabled)
+    is_replaced = has_disabled_mechanism and _fix_replaces_mechanisms(listener)
     if not runs(listener.node) and not is_replaced:
         yield from _missing_jaas(listener)
 
 
-def _mismatch(
+def _fix_replaces_mechanisms(listener: Listener) -> bool:
+    if mechanisms(listener).is_default:
+        return True
+    return bool(_mechanisms_to_enable(listener) or _mechanism_of_jaas_entry(listener))
+
+
+def _mechanism_problem(
     code: str, origins: Iterable[Origin], listener: Listener, mechanism: object, item: str = ""
 ) -> Problem:
     """Return a problem with the settings that make the mechanisms match the JAAS configuration."""
@@ -142,118 +142,156 @@ def _mismatch(
         item,
         mechanism=mechanism,
         for_listener=_mechanisms_to_enable(listener),
-        for_node=_mechanism_of_password(listener),
-        for_brokers=_mechanism_between_brokers(listener),
+        for_node=_mechanism_of_jaas_entry(listener),
+        for_brokers=_corrected_inter_broker_mechanism(listener),
     )
 
 
 def _misspelt_mechanisms(listener: Listener) -> Problems:
     enabled = mechanisms(listener)
     for name in enabled.or_else(()):
+        if name in _KNOWN_MECHANISMS:
+            continue
         # Names unlike those of Kafka may belong to a plugin.
-        if name not in _KNOWN_MECHANISMS and (
-            name.upper() in _KNOWN_MECHANISMS or name.upper().startswith(_FAMILIES)
-        ):
-            yield _mismatch("mechanism-unknown", enabled.origins, listener, name, name)
+        if name.upper() in _KNOWN_MECHANISMS or name.upper().startswith(_MECHANISM_PREFIXES):
+            yield _mechanism_problem("mechanism-unknown", enabled.origins, listener, name, name)
 
 
 def _disabled_mechanism(listener: Listener, is_used: Value[bool], key: str) -> Problems:
-    used = effective(listener.node, key)
-    enabled = mechanisms(listener)
+    """Yield a problem if nodes connect to the listener with a mechanism that it does not enable.
+
+    Args:
+        listener: The listener that accepts the connections.
+        is_used: Whether nodes use the listener for the connections that `key` configures.
+        key: The setting with the inter-broker or the controller mechanism.
+    """
     if not is_used.is_known:
         yield is_used
-    elif is_used.data and (used.is_unknown or enabled.is_unknown):
-        yield used if used.is_unknown else enabled
-    elif is_used.data and not used.is_absent and used.data not in enabled.data:
+        return
+    if not is_used.data:
+        return
+    used = effective(listener.node, key)
+    enabled = mechanisms(listener)
+    if used.is_unknown:
+        yield used
+    elif enabled.is_unknown:
+        yield enabled
+    elif used.is_known and used.data not in enabled.data:
         explicit = [value for value in (used, enabled) if not value.is_default]
         origins = all_origins(explicit or (used, enabled))
-        yield _mismatch("mechanism-not-enabled", origins, listener, used, key)
+        yield _mechanism_problem("mechanism-not-enabled", origins, listener, used, key)
 
 
 def _invalid_jaas(listener: Listener) -> Problems:
+    for key, value in listener.node.settings.items():
+        is_for_listener = key.startswith(listener.prefix) and key.endswith("sasl.jaas.config")
+        if is_for_listener and value.is_known and _has_syntax_error(value.data):
+            yield Problem("jaas-invalid", value.origins, key)
+
     file = jaas_file(listener.node)
-    entries = [
-        (key, value.data, value)
-        for key, value in listener.node.settings.items()
-        if key.startswith(listener.prefix) and key.endswith("sasl.jaas.config") and value.is_known
-    ]
-    if file.is_known and (listener.protocol.or_else("") or "").startswith("SASL"):
-        entries += [(name, body, file) for name, body in jaas.bodies(file.data)]
-    for name, text, value in entries:
-        if text.strip() and not placeholder(text) and not jaas.is_valid(text):
-            yield Problem("jaas-invalid", value.origins, name)
+    if file.is_known and _is_sasl(listener):
+        for section, body in jaas.bodies(file.data):
+            if _has_syntax_error(body):
+                yield Problem("jaas-invalid", file.origins, section)
+
+
+def _has_syntax_error(jaas_entry: str) -> bool:
+    if not jaas_entry.strip() or placeholder(jaas_entry):
+        return False
+    return not jaas.is_valid(jaas_entry)
+
+
+def _is_sasl(listener: Listener) -> bool:
+    return str(listener.protocol.or_else("")).startswith("SASL")
 
 
 def _missing_jaas(listener: Listener) -> Problems:
+    """Yield the enabled mechanisms that have no JAAS entry, or one for another mechanism."""
     enabled = mechanisms(listener)
-    file = jaas_file(listener.node)
     if configured := _mechanisms_to_enable(listener):
-        origins = all_origins([*_own_logins(listener).values(), enabled])
-        yield _mismatch("jaas-mechanism-differs", origins, listener, configured)
+        origins = all_origins([*_listener_jaas_settings(listener).values(), enabled])
+        yield _mechanism_problem("jaas-mechanism-differs", origins, listener, configured)
         return
     for mechanism in enabled.need():
         modules = login_modules(listener, mechanism)
-        if modules.is_absent and (sections := tuple(jaas.sections(file.or_else("") or ""))):
-            yield Problem("jaas-section-missing", all_origins([file, enabled]), sections=sections)
-        elif modules.is_absent:
-            key = f"{listener.prefix}{mechanism.lower()}.sasl.jaas.config"
-            yield Problem("jaas-missing", enabled.origins, mechanism, key=key, enabled=enabled)
+        if modules.is_absent:
+            yield _missing_jaas_entry(listener, mechanism)
         elif modules.is_unknown:
             yield modules
-        elif (
-            mechanism == "GSSAPI"
-            and set() < {module.short for module in modules.data} <= _PASSWORDS
-        ):
+        elif mechanism == "GSSAPI" and _are_for_passwords(modules.data):
             settings = listener.node.settings.items()
             intended = [value for key, value in settings if key.startswith("sasl.enabled.")]
             origins = all_origins([*intended, enabled])
-            yield _mismatch("jaas-mechanism-differs", origins, listener, modules.data[0].short)
+            module_name = modules.data[0].short
+            yield _mechanism_problem("jaas-mechanism-differs", origins, listener, module_name)
 
 
-def _mechanism_of_password(listener: Listener) -> str:
+def _missing_jaas_entry(listener: Listener, mechanism: str) -> Problem:
+    enabled = mechanisms(listener)
+    file = jaas_file(listener.node)
+    sections = tuple(jaas.sections(file.or_else("")))
+    if sections:
+        return Problem("jaas-section-missing", all_origins([file, enabled]), sections=sections)
+    key = _jaas_key(listener, mechanism)
+    return Problem("jaas-missing", enabled.origins, mechanism, key=key, enabled=enabled)
+
+
+def _are_for_passwords(modules: tuple[LoginModule, ...]) -> bool:
+    return bool(modules) and all(module.short in _PASSWORD_LOGIN_MODULES for module in modules)
+
+
+def _jaas_key(listener: Listener, mechanism: str) -> str:
+    return f"{listener.prefix}{mechanism.lower()}.sasl.jaas.config"
+
+
+def _mechanism_of_jaas_entry(listener: Listener) -> str:
     """Return PLAIN if only GSSAPI is enabled but its JAAS entry is for PLAIN, else ""."""
-    modules = () if _own_logins(listener) else login_modules(listener, "GSSAPI").or_else(None) or ()
-    is_plain = {module.short for module in modules} == {"PlainLoginModule"}
-    return "PLAIN" if is_plain and mechanisms(listener).or_else(()) == ("GSSAPI",) else ""
+    if _listener_jaas_settings(listener) or mechanisms(listener).or_else(()) != ("GSSAPI",):
+        return ""
+    module_names = {module.short for module in login_modules(listener, "GSSAPI").or_else(())}
+    return "PLAIN" if module_names == {"PlainLoginModule"} else ""
 
 
-def _own_logins(listener: Listener) -> dict[str, Value[str]]:
+def _listener_jaas_settings(listener: Listener) -> dict[str, Value[str]]:
     """Return the listener's `sasl.jaas.config` settings by mechanism."""
-    keys = {
-        name: f"{listener.prefix}{name.lower()}.sasl.jaas.config"
-        for name in sorted(_KNOWN_MECHANISMS)
-    }
-    settings = listener.node.settings
-    return {name: settings[key] for name, key in keys.items() if key in settings}
+    by_mechanism = {}
+    for mechanism in sorted(_KNOWN_MECHANISMS):
+        key = _jaas_key(listener, mechanism)
+        if key in listener.node.settings:
+            by_mechanism[mechanism] = listener.node.settings[key]
+    return by_mechanism
 
 
-def _may_have_file(node: Node, offered: Value[tuple[str, ...]]) -> bool:
-    """Whether a JAAS file may hold the logins of the enabled mechanisms.
-
-    Outside containers not all JVM options are visible, but a login in the settings is then
-    the one that was meant; explicitly enabled Kerberos has its login in a file.
-    """
+def _may_have_jaas_file(node: Node, enabled: Value[tuple[str, ...]]) -> bool:
+    """Return whether a JAAS file may configure the enabled mechanisms."""
     if node.container is not None or node.partial or not node.jaas.is_absent:
         return not jaas_file(node).is_absent
-    is_named = any("login.config" in option.or_else("login.config") for option in node.jvm_options)
-    return is_named or (not offered.is_default and "GSSAPI" in offered.data)
+    # Outside containers, some JVM options are not visible. A JAAS entry in the settings is assumed
+    # to be the intended one, unless an option refers to a file or Kerberos is enabled explicitly.
+    for option in node.jvm_options:
+        if not option.is_known or "login.config" in option.data:
+            return True
+    return not enabled.is_default and "GSSAPI" in enabled.data
 
 
 def _mechanisms_to_enable(listener: Listener) -> tuple[str, ...]:
     """Return the mechanisms with a JAAS configuration, if no enabled mechanism has one."""
-    own = _own_logins(listener)
-    offered = mechanisms(listener)
-    is_idle = offered.is_known and own.keys().isdisjoint(offered.data)
-    return tuple(own) if is_idle and not _may_have_file(listener.node, offered) else ()
+    configured = tuple(_listener_jaas_settings(listener))
+    enabled = mechanisms(listener)
+    if not enabled.is_known or any(name in enabled.data for name in configured):
+        return ()
+    if _may_have_jaas_file(listener.node, enabled):
+        return ()
+    return configured
 
 
-def _mechanism_between_brokers(listener: Listener) -> str:
+def _corrected_inter_broker_mechanism(listener: Listener) -> str:
     """Return a replacement for an inter-broker mechanism that is not enabled, or ""."""
     used = effective(listener.node, INTER_BROKER_MECHANISM)
     enabled = _mechanisms_to_enable(listener) or mechanisms(listener).or_else(())
-    if not listener.is_inter_broker.or_else(False) or not used.is_known or used.data in enabled:
+    if not listener.is_inter_broker.is_true or not used.is_known or used.data in enabled:
         return ""
-    return next((name for name in _own_logins(listener) if name in enabled), "")
+    return next((name for name in _listener_jaas_settings(listener) if name in enabled), "")
 
 
 def _scram_credentials(listener: Listener) -> Problems:
@@ -261,43 +299,46 @@ def _scram_credentials(listener: Listener) -> Problems:
     if problem := _controller_scram(listener) or _unsupported_scram(listener):
         yield problem
     elif _starts_without_users(listener.node):
-        reachable = [
-            other for other in listeners(listener.node) if not other.is_controller.or_else(False)
+        broker_listeners = [
+            other for other in listeners(listener.node) if not other.is_controller.is_true
         ]
-        if reachable and all(map(_has_only_scram, reachable)):
+        if broker_listeners and all(map(_has_only_scram, broker_listeners)):
             yield Problem("scram-user-missing", mechanisms(listener).origins)
 
 
-def _is_before(node: Node, version: str) -> bool:
-    return versions.at_least(node.version, version).or_else(True) is False
-
-
 def _controller_scram(listener: Listener) -> Problem | None:
+    """Return a problem if the voters of a static quorum authenticate each other with SCRAM."""
     node = listener.node
-    used = effective(listener.node, CONTROLLER_MECHANISM)
-    if not listener.is_controller.or_else(False):
+    if not listener.is_controller.is_true:
         return None
-    is_scram = _is_built_in_scram(listener, str(used.data))
+    used = effective(node, CONTROLLER_MECHANISM)
+    if not _is_built_in_scram(listener, used.or_else("")):
+        return None
     # A dynamic quorum can start with one voter, which then passes the credentials on.
-    is_static = is_set(node, "controller.quorum.voters")
-    voters = quorum(node.cluster) if is_scram and is_static else None
+    if not is_set(node, "controller.quorum.voters"):
+        return None
+    voters = quorum(node.cluster)
     if voters is None or voters.size.or_else(1) <= 1:
         return None
     return Problem("controller-scram", used.origins, mechanism=used.data)
 
 
 def _unsupported_scram(listener: Listener) -> Problem | None:
+    """Return a problem if the listener depends on SCRAM, which KRaft mode supports since 3.5."""
     node = listener.node
     enabled = mechanisms(listener)
-    if not (_is_before(node, "3.5") and is_kraft(node).or_else(False) and enabled.or_else(())):
+    lacks_scram = versions.at_least(node.version, "3.5").is_false and is_kraft(node).is_true
+    if not lacks_scram or not enabled.or_else(()):
         return None
-    used = effective(node, INTER_BROKER_MECHANISM)
-    is_chosen = not used.is_default and listener.is_controller.or_else(True) is False
-    is_used = listener.is_inter_broker.or_else(False) or is_chosen
-    needed = (str(used.data),) if is_used else enabled.data
+
+    inter_broker = effective(node, INTER_BROKER_MECHANISM)
+    is_explicit = not inter_broker.is_default and listener.is_controller.is_false
+    needed = enabled.data
+    if listener.is_inter_broker.is_true or is_explicit:
+        needed = (inter_broker.or_else(""),)
     if not all(_is_built_in_scram(listener, name) for name in needed):
         return None
-    origins = used.origins if enabled.is_default and is_chosen else enabled.origins
+    origins = inter_broker.origins if enabled.is_default and is_explicit else enabled.origins
     return Problem("scram-unsupported", origins, mechanism=needed[0], version=node.version.data)
 
 
@@ -312,31 +353,41 @@ def _starts_without_users(node: Node) -> bool:
 
 def _is_formatted_without_users(node: Node) -> bool:
     container = node.container
-    if container is None or container.image is None or not is_kraft(node).or_else(False):
+    if container is None or container.image is None or not is_kraft(node).is_true:
         return False
-    is_customised = (
-        container.is_built
-        or not (container.command.is_absent and container.entrypoint.is_absent)
-        or any(_SCRIPTS in str(mount.target.or_else(_SCRIPTS)) for mount in container.mounts)
-    )
-    return container.image.family in _FORMATTING and not is_customised and not _may_add_users(node)
+    if container.image.family not in _FORMATTING_IMAGES or _may_customize_start(container):
+        return False
+    return not _may_add_users(node)
+
+
+def _may_customize_start(container: Container) -> bool:
+    if container.is_built or not container.command.is_absent or not container.entrypoint.is_absent:
+        return True
+    for mount in container.mounts:
+        if not mount.target.is_known or _START_SCRIPT_DIRECTORY in mount.target.data:
+            return True
+    return False
 
 
 def _may_add_users(node: Node) -> bool:
     # kafka-configs and kafka-storage both need the mechanism's name to create a SCRAM user.
     owners: list[Node | RelatedService] = [*node.cluster.nodes, *node.cluster.related_services]
     commands = [owner.container.command for owner in owners if owner.container]
-    return any(command.is_unknown or "scram" in str(command.data).lower() for command in commands)
+    return any(command.is_unknown or "scram" in command.or_else("").lower() for command in commands)
 
 
 def _has_only_scram(listener: Listener) -> bool:
-    names: tuple[str, ...] = mechanisms(listener).or_else(()) or ()
-    is_sasl = str(listener.protocol.or_else("")).startswith("SASL")
-    return is_sasl and bool(names) and all(_is_built_in_scram(listener, name) for name in names)
+    enabled = mechanisms(listener).or_else(())
+    if not _is_sasl(listener) or not enabled:
+        return False
+    return all(_is_built_in_scram(listener, name) for name in enabled)
 
 
 def _is_built_in_scram(listener: Listener, mechanism: str) -> bool:
-    return mechanism.startswith("SCRAM") and not effective_for(listener, HANDLER, mechanism).data
+    """Return whether the mechanism is SCRAM without a custom callback handler."""
+    if not mechanism.startswith("SCRAM"):
+        return False
+    return not effective_for(listener, HANDLER, mechanism).or_else(None)
 
 
 def _plain_users(listener: Listener) -> Problems:
@@ -344,26 +395,29 @@ def _plain_users(listener: Listener) -> Problems:
     if effective_for(listener, HANDLER, "PLAIN").get():
         return
     modules = login_modules(listener, "PLAIN")
-    if (
+    has_only_plain = (
         mechanisms(listener).or_else(()) == ("PLAIN",)
         and modules.is_known
         and all(module.short == "PlainLoginModule" for module in modules.data)
-        and not lists_users_in_jaas(listener).or_else(True)
-    ):
+    )
+    if has_only_plain and lists_users_in_jaas(listener).is_false:
         yield Problem("plain-users-missing", modules.origins)
     else:
-        yield from _broker_user(listener, modules)
+        yield from _rejected_broker_user(listener, modules)
 
 
-def _broker_user(listener: Listener, modules: Value[tuple[LoginModule, ...]]) -> Problems:
+def _rejected_broker_user(listener: Listener, modules: Value[tuple[LoginModule, ...]]) -> Problems:
     node = listener.node
-    rejected = rejected_user(modules.or_else(()), modules.or_else(()))
-    uses_plain = effective(node, INTER_BROKER_MECHANISM).data == "PLAIN"
-    if rejected is None or not uses_plain or not listener.is_inter_broker.or_else(False):
+    uses_plain = effective(node, INTER_BROKER_MECHANISM).or_else("") == "PLAIN"
+    if not uses_plain or not listener.is_inter_broker.is_true:
         return
-    user, is_listed = rejected
+    # One JAAS entry has both the broker's credentials and the users that it accepts.
+    rejected = rejected_user(client=modules.or_else(()), server=modules.or_else(()))
+    if rejected is None:
+        return
     # A single KRaft broker connects to itself only for transactions.
-    if not is_kraft(node).or_else(True) or len(brokers(node.cluster)) != 1:
+    if is_kraft(node).is_false or len(brokers(node.cluster)) != 1:
+        user, is_listed = rejected
         yield Problem("broker-user-rejected", modules.origins, user=user, is_listed=is_listed)
 
 
@@ -383,11 +437,11 @@ def token_verification(listener: Listener) -> Problems:
 def _unsigned_tokens(listener: Listener, origins: tuple[Origin, ...]) -> Problem:
     if not tokens.has_jwt_handler(listener):
         return Problem("unsigned-tokens", origins)
-    if tokens.validator_class(listener).data == tokens.CLIENT_VALIDATOR:
+    if tokens.validator_class(listener).or_else(None) == tokens.CLIENT_VALIDATOR:
         return Problem("client-validator", origins)
     release = exact_release(listener.node).map(versions.plain_release)
     url = tokens.oauth_setting(listener, tokens.JWKS_URL)
-    code = "signing-keys-ignored" if url.is_unknown or url.data else "signing-keys-missing"
+    code = "signing-keys-ignored" if url.is_unknown or url.get() else "signing-keys-missing"
     return Problem(code, origins, release=release)
 
 
@@ -420,7 +474,7 @@ def _missing_oauth_settings(listener: Listener, release: str) -> list[str]:
     for claim in _CLAIMS:
         key = f"sasl.oauthbearer.expected.{claim}"
         expected = tokens.oauth_setting(listener, key)
-        is_expected = tokens.is_given(listener, key) if expected.is_unknown else expected.data
+        is_expected = tokens.is_given(listener, key) if expected.is_unknown else expected.get()
         waiver = tokens.oauth_setting(listener, f"sasl.oauthbearer.allow.unverified.{claim}")
         if not is_expected and not waiver.get():
             missing.append(key)
@@ -428,30 +482,54 @@ def _missing_oauth_settings(listener: Listener, release: str) -> list[str]:
 
 
 def _blocked_key_url(listener: Listener) -> Problems:
+    """Yield a problem if the JWKS URL lacks the system property that allows it since Kafka 4.0."""
     node = listener.node
-    endpoint = tokens.oauth_setting(listener, tokens.JWKS_URL)
-    if not str(endpoint.data).startswith("http"):
+    url = tokens.oauth_setting(listener, tokens.JWKS_URL)
+    if not str(url.or_else("")).startswith("http"):
         return
-    allowed = any_of([option.map(lambda text: _URLS in text) for option in node.jvm_options])
-    is_complete = not node.container.is_built if node.container else node.has_all_jvm_options
-    if node.partial or not is_complete:
-        allowed = allowed if allowed.or_else(False) else unknown(_OPTIONS, node.anchor)
-    blocked = all_of([endpoint.map(bool), versions.at_least(node.version, "4.0"), negate(allowed)])
-    if blocked.need():
-        yield Problem("jwks-url-not-allowed", blocked.origins)
+    needs_property = versions.at_least(node.version, "4.0")
+    is_blocked = all_of([url.map(bool), needs_property, negate(_has_allowed_urls(node))])
+    if is_blocked.need():
+        yield Problem("jwks-url-not-allowed", is_blocked.origins)
+
+
+def _has_allowed_urls(node: Node) -> Value[bool]:
+    has_property = any_of(
+        [option.map(lambda text: _ALLOWED_URLS_PROPERTY in text) for option in node.jvm_options]
+    )
+    if has_property.is_true:
+        return has_property
+    has_all_options = not node.container.is_built if node.container else node.has_all_jvm_options
+    if node.partial or not has_all_options:
+        return unknown(_UNKNOWN_JVM_OPTIONS, node.anchor)
+    return has_property
 
 
 @fact
 def ignores_client_auth(node: Node) -> Value[bool]:
     """Return whether ssl.client.auth is set but ignored, as all TLS listeners use SASL_SSL."""
-    value = effective(node, _KEY)
-    protocols = [listener.protocol for listener in listeners(node)]
-    is_on = is_set(node, _KEY) and str(value.get()).lower() in ("required", "requested")
-    if not is_on or any(protocol.or_else("") == "SSL" for protocol in protocols):
+    if not is_set(node, _CLIENT_AUTH):
         return known(False, node.anchor)
-    sasl = [listener for listener in listeners(node) if listener.protocol.need() == "SASL_SSL"]
-    reading = [listener for listener in sasl if f"{listener.prefix}{_KEY}" in node.settings]
-    return known(bool(sasl) and not reading, *value.origins)
+    client_auth = effective(node, _CLIENT_AUTH)
+    is_enabled = str(client_auth.get()).lower() in ("required", "requested")
+    has_ssl_listener = any(listener.protocol.or_else("") == "SSL" for listener in listeners(node))
+    if not is_enabled or has_ssl_listener:
+        return known(False, node.anchor)
+
+    sasl_listeners = [
+        listener for listener in listeners(node) if listener.protocol.need() == "SASL_SSL"
+    ]
+    has_listener_setting = any(
+        listener.prefix + _CLIENT_AUTH in node.settings for listener in sasl_listeners
+    )
+    return known(bool(sasl_listeners) and not has_listener_setting, *client_auth.origins)
+
+
+class _Credential(NamedTuple):
+    """One of `Secret.parts`; `user` is "" if the text has no user name."""
+
+    user: str
+    secret: str
 
 
 @subject("secret")
@@ -466,62 +544,84 @@ def readable_secrets(cluster: Cluster) -> Iterable[Secret]:
 def _node_secrets(node: Node) -> Iterator[Secret]:
     """Yield the secrets of a node: in variables, settings, JAAS files and commands."""
     variables = node.container.variables if node.container else ()
-    seen: set[Origin] = set()
+    variable_origins: set[Origin] = set()
     for variable in variables:
         if _may_hold_secret(variable.name) or is_sensitive(variable.key):
-            seen.update(variable.value.origins)
-            yield from _value_secrets(
-                node, variable.name, variable.key or variable.name, variable.value
-            )
-    in_settings = [
-        secret
-        for key, value in node.settings.items()
-        if is_sensitive(key) and not seen.intersection(value.origins)
-        for secret in _value_secrets(node, key, key, value)
-    ]
-    of_image = [secret for secret in in_settings if secret.value.is_default]
-    yield from (secret for secret in in_settings if secret not in of_image[1:])
-    modules = chain.from_iterable(jaas.sections(node.jaas.or_else("")).values())
-    parts = chain.from_iterable(_login_module_secrets(module.options) for module in modules)
-    text = known(node.jaas.or_else(""), *node.jaas.origins)  # not of the settings themselves
-    yield from _text_secrets(node, _JAAS_FILE, text, parts)
+            variable_origins.update(variable.value.origins)
+            key = variable.key or variable.name
+            yield from _value_secrets(node, variable.name, key, variable.value)
+    yield from _setting_secrets(node, variable_origins)
+    yield from _jaas_file_secrets(node)
     yield from _command_secrets(node)
+
+
+def _setting_secrets(node: Node, variable_origins: set[Origin]) -> Iterator[Secret]:
+    """Yield the secrets that no variable sets, with only the first of an image's defaults."""
+    secrets: list[Secret] = []
+    for key, value in node.settings.items():
+        if is_sensitive(key) and variable_origins.isdisjoint(value.origins):
+            secrets += _value_secrets(node, key, key, value)
+    defaults = [secret for secret in secrets if secret.value.is_default]
+    for secret in secrets:
+        if secret not in defaults[1:]:
+            yield secret
+
+
+def _jaas_file_secrets(node: Node) -> Iterator[Secret]:
+    content = node.jaas.or_else("")
+    credentials: list[_Credential] = []
+    for module in chain.from_iterable(jaas.sections(content).values()):
+        credentials += _login_module_secrets(module.options)
+    # The value is not explicit, because `is_written` excludes secrets in a separate file.
+    text = known(content, *node.jaas.origins)
+    yield from _text_secrets(node, _JAAS_FILE, text, credentials)
 
 
 def _command_secrets(owner: Node | RelatedService) -> Iterator[Secret]:
     """Yield the passwords (`password="…"`) in a container's entrypoint and command."""
-    for name in ("entrypoint", "command") if owner.container else ():
-        value: Value[str] = getattr(owner.container, name)
-        passwords = _IN_COMMAND.findall(value.or_else(""))
-        yield from _text_secrets(
-            owner, f"the {name}", value, [("", password) for password in passwords]
-        )
+    container = owner.container
+    if container is None:
+        return
+    commands = {"the entrypoint": container.entrypoint, "the command": container.command}
+    for name, command in commands.items():
+        passwords = _PASSWORD_IN_COMMAND.findall(command.or_else(""))
+        credentials = [_Credential("", password) for password in passwords]
+        yield from _text_secrets(owner, name, command, credentials)
 
 
 def _text_secrets(
-    owner: Node | RelatedService, name: str, text: Value[str], parts: Iterable[tuple[str, str]]
+    owner: Node | RelatedService, name: str, text: Value[str], candidates: Iterable[_Credential]
 ) -> Iterator[Secret]:
     """Yield the secrets in a text, and mark the whole text as sensitive."""
-    secrets = tuple(dict.fromkeys(part for part in parts if _is_secret(part[1])))
-    if secrets:
-        yield Secret(name, text.origins[0], owner=owner, value=text.as_secret(), parts=secrets)
+    parts = tuple(part for part in dict.fromkeys(candidates) if _is_secret(part.secret))
+    if parts:
+        yield Secret(name, text.origins[0], owner=owner, value=text.as_secret(), parts=parts)
 
 
-def _service_secrets(related_service: RelatedService) -> Iterator[Secret]:
+def _service_secrets(service: RelatedService) -> Iterator[Secret]:
     """Yield the secrets of a related service, which it needs to connect to the cluster."""
-    variables = related_service.container.variables if related_service.container else ()
-    names = {variable.value.origins: variable.name for variable in variables}
-    for key, value in related_service.settings.items():
+    variables = service.container.variables if service.container else ()
+    names_by_origins = {variable.value.origins: variable.name for variable in variables}
+    for key, value in service.settings.items():
         if is_sensitive(key):
-            yield from _value_secrets(related_service, names.get(value.origins, key), key, value)
-    if related_service.role == "init":
-        yield from _command_secrets(related_service)
-    read = {value.origins for value in related_service.settings.values()}
-    for variable in variables if related_service.role in _BY_NAME else ():
+            name = names_by_origins.get(value.origins, key)
+            yield from _value_secrets(service, name, key, value)
+    if service.role == "init":
+        yield from _command_secrets(service)
+    if service.role in _ROLES_MATCHED_BY_VARIABLE_NAME:
+        yield from _unmapped_variable_secrets(service)
+
+
+def _unmapped_variable_secrets(service: RelatedService) -> Iterator[Secret]:
+    """Yield the secrets in variables for Kafka that are not among the service's settings."""
+    if service.container is None:
+        return
+    setting_origins = {value.origins for value in service.settings.values()}
+    for variable in service.container.variables:
         name = variable.name
-        value = variable.value
-        if _FOR_KAFKA.search(name) and _may_hold_secret(name) and value.origins not in read:
-            yield from _value_secrets(related_service, name, name, value)
+        is_setting = variable.value.origins in setting_origins
+        if _KAFKA_VARIABLE.search(name) and _may_hold_secret(name) and not is_setting:
+            yield from _value_secrets(service, name, name, variable.value)
 
 
 def _may_hold_secret(variable: str) -> bool:
@@ -537,45 +637,47 @@ def _value_secrets(
     """
     if not value.is_known:
         return
-    parts = tuple(part for part in _parts(key, value.data) if _is_secret(part[1]))
-    if value.provenance is Provenance.SUPPLIED and not any(map(_is_guessable, parts)):
+    parts = tuple(part for part in _candidate_secrets(key, value.data) if _is_secret(part.secret))
+    is_guessable = any(_is_guessable(user, password) for user, password in parts)
+    if value.provenance is Provenance.SUPPLIED and not is_guessable:
         return
     if parts:
-        place = value.origins[0] if value.origins else owner.anchor
-        yield Secret(name, place, owner=owner, value=value, parts=parts)
+        location = value.origins[0] if value.origins else owner.anchor
+        yield Secret(name, location, owner=owner, value=value, parts=parts)
 
 
-def _parts(key: str, text: str) -> Iterator[tuple[str, str]]:
+def _candidate_secrets(key: str, text: str) -> Iterator[_Credential]:
     """Yield the users and their secrets in `text`, the value of the setting `key`."""
-    lowered = key.lower().replace("_", ".")
-    if lowered.endswith("jaas.config"):
+    dotted_key = key.lower().replace("_", ".")
+    if dotted_key.endswith("jaas.config"):
         for module in jaas.modules(text):
             yield from _login_module_secrets(module.options)
-    elif lowered.endswith("opts"):
-        for match in _IN_OPTIONS.finditer(text):
-            yield "", match[1].strip("\"'")
-    elif lowered.endswith("user.info"):
+    elif dotted_key.endswith("opts"):
+        for match in _SECRET_IN_JVM_OPTIONS.finditer(text):
+            yield _Credential("", match[1].strip("\"'"))
+    elif dotted_key.endswith("user.info"):
         user, _, secret = text.partition(":")
-        yield user, secret
-    elif lowered.endswith(("passwords", "passwords.file")):
-        yield from (("", secret) for secret in _LIST.split(text))
-    elif not lowered.endswith(_PUBLIC):
-        yield "", text
+        yield _Credential(user, secret)
+    elif dotted_key.endswith(("passwords", "passwords.file")):
+        for secret in _LIST_SEPARATOR.split(text):
+            yield _Credential("", secret)
+    elif not dotted_key.endswith(_CERTIFICATE_SUFFIXES):
+        yield _Credential("", text)
 
 
-def _login_module_secrets(options: dict[str, str]) -> Iterator[tuple[str, str]]:
+def _login_module_secrets(options: dict[str, str]) -> Iterator[_Credential]:
     for option, secret in options.items():
         if option.startswith("user_"):
-            yield option.removeprefix("user_"), secret
+            yield _Credential(option.removeprefix("user_"), secret)
         elif is_sensitive(option):
-            yield options.get("username", ""), secret
+            yield _Credential(options.get("username", ""), secret)
 
 
 def _is_secret(text: str) -> bool:
-    plain = text.strip()
-    if plain.lower() in _NO_SECRETS or _MASK.match(plain) or _PATH.match(plain):
+    stripped = text.strip()
+    if stripped.lower() in _FILLERS or _MASK.match(stripped) or _PATH.match(stripped):
         return False
-    return placeholder(plain) is None
+    return placeholder(stripped) is None
 
 
 @fact
@@ -588,30 +690,31 @@ def is_written(secret: Secret) -> Value[bool]:
     return known(is_explicit, *origins)
 
 
-def _is_guessable(part: tuple[str, str]) -> bool:
+def _is_guessable(user: str, password: str) -> bool:
+    if password.lower() in _WELL_KNOWN_PASSWORDS:
+        return True
     # The JAAS examples in Kafka's documentation use "admin-secret" and "alice-secret".
-    user, password = part
-    return password.lower() in _WELL_KNOWN or (bool(user) and password in (user, f"{user}-secret"))
+    return bool(user) and password in (user, f"{user}-secret")
 
 
 @fact
 def is_well_known(secret: Secret) -> Value[bool]:
     """Return whether the secret is a well-known password, or can be guessed from the user name."""
-    guessed = any(map(_is_guessable, secret.parts))
+    is_guessable = any(_is_guessable(user, password) for user, password in secret.parts)
     value = secret.value
-    return Value(guessed, value.origins, value.provenance, value.reason)
+    return Value(is_guessable, value.origins, value.provenance, value.reason)
 
 
 @fact
 def protects_store(secret: Secret) -> bool:
     """Return whether the secret is the password of a keystore, a truststore or a private key."""
-    return bool(_STORE.search(secret.name))
+    return bool(_STORE_PASSWORD_NAME.search(secret.name))
 
 
 @fact
 def is_for_database(secret: Secret) -> bool:
     """Return whether the secret is the password of a database, which gives no access to Kafka."""
-    return not isinstance(secret.owner, Node) and bool(_DATABASE.search(secret.name))
+    return not isinstance(secret.owner, Node) and bool(_DATABASE_NAME.search(secret.name))
 
 
 @fact

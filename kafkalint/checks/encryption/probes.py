@@ -14,8 +14,8 @@ from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import brokers
 
-_DAY = 86_400
-_UNPROTECTED = frozenset({"ADH", "AECDH", "EXP"})
+_SECONDS_PER_DAY = 86_400
+_WEAK_OPENSSL_PREFIXES = frozenset({"ADH", "AECDH", "EXP"})
 """Prefixes of OpenSSL's names for anonymous and export ciphers."""
 
 
@@ -38,15 +38,15 @@ def days_left(endpoint: Endpoint) -> Value[int]:
     Negative if one has expired.
     """
     running = endpoint.cluster.running
-    ends = [
+    expiry_times = [
         certificate.not_after
         for certificate in _chain(endpoint)
         if certificate.not_after is not None
     ]
-    if running is None or running.taken_at is None or not ends:
+    if running is None or running.taken_at is None or not expiry_times:
         return absent(endpoint.anchor)
-    left = math.floor((min(ends) - running.taken_at) / _DAY)
-    return endpoint.chain.map(lambda _: left)
+    days = math.floor((min(expiry_times) - running.taken_at) / _SECONDS_PER_DAY)
+    return endpoint.chain.map(lambda _: days)
 
 
 @fact
@@ -66,17 +66,17 @@ def weak_tls_seen(endpoint: Endpoint) -> Value[tuple[str, ...]]:
     results = [value for value in (endpoint.tls_versions, endpoint.ciphers) if value.is_known]
     if not results:
         return absent(endpoint.anchor)
-    weak = [
-        *(v for v in endpoint.tls_versions.or_else(None) or () if v.upper() in OLD_PROTOCOLS),
-        *(c for c in endpoint.ciphers.or_else(None) or () if is_weak_cipher(c)),
-    ]
+    versions = endpoint.tls_versions.or_else(None) or ()
+    ciphers = endpoint.ciphers.or_else(None) or ()
+    weak = [version for version in versions if version.upper() in OLD_PROTOCOLS]
+    weak += [cipher for cipher in ciphers if is_weak_cipher(cipher)]
     return known(tuple(weak), *all_origins(results))
 
 
 def is_weak_cipher(name: str) -> bool:
     """Return whether a cipher is weak, by its Java name ("TLS_RSA_WITH_NULL_SHA") or OpenSSL's."""
     parts = name.split("-")
-    if parts[0] in _UNPROTECTED:
+    if parts[0] in _WEAK_OPENSSL_PREFIXES:
         return True
     return bool(WEAK_CIPHER.search(f"_{name.replace('-', '_')}"))
 
@@ -85,7 +85,7 @@ def is_weak_cipher(name: str) -> bool:
 def allows_anonymous_by_settings(endpoint: Endpoint) -> bool:
     """Return whether the broker's settings already show that clients are not authenticated."""
     listener = _listener(endpoint)
-    return listener is not None and requires_authentication(listener).or_else(True) is False
+    return listener is not None and requires_authentication(listener).is_false
 
 
 def _listener(endpoint: Endpoint) -> Listener | None:

@@ -8,11 +8,11 @@ from __future__ import annotations
 import time
 from collections.abc import Iterable
 from datetime import UTC, datetime
-from typing import Final
+from typing import Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.encryption import probes
-from kafkalint.core.phrases import NO_REASON, phrase
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Provenance, Value, all_of, all_origins, known, unknown
 from kafkalint.model import Cluster, Endpoint, Listener, NamedCertificate, Node, RelatedService
 from kafkalint.model.facts import fact, once, subject
@@ -23,7 +23,7 @@ from kafkalint.model.facts.nodes import runs
 from kafkalint.model.facts.settings import effective_for, is_set
 from kafkalint.model.facts.storage.data_directories import is_within
 
-_TRUSTSTORE = "javax.net.ssl.trustStore"
+_TRUSTSTORE_PROPERTY = "javax.net.ssl.trustStore"
 _PEM = "PEM"
 _FORMATS = {
     **dict.fromkeys(("pem", "crt", "cer"), _PEM),
@@ -36,10 +36,10 @@ _FORMATS = {
 _RENEWAL_DAYS = 30
 _HOST_CHECK: Final = "ssl.endpoint.identification.algorithm"
 
-_DAY = 86_400
+_SECONDS_PER_DAY = 86_400
 
-_NAME = "inter.broker.listener.name"
-_PROTOCOL = "security.inter.broker.protocol"
+_INTER_BROKER_LISTENER = "inter.broker.listener.name"
+_INTER_BROKER_PROTOCOL = "security.inter.broker.protocol"
 
 
 @check
@@ -51,16 +51,21 @@ def tls_stores(listener: Listener) -> Problems:
         return
     yield from _keystore_location(listener)
     yield from _key_usage(listener)
-    yield from list(_store_format(listener, "ssl.keystore")) or _keystore_password(listener)
-    yield from _store_format(listener, "ssl.truststore")
-    yield from list(_ignored_truststore(listener)) or _missing_truststore(listener)
+    if problem := _store_format(listener, "ssl.keystore") or _keystore_password(listener):
+        yield problem
+    if problem := _store_format(listener, "ssl.truststore"):
+        yield problem
+    if problem := _ignored_truststore(listener):
+        yield problem
+    else:
+        yield from _missing_truststore(listener)
 
 
 def _keystore_location(listener: Listener) -> Problems:
     path = effective_for(listener, "ssl.keystore.location")
     if path.is_unknown:
         yield path
-    elif path.data:
+    elif path.get():
         if not path.is_default and _lacks_mount(listener.node, str(path.data)):
             yield Problem("keystore-not-mounted", path.origins, path=path)
     elif _lacks_keystore(listener):
@@ -68,14 +73,16 @@ def _keystore_location(listener: Listener) -> Problems:
 
 
 def _key_usage(listener: Listener) -> Problems:
-    """Yield the purposes that the certificate lacks. Between nodes, it is also a client's."""
+    """Yield the extended key usages that the listener's certificate lacks."""
     node = listener.node
     required = {"serverAuth"}
-    is_internal = listener.is_inter_broker.or_else(False) or listener.is_controller.or_else(False)
+    # Between nodes, the same certificate is also the client certificate.
+    is_internal = listener.is_inter_broker.is_true or listener.is_controller.is_true
     if is_internal and client_auth(listener).or_else("") == "required":
         required.add("clientAuth")
-    for setting in ("ssl.keystore.certificate.chain", "ssl.keystore.location"):
-        key = listener.prefix + setting if listener.prefix + setting in node.settings else setting
+    for key in ("ssl.keystore.certificate.chain", "ssl.keystore.location"):
+        if listener.prefix + key in node.settings:
+            key = listener.prefix + key
         if certificate := node.certificates.get(key):
             for purpose in sorted(required & certificate.data.excluded_purposes):
                 yield Problem("key-usage-missing", certificate.origins, purpose)
@@ -83,87 +90,123 @@ def _key_usage(listener: Listener) -> Problems:
 
 def _lacks_keystore(listener: Listener) -> bool:
     values = (effective_for(listener, f"ssl.keystore.{key}") for key in ("location", "key"))
-    return not any(value.is_unknown or value.data for value in values)
+    return not any(value.is_unknown or value.get() for value in values)
 
 
-def _store_settings(listener: Listener, store: str) -> list[Value[object]]:
-    return [effective_for(listener, f"{store}.{key}") for key in ("location", "type", "password")]
+class _Store(NamedTuple):
+    """The settings of a keystore or a truststore."""
+
+    location: Value[str]
+    type: Value[str]
+    password: Value[str]
 
 
-def _store_format(listener: Listener, store: str) -> Problems:
-    path, kind, password = _store_settings(listener, store)
-    file = str(path.data or "").rpartition("/")[2]
-    configured = str(kind.data or "").upper()
-    if not file or not configured:
-        return
-    actual = _FORMATS.get(file.lower().rpartition(".")[2], configured)
-    if (actual == _PEM) != (configured == _PEM):
-        origins = all_origins([path] if kind.is_default else [kind, path])
-        yield Problem("store-type-wrong", origins, store, file=file, actual=actual, configured=kind)
-    elif configured == _PEM and (password.data or _is_set_by_image(password, listener.node)):
-        yield Problem("pem-with-password", password.origins, store)
-
-
-def _is_set_by_image(password: Value[object], node: Node) -> bool:
-    # The start script reads the file that such a variable names, and always sets a password.
-    return password.is_unknown and any(
-        variable.name.endswith("STORE_CREDENTIALS")
-        and not set(variable.value.origins).isdisjoint(password.origins)
-        for variable in (node.container.variables if node.container else ())
+def _store(listener: Listener, prefix: str) -> _Store:
+    return _Store(
+        location=effective_for(listener, f"{prefix}.location"),
+        type=effective_for(listener, f"{prefix}.type"),
+        password=effective_for(listener, f"{prefix}.password"),
     )
 
 
-def _keystore_password(listener: Listener) -> Problems:
-    path, kind, password = _store_settings(listener, "ssl.keystore")
+def _store_format(listener: Listener, prefix: str) -> Problem | None:
+    """Return a problem if the store's type does not fit its file extension or its password."""
+    store = _store(listener, prefix)
+    file = store.location.or_else("").rpartition("/")[2]
+    configured = store.type.or_else("").upper()
+    if not file or not configured:
+        return None
+    extension = file.lower().rpartition(".")[2]
+    actual = _FORMATS.get(extension, configured)
+    if (actual == _PEM) != (configured == _PEM):
+        causes = [store.location] if store.type.is_default else [store.type, store.location]
+        origins = all_origins(causes)
+        return Problem(
+            "store-type-wrong", origins, prefix, file=file, actual=actual, configured=store.type
+        )
+    if configured != _PEM:
+        return None
+    if store.password.or_else("") or _is_set_by_image(store.password, listener.node):
+        return Problem("pem-with-password", store.password.origins, prefix)
+    return None
+
+
+def _is_set_by_image(password: Value[str], node: Node) -> bool:
+    if not password.is_unknown or node.container is None:
+        return False
+    for variable in node.container.variables:
+        is_source = not set(variable.value.origins).isdisjoint(password.origins)
+        # The start script reads the file that such a variable names, and always sets a password.
+        if is_source and variable.name.endswith("STORE_CREDENTIALS"):
+            return True
+    return False
+
+
+def _keystore_password(listener: Listener) -> Problem | None:
+    """Return a problem if a keystore that is not in PEM format has no password."""
+    store = _store(listener, "ssl.keystore")
+    needs_password = store.location.or_else("") and store.type.or_else(_PEM).upper() != _PEM
+    if not needs_password or not store.password.is_absent:
+        return None
     # A file without any password probably gets them when it is installed.
-    others = (effective_for(listener, f"ssl.{key}.password") for key in ("key", "truststore"))
-    is_missing = password.is_absent and not all(other.is_absent for other in others)
-    if path.data and is_missing and str(kind.or_else(_PEM)).upper() != _PEM:
-        origins = listener.protocol.origins if path.is_default else path.origins
-        yield Problem("keystore-password-missing", origins)
+    other_keys = ("ssl.key.password", "ssl.truststore.password")
+    if all(effective_for(listener, key).is_absent for key in other_keys):
+        return None
+    origins = listener.protocol.origins if store.location.is_default else store.location.origins
+    return Problem("keystore-password-missing", origins)
 
 
 def _may_have_jvm_truststore(node: Node) -> bool:
-    return any(_TRUSTSTORE in option.or_else(_TRUSTSTORE) for option in node.jvm_options)
+    return any(
+        not option.is_known or _TRUSTSTORE_PROPERTY in option.data for option in node.jvm_options
+    )
 
 
-def _ignored_truststore(listener: Listener) -> Problems:
+def _ignored_truststore(listener: Listener) -> Problem | None:
+    """Return a problem if the image does not turn its truststore variable into a setting."""
     container = listener.node.container
-    if not (
-        container and container.image and container.image.family.startswith(("cp-", "apache-"))
-    ):
-        return
+    if container is None or container.image is None:
+        return None
+    if not container.image.family.startswith(("cp-", "apache-")):
+        return None
     if has_truststore(listener) or _may_have_jvm_truststore(listener.node):
-        return
+        return None
     if _lacks_keystore(listener):
-        return  # The image skips its whole TLS setup, which the missing keystore reports.
-    for variable in container.variables if listener.is_inter_broker.or_else(False) else ():
+        return None  # The image skips its whole TLS setup, which the missing keystore reports.
+    if not listener.is_inter_broker.is_true:
+        return None
+    for variable in container.variables:
         if variable.name == "KAFKA_SSL_TRUSTSTORE_FILENAME":
-            yield Problem("truststore-ignored", variable.value.origins)
+            return Problem("truststore-ignored", variable.value.origins)
+    return None
 
 
 def _missing_truststore(listener: Listener) -> Problems:
-    required = client_auth(listener)
-    if required.need() != "required" or has_truststore(listener):
+    setting = client_auth(listener)
+    if setting.need() != "required" or has_truststore(listener):
         return
     if listener.node.container is None or _may_have_jvm_truststore(listener.node):
-        yield unknown("Java's options may name a truststore", *required.origins)
+        yield unknown("Java's options may name a truststore", *setting.origins)
     else:
-        yield Problem("truststore-missing", required.origins)
+        yield Problem("truststore-missing", setting.origins)
 
 
 def _lacks_mount(node: Node, path: str) -> bool:
-    """Whether nothing provides a keystore: no image, no mount, no command that may create it."""
+    """Return whether no image, mount or command can provide the keystore at `path`."""
     container = node.container
     if container is None or node.partial or container.is_built:
         return False
-    texts = [variable.value.or_else("") or "" for variable in container.variables]
-    may_be_made = container.command.is_known or container.entrypoint.is_known
-    if may_be_made or sum(path in text for text in texts) > 1:
+    if container.image is None or not container.image.family:
         return False
-    targets = [mount.target for mount in container.mounts]
-    is_mounted = any(not target.is_known or is_within(path, target.data) for target in targets)
-    return container.image is not None and bool(container.image.family) and not is_mounted
+    if container.command.is_known or container.entrypoint.is_known:
+        return False
+    mentions = sum(path in variable.value.or_else("") for variable in container.variables)
+    if mentions > 1:
+        return False
+    for mount in container.mounts:
+        if not mount.target.is_known or is_within(path, mount.target.data):
+            return False
+    return True
 
 
 @check
@@ -190,26 +233,26 @@ def checks_host_names(node: Node) -> Value[bool]:
 
 @once
 def _checks_host_names(listener: Listener) -> Value[bool]:
-    tls = uses_tls(listener)
-    value = effective_for(listener, _HOST_CHECK)
-    if not tls.or_else(True):
-        return known(True, *tls.origins)
-    if value.get():
-        return value.map(lambda _: True)
-    tls.need()
-    reason = phrase("security.no-host-verification") if value.is_absent else NO_REASON
-    return Value(False, value.origins, Provenance.KAFKA if reason else Provenance.DERIVED, reason)
+    encrypted = uses_tls(listener)
+    algorithm = effective_for(listener, _HOST_CHECK)
+    if encrypted.is_false:
+        return known(True, *encrypted.origins)
+    if algorithm.get():
+        return algorithm.with_data(True)
+    encrypted.need()  # Without an algorithm, the result depends on the protocol.
+    if algorithm.is_absent:
+        reason = phrase("security.no-host-verification")
+        return known(False, *algorithm.origins, provenance=Provenance.KAFKA, reason=reason)
+    return known(False, *algorithm.origins)
 
 
 @fact
 def disabled_host_check(node: Node) -> str:
     """Return the empty setting that turns off the verification of host names; "" if none."""
-    empty = (
-        key
-        for key, value in node.settings.items()
-        if key.endswith(_HOST_CHECK) and value.is_known and not value.data.strip()
-    )
-    return next(empty, "")
+    for key, value in node.settings.items():
+        if key.endswith(_HOST_CHECK) and value.is_known and not value.data.strip():
+            return key
+    return ""
 
 
 @subject("certificate")
@@ -226,7 +269,7 @@ def certificates(cluster: Cluster) -> Iterable[NamedCertificate]:
 @fact
 def days_left(certificate: NamedCertificate) -> Value[int]:
     """Return the days until it expires; negative if it has expired."""
-    return certificate.end.map(lambda seconds: int((seconds - time.time()) // _DAY))
+    return certificate.end.map(lambda seconds: int((seconds - time.time()) // _SECONDS_PER_DAY))
 
 
 @fact
@@ -245,18 +288,20 @@ def inter_broker_listener(listener: Listener) -> Problems:
     if encrypted.need():
         return
     yield Problem("unencrypted", encrypted.origins, encrypted=encrypted)
-    if not requires_authentication(listener).need() and not listener.is_client.or_else(False):
+    if not requires_authentication(listener).need() and not listener.is_client.is_true:
         yield Problem("anonymous", encrypted.origins, encrypted=encrypted)
 
 
 @fact
 def is_chosen_for_brokers(listener: Listener) -> bool:
     """Return whether the files choose the inter-broker listener, instead of leaving it to Kafka."""
-    return any(is_set(listener.node, key) for key in (_NAME, _PROTOCOL))
+    return any(
+        is_set(listener.node, key) for key in (_INTER_BROKER_LISTENER, _INTER_BROKER_PROTOCOL)
+    )
 
 
 @fact
 def has_unknown_purpose(listener: Listener) -> bool:
     """Return whether neither clients, brokers nor controllers are known to use the listener."""
     purposes = (listener.is_client, listener.is_inter_broker, listener.is_controller)
-    return not any(purpose.or_else(False) for purpose in purposes)
+    return not any(purpose.is_true for purpose in purposes)
