@@ -6,14 +6,12 @@ the documentation of each console; none of those listed here requires a login by
 
 from __future__ import annotations
 
-import re
-
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, known, unknown
+from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import images
-from kafkalint.model import Cluster, Container, Node, RelatedService
+from kafkalint.model import Cluster, Container, Node, RelatedService, Variable
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.container_ports import (
     INTERFACES,
@@ -25,15 +23,17 @@ from kafkalint.model.facts.listeners.container_ports import (
 
 # Each console names its authentication settings differently. The list is deliberately broad, so
 # that a protected console is not reported as exposed.
-_LOGIN_VARIABLE = regex(
+_AUTHENTICATION_VARIABLE = regex(
     r"AUTHENTICATION_(?:METHOD|ROLES|REALM)|REST_EXTENSION_CLASSES|RESOURCE_EXTENSION_CLASS"
     r"|SSL_CLIENT_AUTH|AUTH_TYPE|BASIC_AUTH|AUTH_ENABLED|AUTH_USER|LOGIN|OAUTH|LDAP|SECURITY_USER"
     r"|SPRING_SECURITY|MICRONAUT_SECURITY|AKHQ_SECURITY|JWT|REGISTRY_AUTH"
 )
 _CLIENT_VARIABLE = regex(r"\AKAFKA_CLUSTERS_|SASL|BASIC_AUTH_(?:USER_INFO|CREDENTIALS)")
 """Variables for its own connections to Kafka or to other services."""
-_OFF = regex(r"(?i)\s*(?:disabled|none|false|no|)\s*\Z")
-_CONFIG = regex(r"\.(?:ya?ml|conf|properties|json|toml|jaas)\Z")
+_DISABLED = regex(r"(?i)\s*(?:disabled|none|false|no|)\s*\Z")
+_SECURITY_SECTION = regex(r"(?m)^\s*(?:security|login):")
+"""The start of an authentication section in a variable that holds YAML."""
+_CONFIGURATION_FILE = regex(r"\.(?:ya?ml|conf|properties|json|toml|jaas)\Z")
 
 
 def _admin_interface_of(
@@ -46,8 +46,10 @@ def _admin_interface_of(
     interface = _interface(related_service, container, number)
     if not interface.or_else(""):
         return interface
-    login = _requires_authentication(container)
-    return interface if login.or_else(True) is False else login.map(lambda _: "")
+    is_protected = _requires_authentication(container)
+    if is_protected.is_false:
+        return interface
+    return is_protected.map(lambda _: "")
 
 
 def _interface(
@@ -65,26 +67,27 @@ def _interface(
     ports = listening_ports(related_service)
     if ports is None:
         return unknown("its listeners have no value in these files", *number.origins)
-    return known(
-        role if number.data in (ports or {default_port(related_service)}) else "", *number.origins
-    )
+    api_ports = ports or {default_port(related_service)}
+    return known(role if number.data in api_ports else "", *number.origins)
 
 
 def _requires_authentication(container: Container) -> Value[bool]:
     for variable in container.variables:
-        is_login = _LOGIN_VARIABLE.search(variable.name)
-        if _CLIENT_VARIABLE.search(variable.name):
-            is_login = None
-        if is_login and not _OFF.match(str(variable.value.or_else("unknown"))):
-            return known(True, *variable.value.origins)
-        if variable.value.is_known and re.search(
-            r"(?m)^\s*(?:security|login):", variable.value.data
-        ):
+        if _enables_authentication(variable):
             return known(True, *variable.value.origins)
     for mount in container.mounts:
-        if _CONFIG.search(mount.target.or_else("") or ""):
+        if _CONFIGURATION_FILE.search(mount.target.or_else("")):
             return unknown("its mounted configuration may require a login", mount.origin)
     return known(False)
+
+
+def _enables_authentication(variable: Variable) -> bool:
+    value = variable.value
+    if _SECURITY_SECTION.search(value.or_else("")):
+        return True
+    if not _AUTHENTICATION_VARIABLE.search(variable.name) or _CLIENT_VARIABLE.search(variable.name):
+        return False
+    return not value.is_known or not _DISABLED.match(value.data)
 
 
 @fact
@@ -101,39 +104,47 @@ def admin_interface(port: PublishedPort) -> Value[str]:
         return known("", port.anchor)
     if node.software == "zookeeper":
         return _zookeeper_interface(node, number)
-    own = listener(port)
-    if own is not None and own.is_controller.or_else(False):
+    port_listener = listener(port)
+    if port_listener is not None and port_listener.is_controller.is_true:
         return known("controller", port.port.origin)
-    connect = node.settings.get("zookeeper.connect")  # some images run both in one container
-    host, _, client = (connect.or_else("") if connect else "").partition("/")[0].rpartition(":")
-    if is_loopback(host) and number.is_known and client == str(number.data):
+    # Some images run Kafka and ZooKeeper in one container.
+    connect = node.settings.get("zookeeper.connect", absent()).or_else("")
+    servers, _, _ = connect.partition("/")
+    host, _, client_port = servers.rpartition(":")
+    if is_loopback(host) and number.is_known and client_port == str(number.data):
         return known("zookeeper-client", port.port.origin)
     return known("", port.anchor)
 
 
-def _ports_of_clients(cluster: Cluster) -> set[str]:
+def _zookeeper_ports_in_use(cluster: Cluster) -> set[str]:
     """Return the ports on which the brokers connect to ZooKeeper."""
-    values = (node.settings.get("zookeeper.connect") for node in cluster.nodes)
-    texts = (value.data.partition("/")[0] for value in values if value and value.is_known)
-    addresses = (address.partition(":") for text in texts for address in text.split(","))
-    return {port.strip() if colon else "2181" for _, colon, port in addresses}
+    ports = set()
+    for node in cluster.nodes:
+        connect = node.settings.get("zookeeper.connect")
+        if connect is None or not connect.is_known:
+            continue
+        servers, _, _ = connect.data.partition("/")
+        for address in servers.split(","):
+            _, colon, port = address.partition(":")
+            ports.add(port.strip() if colon else "2181")
+    return ports
 
 
 def _zookeeper_interface(node: Node, number: Value[int]) -> Value[str]:
     if not number.is_known:
         return unknown(number.reason or phrase("port.unknown"), *number.origins)
-    text = str(number.data)
-    client = node.settings.get("clientPort")
-    if client is not None and client.is_known and client.data.strip() == text:
+    port = str(number.data)
+    client_port = node.settings.get("clientPort")
+    if client_port is not None and client_port.is_known and client_port.data.strip() == port:
         return known("zookeeper-client", *number.origins)
-    if client is None and text in _ports_of_clients(node.cluster):
+    if client_port is None and port in _zookeeper_ports_in_use(node.cluster):
         return known("zookeeper-client", *number.origins)
     for key, value in node.settings.items():
         if not key.startswith("server.") or not value.is_known:
             continue
-        peers, _, own = value.data.partition(";")
-        if own.rpartition(":")[2].strip() == text:
+        peer_address, _, client_address = value.data.partition(";")
+        if client_address.rpartition(":")[2].strip() == port:
             return known("zookeeper-client", *number.origins)
-        if text in peers.split(":")[1:3]:
+        if port in peer_address.split(":")[1:3]:
             return known("zookeeper-peer", *number.origins)
     return known("", *number.origins)

@@ -50,23 +50,33 @@ from kafkalint.model.kubernetes.strimzi import StrimziKafka, StrimziListener
 _WILDCARDS = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
 _HOST_AND_PORT = regex(r"[^:]+:\d+")
 
-_ADVERTISING = ("KAFKA_ADVERTISED_PORT", "KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS")
+_ADVERTISED_PORT_VARIABLES = (
+    "KAFKA_ADVERTISED_PORT",
+    "KAFKA_LISTENERS",
+    "KAFKA_ADVERTISED_LISTENERS",
+)
 
-_DOCKER_BRIDGE = "172.17.0.1"  # of every Docker host
+_DOCKER_BRIDGE = "172.17.0.1"  # Every Docker host has this address.
 _LINK_LOCAL = regex(r"(?i)169\.254\.|\[?fe[89ab][0-9a-f]:")
-_FOR_BROKERS = regex(r"(?i)inter|repl|inside|private|^brokers?$")  # names of their listeners
+_INTER_BROKER_NAME = regex(r"(?i)inter|repl|inside|private|^brokers?$")
 
 
 @check
 def advertised_addresses(node: Node) -> Problems:
     """Yield the root problem of each listener, with settings that repair all of them."""
     by_name = {listener.name: listener for listener in listeners(node)}
-    results = [*first_per_item(_unusable_addresses(node))]
-    broken = {result.item for result in results if isinstance(result, Problem)}
-    if not any(_is_only_local(by_name[name]) for name in broken & by_name.keys()):
-        results = [*first_per_item(chain(results, _local_addresses(node)))]
-    yield from (result for result in results if not isinstance(result, Problem))
-    if not (problems := [result for result in results if isinstance(result, Problem)]):
+    results = list(first_per_item(_unusable_addresses(node)))
+    broken_names = {result.item for result in results if isinstance(result, Problem)}
+    if not any(_is_only_local(by_name[name]) for name in broken_names & by_name.keys()):
+        results = list(first_per_item(chain(results, _local_addresses(node))))
+
+    problems = []
+    for result in results:
+        if isinstance(result, Problem):
+            problems.append(result)
+        else:
+            yield result
+    if not problems:
         return
     advertised = split_advertised(node) or _repaired_advertised(node, problems)
     bound = split_listeners(node) or _repaired_listeners(node, advertised)
@@ -111,18 +121,20 @@ def _invalid_host(listener: Listener) -> Problems:
 def _shared_address(listener: Listener) -> Problems:
     node = listener.node
     host = listener.advertised_host
-    address = (str(host.data).lower(), listener.advertised_port.data)
-    if _addresses(node).get(address) is not listener:
+    if not host.is_known or not listener.advertised_port.is_known:
+        return
+    address = (host.data.lower(), listener.advertised_port.data)
+    if _listeners_by_address(node).get(address) is not listener:
         return
     for other in brokers(node.cluster):
-        theirs = _addresses(other).get(address)
-        if theirs is None or other is node or not may_run_together(node, other):
+        other_listener = _listeners_by_address(other).get(address)
+        if other_listener is None or other is node or not may_run_together(node, other):
             continue
-        is_owner = _publishes(node, listener) and not _publishes(other, theirs)
+        is_owner = _publishes(node, listener) and not _publishes(other, other_listener)
         if not is_loopback(address[0]) or (share_host(node, other) and not is_owner):
             yield Problem(
                 "address-shared",
-                all_origins((host, theirs.advertised_host)),
+                all_origins((host, other_listener.advertised_host)),
                 listener.name,
                 other=other,
             )
@@ -136,8 +148,8 @@ def _shared_address(listener: Listener) -> Problems:
 
 
 @once
-def _addresses(node: Node) -> dict[tuple[str, int], Listener]:
-    """Advertised listeners by host and port, without those that use the machine's own name."""
+def _listeners_by_address(node: Node) -> dict[tuple[str, int], Listener]:
+    """Return the advertised listeners by host and port, except those that advertise no host."""
     return {
         (listener.advertised_host.data.lower(), listener.advertised_port.data): listener
         for listener in advertised_listeners(node)
@@ -175,10 +187,15 @@ def _shared_overrides(resource: StrimziKafka, listener: StrimziListener) -> Prob
 
 
 def _publishes(node: Node, listener: Listener) -> bool:
-    """Whether Docker leads from the listener's advertised port on the host to its own."""
-    wanted = (listener.advertised_port.data, listener.port.data)
-    ports = node.container.ports if node.container else ()
-    return any((port.published.data, port.target.data) == wanted for port in ports)
+    """Return whether Docker forwards the advertised port on the host to the listener's port."""
+    if node.container is None:
+        return False
+    advertised = listener.advertised_port.or_else(None)
+    bound = listener.port.or_else(None)
+    return any(
+        port.published.or_else(None) == advertised and port.target.or_else(None) == bound
+        for port in node.container.ports
+    )
 
 
 def _loopback_in_container(listener: Listener) -> Problems:
@@ -187,7 +204,7 @@ def _loopback_in_container(listener: Listener) -> Problems:
     if redirects_brokers(listener):
         yield Problem("localhost-for-brokers", origins, listener.name)
     clients = redirected_containers(node)
-    if clients.data and listener is advertised_listeners(node)[0]:
+    if clients.or_else(()) and listener is advertised_listeners(node)[0]:
         yield Problem(
             "localhost-for-containers",
             (*origins, *clients.origins),
@@ -220,9 +237,9 @@ def _bound_to_loopback(listener: Listener) -> Problems:
     if runs(node) or node.pod is not None or not is_loopback(bound.or_else("") or ""):
         return
     if _is_published(listener):
-        return  # published-port-mismatch reports it
+        return  # The rule published-port-mismatch reports it.
     if node.container and str(host.or_else("")).lower() not in map(str.lower, node.container.names):
-        return  # another port may lead to it
+        return  # Another port may forward to it.
     may_be_proxied = listener.port.or_else(0) != listener.advertised_port.or_else(-1)
     if not may_be_proxied and not is_loopback(host.or_else("localhost")):
         yield Problem("bound-to-loopback", all_origins((bound, host)), listener.name)
@@ -235,30 +252,30 @@ def _unknown_name(listener: Listener) -> Problems:
     host = str(listener.advertised_host.or_else("") or "").lower()
     if host in (*container.names, *container.other_hosts, *DOCKER_HOST) or is_loopback(host):
         return
-    names = container.resolves
-    service = container.service_ports.get(host)
-    is_unknown = names is not None and host not in names and regex(r"[a-z][\w-]*").fullmatch(host)
-    if is_unknown and _is_published(listener):
+    resolvable_names = container.resolves
+    service_ports = container.service_ports.get(host)
+    is_unresolvable = (
+        resolvable_names is not None
+        and host not in resolvable_names
+        and regex(r"[a-z][\w-]*").fullmatch(host)
+    )
+    if is_unresolvable and _is_published(listener):
         reason = f"{host} is not a container, but may be the Docker host; use `kafkalint live`"
         yield unknown(reason, *listener.advertised_host.origins)
-    elif is_unknown or (service is not None and service.is_absent):
+    elif is_unresolvable or (service_ports is not None and service_ports.is_absent):
         yield Problem("host-unknown", listener.advertised_host.origins, listener.name)
 
 
 def _container_id(listener: Listener) -> Problems:
+    """Yield a problem if TLS clients must verify a host name that is the container's ID."""
     node = listener.node
     host = listener.advertised_host
-    if (
-        node.container is None
-        or node.pod
-        or not node.container.hostname.is_absent
-        or host.or_else("?")
-    ):
+    if node.container is None or node.pod or not node.container.hostname.is_absent:
         return
-    algorithm = node.settings.get("ssl.endpoint.identification.algorithm", absent()).or_else(
-        "https"
-    )
-    is_verified = algorithm and versions.at_least(node.version, "2.0").or_else(False)
+    if not host.is_known or host.data:
+        return
+    algorithm = node.settings.get("ssl.endpoint.identification.algorithm", absent())
+    is_verified = algorithm.or_else("https") and versions.at_least(node.version, "2.0").is_true
     if is_verified and str(listener.protocol.or_else("")).endswith("SSL"):
         yield Problem("container-id-with-tls", host.origins, listener.name)
 
@@ -279,81 +296,104 @@ def _not_advertised(node: Node) -> Problems:
 
 def _repaired_advertised(node: Node, problems: list[Problem]) -> str:
     """Return advertised.listeners with reachable hosts and ports, or "" if they are not clear."""
-    written = written_text(node, ADVERTISED)
-    codes = {problem.item: problem.code for problem in problems}
+    codes_by_name = {problem.item: problem.code for problem in problems}
+    entries = written_text(node, ADVERTISED).split(",")
+    repaired = [_repaired_entry(node, entry, codes_by_name) for entry in entries]
+    return ",".join(repaired) if repaired != entries else ""
+
+
+def _repaired_entry(node: Node, entry: str, codes_by_name: dict[str, str]) -> str:
     by_name = {listener.name: listener for listener in advertised_listeners(node)}
-    ports = node.container.ports if node.container else ()
-    entries = []
-    for entry in written.split(","):
-        point = next(iter(endpoints(entry)), None)
-        if point and (listener := by_name.get(point.name)):
-            code = codes.get(point.name)
-            if code == "wildcard" or (code == "host-unknown" and host_name(node)):
-                entry = entry.replace(f"://{point.host}:", f"://{host_name(node)}:")
-            bound = listener.port.or_else(None)
-            public = [
-                port.published.or_else(None) for port in ports if port.target.or_else(0) == bound
-            ]
-            if (
-                len(public) == 1
-                and public[0]
-                and (code == "address-shared" or is_loopback(point.host))
-            ):
-                entry = f"{entry.rpartition(':')[0]}:{public[0]}"
-        entries.append(entry)
-    return ",".join(entries) if entries != written.split(",") else ""
+    endpoint = next(iter(endpoints(entry)), None)
+    if endpoint is None or endpoint.name not in by_name:
+        return entry
+    code = codes_by_name.get(endpoint.name)
+    if code == "wildcard" or (code == "host-unknown" and host_name(node)):
+        entry = entry.replace(f"://{endpoint.host}:", f"://{host_name(node)}:")
+    host_port = _only_host_port(by_name[endpoint.name])
+    if host_port and (code == "address-shared" or is_loopback(endpoint.host)):
+        name_and_host, _, _ = entry.rpartition(":")
+        entry = f"{name_and_host}:{host_port}"
+    return entry
+
+
+def _only_host_port(listener: Listener) -> int | None:
+    """Return the host port that is mapped to the listener; None unless there is exactly one."""
+    container = listener.node.container
+    if container is None:
+        return None
+    bound = listener.port.or_else(None)
+    mappings = [port for port in container.ports if port.target.or_else(0) == bound]
+    if len(mappings) != 1:
+        return None
+    return mappings[0].published.or_else(None)
 
 
 def _repaired_listeners(node: Node, new_advertised: str) -> str:
-    written = written_text(node, "listeners")
-    if not written and new_advertised and node.container is not None:
+    configured = written_text(node, "listeners")
+    if not configured and new_advertised and node.container is not None:
         # The image would derive new ports from advertised.listeners.
-        return ",".join(f"{own.name}://:{own.port.map(str).or_else('')}" for own in listeners(node))
-    is_advertised = "://0.0.0.0:" in written and not written_text(node, ADVERTISED)
-    return written.replace("://0.0.0.0:", "://:") if is_advertised else ""
+        return ",".join(
+            f"{listener.name}://:{listener.port.map(str).or_else('')}"
+            for listener in listeners(node)
+        )
+    is_advertised = "://0.0.0.0:" in configured and not written_text(node, ADVERTISED)
+    return configured.replace("://0.0.0.0:", "://:") if is_advertised else ""
 
 
 def advertised_port(listener: Listener) -> Problems:
     """Yield a problem if Docker does not forward the advertised port to the listener."""
-    node = listener.node
     container = listener.node.container
     host = listener.advertised_host
-    number = listener.advertised_port
+    advertised = listener.advertised_port
     bound = listener.port
-    if not (container and has_own_network(container) and number.is_known and bound.is_known):
+    if container is None or not has_own_network(container):
+        return
+    if not advertised.is_known or not bound.is_known:
         return
     if host.is_known and not is_published_host(host.data, container):
-        if _is_unheard(listener, container):
-            yield Problem("port-not-bound", all_origins((number, bound)), listener.name)
-        return
-    others = [other.port.data for other in listeners(node) if other is not listener]
-    if host.is_unknown and number.data not in others:  # a proxy may forward it
-        return
-    if node.pod is not None and is_loopback(host.or_else("")):  # for kubectl port-forward
-        return
+        if _advertises_unbound_port(listener, container):
+            yield Problem("port-not-bound", all_origins((advertised, bound)), listener.name)
+    elif not _may_be_forwarded(listener):
+        yield from _port_mappings(listener, container)
+
+
+def _may_be_forwarded(listener: Listener) -> bool:
+    """Return whether a proxy or `kubectl port-forward` may serve the advertised address."""
+    node = listener.node
+    host = listener.advertised_host
+    other_ports = [other.port.or_else(None) for other in listeners(node) if other is not listener]
+    if host.is_unknown and listener.advertised_port.data not in other_ports:
+        return True
+    return node.pod is not None and is_loopback(host.or_else(""))
+
+
+def _port_mappings(listener: Listener, container: Container) -> Problems:
+    """Yield a problem if no port mapping leads from the advertised port to the listener."""
     if any(not port.target.is_known for port in container.ports):
         return
-    if published := [port for port in container.ports if port.target.data == bound.data]:
-        yield from _published_port(listener, published, container)
-    elif (stray := misdirected_port(node)) and stray.published.data == number.data:
-        yield Problem(
-            "port-of-other-listener",
-            (*number.origins, stray.origin),
-            listener.name,
-            target=stray.target.data,
-        )
-    elif _is_closed(node):
-        yield Problem("port-not-published", number.origins, listener.name)
+    mappings = [port for port in container.ports if port.target.data == listener.port.data]
+    if mappings:
+        yield from _published_port(listener, mappings, container)
+        return
+    advertised = listener.advertised_port
+    misdirected = misdirected_port(listener.node)
+    if misdirected and misdirected.published.or_else(None) == advertised.data:
+        origins = (*advertised.origins, misdirected.origin)
+        target = misdirected.target.data
+        yield Problem("port-of-other-listener", origins, listener.name, target=target)
+    elif _is_isolated(listener.node):
+        yield Problem("port-not-published", advertised.origins, listener.name)
 
 
-def _published_port(listener: Listener, published: list[Port], container: Container) -> Problems:
+def _published_port(listener: Listener, mappings: list[Port], container: Container) -> Problems:
     host = listener.advertised_host.or_else("")
-    number = listener.advertised_port
-    matching = [port for port in published if _may_be(port, number.data, container)]
-    origins = (*number.origins, *(port.origin for port in matching or published))
+    advertised = listener.advertised_port
+    matching = [port for port in mappings if _may_be_published_as(port, advertised.data, container)]
+    origins = (*advertised.origins, *(port.origin for port in matching or mappings))
     if not matching:
-        if fixed := [port.published.data for port in published if port.published.data]:
-            yield Problem("port-mismatch", origins, listener.name, published=fixed)
+        if host_ports := [port.published.data for port in mappings if port.published.or_else(0)]:
+            yield Problem("port-mismatch", origins, listener.name, published=host_ports)
         else:
             yield Problem("port-random", origins, listener.name)
     elif is_loopback(host):
@@ -363,22 +403,22 @@ def _published_port(listener: Listener, published: list[Port], container: Contai
         yield Problem("port-on-loopback", origins, listener.name, bound=matching[0].host_ip.data)
 
 
-def _is_unheard(listener: Listener, container: Container) -> bool:
-    """Whether it is advertised by a name of its container and a port that nothing there has.
-
-    On the host, the name may lead to a published port.
-    """
-    number = listener.advertised_port.data
+def _advertises_unbound_port(listener: Listener, container: Container) -> bool:
+    """Return whether it advertises a name of its container with a port that nothing opens."""
     node = listener.node
+    names = {name.lower() for name in container.names}
+    if node.pod is not None or listener.advertised_host.data.lower() not in names:
+        return False
     open_ports = [other.port for other in listeners(node)]
-    open_ports += [end for port in container.ports for end in (port.published, port.target)]
-    names = map(str.lower, container.names if node.pod is None else ())
-    is_own = str(listener.advertised_host.data).lower() in names
-    return is_own and all(other.is_known and other.data != number for other in open_ports)
+    # On the host, the name may lead to a published port.
+    for mapping in container.ports:
+        open_ports += [mapping.published, mapping.target]
+    advertised = listener.advertised_port.data
+    return all(port.is_known and port.data != advertised for port in open_ports)
 
 
-def _is_closed(node: Node) -> bool:
-    """Whether it advertises nothing but localhost, and neither the host nor others share that."""
+def _is_isolated(node: Node) -> bool:
+    """Return whether it advertises only localhost, publishes no port and shares no network."""
     container = node.container
     return (
         container is not None
@@ -389,51 +429,53 @@ def _is_closed(node: Node) -> bool:
     )
 
 
-def _may_be(port: Port, number: int, container: Container) -> bool:
-    """Whether the host's port may be this one; images find out a picked one by Docker's socket.
-
-    They do that where no variable gives them the port (start-kafka.sh of wurstmeister/kafka).
-    """
-    if port.published.is_absent:
-        is_advertised = any(variable.name in _ADVERTISING for variable in container.variables)
-        return not is_advertised and any(
-            "docker.sock" in str(x.target.data) for x in container.mounts
-        )
-    return bool(port.published.or_else(number) == number)
+def _may_be_published_as(port: Port, number: int, container: Container) -> bool:
+    """Return whether `number` may be the host port of a mapping."""
+    if not port.published.is_absent:
+        return port.published.or_else(number) == number
+    # Docker picks the host port. Unless a variable sets the advertised port, an image can look it
+    # up through Docker's socket (start-kafka.sh of wurstmeister/kafka).
+    if any(variable.name in _ADVERTISED_PORT_VARIABLES for variable in container.variables):
+        return False
+    return any("docker.sock" in mount.target.or_else("") for mount in container.mounts)
 
 
 def _local_addresses(node: Node) -> Problems:
-    """Yield a problem if clients on other machines are sent to an address of their own."""
+    """Yield a problem if clients on other machines get an address that is local to them."""
     advertised = advertised_listeners(node)
+    resolved = [listener for listener in advertised if listener.advertised_host.is_known]
     local: Sequence[Listener] = ()
-    if all(_is_only_local(own) for own in advertised if own.advertised_host.is_known):
-        if doubt := _possible_remote_address(node):
-            yield doubt
+    if all(map(_is_only_local, resolved)):
+        if remote_address := _possible_remote_address(node):
+            yield remote_address
         else:
             local = advertised
-    if local := local or _local_client_listeners(node) or _exposed_local_listeners(node):
-        hosts = [own.advertised_host for own in local]
-        is_default = any(is_overridable(own.advertised_host) for own in advertised)
-        yield Problem(
-            "local-only",
-            all_origins(hosts),
-            local[0].name,
-            host=hosts[0].data,
-            is_overridable=is_default,
-            is_only_address=len(local) == len(advertised),
-        )
+    local = local or _local_client_listeners(node) or _exposed_local_listeners(node)
+    if not local:
+        return
+    hosts = [listener.advertised_host for listener in local]
+    yield Problem(
+        "local-only",
+        all_origins(hosts),
+        local[0].name,
+        host=hosts[0].or_else(None),
+        is_overridable=any(is_overridable(listener.advertised_host) for listener in advertised),
+        is_only_address=len(local) == len(advertised),
+    )
 
 
 def _possible_remote_address(node: Node) -> Value[str] | None:
+    """Return an unknown value if the local addresses do not prove a problem, else None."""
     advertised = advertised_listeners(node)
-    written = node.settings.get("advertised.listeners")
-    is_complete = written is not None and written.is_known and not unresolved_entry(written.data)
-    for listener in advertised if is_complete else listeners(node):
-        if listener.advertised_host.is_unknown and not listener.is_controller.or_else(False):
+    setting = node.settings.get(ADVERTISED, absent())
+    is_complete = setting.is_known and not unresolved_entry(setting.data)
+    candidates = advertised if is_complete else listeners(node)
+    for listener in candidates:
+        if listener.advertised_host.is_unknown and not listener.is_controller.is_true:
             return listener.advertised_host
     if advertised and node.cluster.running is not None:
         reason = "the cluster was reached over loopback, so its clients may be on the same machine"
-        return unknown(reason, *all_origins(own.advertised_host for own in advertised))
+        return unknown(reason, *all_origins(listener.advertised_host for listener in advertised))
     return None
 
 
@@ -443,43 +485,45 @@ def _is_only_local(listener: Listener) -> bool:
     if not host.is_known or is_overridable(host):
         return False
     address: str = host.data
-    is_own = is_loopback(address) or address == _DOCKER_BRIDGE
-    return is_own or _LINK_LOCAL.match(address) is not None
+    is_local = is_loopback(address) or address == _DOCKER_BRIDGE
+    return is_local or _LINK_LOCAL.match(address) is not None
 
 
 def _local_client_listeners(node: Node) -> list[Listener]:
     """Return the client listeners if all are on loopback and the others are only for brokers."""
     advertised = advertised_listeners(node)
-    clients = [own for own in advertised if own.is_client.or_else(True)]
-    internal = [own for own in advertised if own not in clients]
+    clients = [listener for listener in advertised if listener.is_client.or_else(True)]
+    internal = [listener for listener in advertised if listener not in clients]
     if (
         len(brokers(node.cluster)) < 2
         or not internal
         or not all(map(is_advertised_on_loopback, clients))
     ):
         return []
-    is_reserved = all(
-        _FOR_BROKERS.search(own.name) and not is_advertised_on_loopback(own) and not _is_used(own)
-        for own in internal
+    are_only_for_brokers = all(
+        _INTER_BROKER_NAME.search(listener.name)
+        and not is_advertised_on_loopback(listener)
+        and not _is_used(listener)
+        for listener in internal
     )
-    return clients if is_reserved else []
+    return clients if are_only_for_brokers else []
 
 
 def _exposed_local_listeners(node: Node) -> list[Listener]:
-    if node.pod is not None or runs(node):  # localhost may be for kubectl port-forward
+    if node.pod is not None or runs(node):  # localhost may be for kubectl port-forward.
         return []
     by_protocol: dict[str, list[Listener]] = {}
     for listener in advertised_listeners(node):
         if exposure(listener).or_else(None) in ("public", "network"):
             by_protocol.setdefault(listener.protocol.or_else(""), []).append(listener)
     for group in by_protocol.values():
-        if all(is_loopback(own.advertised_host.or_else("")) for own in group):
+        if all(is_loopback(listener.advertised_host.or_else("")) for listener in group):
             return group
     return []
 
 
 def _is_used(listener: Listener) -> bool:
-    """Whether clients may use it: it is published, or a related service connects to it."""
+    """Return whether the listener may be public, or a related service connects to it."""
     is_public = exposure(listener).or_else("public") == "public"
     return is_public or listener.name in _names_in_use(listener.node.cluster)
 
@@ -487,12 +531,12 @@ def _is_used(listener: Listener) -> bool:
 @once
 def _names_in_use(cluster: Cluster) -> frozenset[str]:
     """Return the names of the listeners that related services bootstrap from."""
-    return frozenset(
-        listener.name
-        for node in brokers(cluster)
-        for listener in listeners(node)
-        if any(connects_to(service, node, (listener,)) for service in cluster.related_services)
-    )
+    names = set()
+    for node in brokers(cluster):
+        for listener in listeners(node):
+            if any(connects_to(service, node, (listener,)) for service in cluster.related_services):
+                names.add(listener.name)
+    return frozenset(names)
 
 
 def _is_published(listener: Listener) -> bool:

@@ -14,7 +14,7 @@ from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
+from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.images import recognise
 from kafkalint.model import (
@@ -51,7 +51,7 @@ from kafkalint.model.facts.nodes import is_broker
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
 
-_OF_CONFLUENT = frozenset(
+_CONFLUENT_BOOTSTRAP_VARIABLES = frozenset(
     "CONNECT_BOOTSTRAP_SERVERS KAFKA_REST_BOOTSTRAP_SERVERS KSQL_BOOTSTRAP_SERVERS"
     " SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS".split()
 )
@@ -61,13 +61,13 @@ _REFERENCE = regex(r"\$[{(]?(\w+)")
 _Connection = Problem | Value[None] | None
 """The result of connecting: a problem, an unknown value, or None if the connection works."""
 
-_OF_MSK = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")
-_MECHANISMS = {"96": "scram-sha512", "98": "aws-iam"}
-"""What the Kafka provider has to log in with, by how the port of Amazon MSK ends."""
-_PARTS = ("", "CLIENT_", "PROPERTIES_")
+_MSK_HOST = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")
+_MSK_MECHANISMS = {"96": "scram-sha512", "98": "aws-iam"}
+"""The `sasl_mechanism` of Terraform's Kafka provider, by the last two digits of the MSK port."""
+_SETTING_INFIXES = ("", "CLIENT_", "PROPERTIES_")
 
 _STARTS_KAFKA = regex(r"server-start|/etc/kafka/docker/run")
-_STARTS_IMAGE = regex(r"/etc/confluent/docker/run")  # a broker, or Connect and its like
+_STARTS_IMAGE = regex(r"/etc/confluent/docker/run")  # also in images that are not brokers
 
 
 @check
@@ -114,10 +114,10 @@ def _has_known_network(client: RelatedService, container: Container) -> bool:
 def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterator[Problem]:
     # The user who installs a chart without brokers supplies their address.
     is_placeholder = client.cluster.unit is not None and client.cluster.unit.uses_defaults
-    for name, value, match, listed in named_addresses(container):
+    for name, value, match, address_list in named_addresses(container):
         variable = Variable(name, value)
-        written = match["servers"]
-        addresses = servers(listed)[0]
+        address_text = match["servers"]
+        addresses = servers(address_list)[0]
         defects = [service_defect(address, container) for address in addresses]
         is_described = client.cluster.nodes or (
             not is_placeholder and all(is_loopback(address.host) for address in addresses)
@@ -125,18 +125,20 @@ def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterat
         if any(address.host in {*container.other_hosts} - DOCKER_HOST for address in addresses):
             continue
         if is_described and all(defect.is_known for defect in defects):
-            code = defects[0].data
-            host = addresses[0].host
-            values = (
-                {"qualified": f"{host}.{container.service_ports[host].reason.value('namespace')}"}
-                if code == "service-in-other-namespace"
-                else {}
-            )
-            yield _address_problem(
-                Problem(code, all_origins((value, *defects)), "", **values), variable, written
-            )
+            origins = all_origins((value, *defects))
+            cause = _service_problem(defects[0].data, origins, addresses[0].host, container)
+            yield _address_problem(cause, variable, address_text)
         elif _has_known_network(client, container):
             yield from _docker_connection(client, container, variable, match, addresses)
+
+
+def _service_problem(
+    code: str, origins: tuple[Origin, ...], host: str, container: Container
+) -> Problem:
+    if code != "service-in-other-namespace":
+        return Problem(code, origins)
+    namespace = container.service_ports[host].reason.value("namespace")
+    return Problem(code, origins, qualified=f"{host}.{namespace}")
 
 
 def _docker_connection(
@@ -147,12 +149,12 @@ def _docker_connection(
     addresses: list[Address],
 ) -> Iterator[Problem]:
     value = variable.value
-    written = match["servers"]
+    address_text = match["servers"]
     prefix = variable.name[: match.start()]
     if value.provenance is Provenance.SUPPLIED and any(
-        _is_unknown_to(client, address.host) for address in addresses
+        _cannot_resolve(client, address.host) for address in addresses
     ):
-        return  # a default that the environment may replace
+        return  # The environment may replace this default.
     protocol = _protocol(variable.name, prefix, container)
     results = [_connect(address, client, protocol) for address in addresses]
     failures = [result for result in results if isinstance(result, Problem)]
@@ -162,10 +164,13 @@ def _docker_connection(
             *(origin for failure in failures for origin in failure.origins),
         )
         working = next(_working_addresses(client, addresses[0], protocol), "")
-        if working and (scheme := SCHEME.match(written)):
+        if working and (scheme := SCHEME.match(address_text)):
             working = scheme[0] + working
         yield _address_problem(
-            Problem(failures[0].code, origins, "", **failures[0].values), variable, written, working
+            Problem(failures[0].code, origins, "", **failures[0].values),
+            variable,
+            address_text,
+            working,
         )
         return
     for listener in listeners_at(addresses, client.cluster):
@@ -173,9 +178,10 @@ def _docker_connection(
 
 
 def _connect(address: Address, client: RelatedService, protocol: Value[str]) -> _Connection:
+    """Follow a connection from the client's container to a bootstrap address."""
     cluster = client.cluster
     host = address.host
-    is_on_host = isinstance(client.container, Container) and is_on_host_network(client.container)
+    is_on_host = is_on_host_network(client.container)
     if is_loopback(host) or host in DOCKER_HOST:
         node, port = broker_on_host_port(address.port, cluster)
         if is_loopback(host) and not is_on_host and (node or not cluster.nodes):
@@ -187,19 +193,21 @@ def _connect(address: Address, client: RelatedService, protocol: Value[str]) -> 
             return _missing_broker(host, client)
         if is_on_host:
             return Problem("name-on-host-network", host=host)
-        if _is_unknown_to(client, host):
+        if _cannot_resolve(client, host):
             return Problem("other-network", broker=node)
     if node is None or port is None:
         return unknown(f"nothing here is published as {host}:{address.port}")
+    return _connect_to_port(node, port, protocol, is_on_host)
+
+
+def _connect_to_port(node: Node, port: int, protocol: Value[str], is_on_host: bool) -> _Connection:
     for listener in listeners(node):
         if listener.port.or_else(None) == port:
             return _use_listener(listener, protocol, is_on_host)
     is_open = listens_on(node, port)
-    return (
-        unknown(is_open.reason)
-        if is_open.or_else(True)
-        else Problem("port-closed", is_open.origins)
-    )
+    if is_open.is_false:
+        return Problem("port-closed", is_open.origins)
+    return unknown(is_open.reason)
 
 
 def _missing_broker(host: str, client: RelatedService) -> _Connection:
@@ -207,7 +215,7 @@ def _missing_broker(host: str, client: RelatedService) -> _Connection:
     if any(node.software == "zookeeper" and host in container_names(node) for node in nodes):
         return Problem("wrong-service")
     names = [name for node in nodes if node.container for name in node.container.names]
-    if intended_name(host, names) or (names and _is_unknown_to(client, host)):
+    if intended_name(host, names) or (names and _cannot_resolve(client, host)):
         return Problem("host-unknown")
     return unknown(f"{host} is not described here")
 
@@ -230,60 +238,71 @@ def _use_listener(listener: Listener, protocol: Value[str], is_on_host: bool) ->
         return Problem("name-on-host-network", host.origins, host=host.data)
     if is_on_host or not is_loopback(host.or_else("")):
         return None
-    has_alternative = any(own.advertised_host.or_else("") in names for own in listeners(node))
+    has_alternative = any(other.advertised_host.or_else("") in names for other in listeners(node))
     if (is_overridable(host) and not has_alternative) or redirects_containers(node):
-        return None  # the listener must change, not the client
+        return None  # The listener must change, not the client.
     return Problem("redirected-to-localhost", host.origins, listener=listener)
 
 
 def _protocol(name: str, prefix: str, container: Container) -> Value[str]:
     """Return the security protocol of a connection; unknown if a file may set it."""
-    if prefix and (written := _own_setting(container, prefix, "SECURITY_PROTOCOL")):
-        return written.map(lambda text: text.strip().upper())
+    if prefix and (setting := _connection_setting(container, prefix, "SECURITY_PROTOCOL")):
+        return setting.map(lambda text: text.strip().upper())
     image = container.image
-    is_confluents = image is not None and image.repository.startswith("confluentinc/cp-")
-    is_own_start = container.command.is_absent and container.entrypoint.is_absent
+    is_confluent_image = image is not None and image.repository.startswith("confluentinc/cp-")
+    has_default_start = container.command.is_absent and container.entrypoint.is_absent
     if clients.is_unsecured(container):
         return known("PLAINTEXT")
-    if name not in _OF_CONFLUENT or not (is_confluents and is_own_start):
+    if name not in _CONFLUENT_BOOTSTRAP_VARIABLES or not (is_confluent_image and has_default_start):
         return unknown("its protocol may be set in a file")
-    if any("security.protocol" in str(v.value.or_else("")) for v in container.variables):
+    if any(
+        "security.protocol" in str(variable.value.or_else("")) for variable in container.variables
+    ):
         return unknown("a Java option sets its protocol")
     return known("PLAINTEXT")
 
 
-def _is_unknown_to(client: RelatedService, host: str) -> bool:
-    """Whether it is no container's name for the client; names with dots may be in the DNS."""
+def _cannot_resolve(client: RelatedService, host: str) -> bool:
+    """Return whether no container in its networks has the name. One with dots may be in DNS."""
     container = client.container
     resolves = container.resolves if isinstance(container, Container) else None
     return resolves is not None and "." not in host and host not in resolves
 
 
 def _working_addresses(
-    client: RelatedService, meant: Address, protocol: Value[str]
+    client: RelatedService, configured: Address, protocol: Value[str]
 ) -> Iterator[str]:
-    """Addresses that work from the client's container, those of the node that was meant first."""
-    preferred = broker_on_host_port(meant.port, client.cluster)[0]
+    """Yield the addresses that work for the client, those of the intended broker first."""
+    publisher, _ = broker_on_host_port(configured.port, client.cluster)
 
-    def is_other(node: Node) -> bool:
-        return node is not preferred and meant.host not in container_names(node)
+    def is_other_broker(node: Node) -> bool:
+        return node is not publisher and configured.host not in container_names(node)
 
-    for node in sorted(client.cluster.nodes, key=is_other):
-        for listener in advertised_listeners(node) if is_broker(node).or_else(False) else ():
-            if listener.protocol.or_else("") != protocol.or_else(listener.protocol.data):
-                continue
-            shown = f"{listener.advertised_host.data}:{listener.advertised_port.data}"
-            for text in (
-                shown,
-                *(f"{name}:{listener.port.data}" for name in container_names(node)[:1]),
-            ):
-                if _connect(servers(text)[0][0], client, protocol) is None:
-                    yield text
+    for node in sorted(client.cluster.nodes, key=is_other_broker):
+        if not is_broker(node).is_true:
+            continue
+        for candidate in _candidate_addresses(node, protocol):
+            addresses, _ = servers(candidate)
+            if _connect(addresses[0], client, protocol) is None:
+                yield candidate
 
 
-def _own_setting(container: Container, prefix: str, key: str) -> Value[str] | None:
+def _candidate_addresses(broker: Node, protocol: Value[str]) -> Iterator[str]:
+    """Yield the advertised and the container address of each listener that has the protocol."""
+    names = container_names(broker)
+    for listener in advertised_listeners(broker):
+        required = protocol if protocol.is_known else listener.protocol
+        if not required.is_known or listener.protocol.or_else("") != required.data:
+            continue
+        if listener.advertised_host.is_known and listener.advertised_port.is_known:
+            yield f"{listener.advertised_host.data}:{listener.advertised_port.data}"
+        if names and listener.port.is_known:
+            yield f"{names[0]}:{listener.port.data}"
+
+
+def _connection_setting(container: Container, prefix: str, key: str) -> Value[str] | None:
     """Return a setting of the connection whose variables start with `prefix`, or None."""
-    names = {f"{prefix}{part}{key}" for part in _PARTS}
+    names = {f"{prefix}{infix}{key}" for infix in _SETTING_INFIXES}
     return next(
         (variable.value for variable in container.variables if variable.name in names), None
     )
@@ -293,29 +312,29 @@ def _rejected_authentication(
     container: Container, prefix: str, listener: Listener
 ) -> Iterator[Problem]:
     """Yield a problem if the listener rejects the SASL settings in the variables with `prefix`."""
-    used = _own_setting(container, prefix, "SASL_MECHANISM")
-    offered = mechanisms(listener)
+    used = _connection_setting(container, prefix, "SASL_MECHANISM")
+    enabled = mechanisms(listener)
     if not str(listener.protocol.or_else("")).startswith("SASL") or used is None:
         return
-    if used.is_unknown or offered.is_unknown or placeholder(used.data):
+    if used.is_unknown or enabled.is_unknown or placeholder(used.data):
         return
-    written = _own_setting(container, prefix, "SASL_JAAS_CONFIG")
-    if used.data not in offered.data:
+    jaas_config = _connection_setting(container, prefix, "SASL_JAAS_CONFIG")
+    if used.data not in enabled.data:
         yield Problem(
             "mechanism-mismatch",
-            all_origins((used, offered)),
+            all_origins((used, enabled)),
             prefix,
             listener=listener,
             used=used.data,
-            offered=offered.data,
+            offered=enabled.data,
         )
-    elif used.data == "PLAIN" and written and written.is_known:
+    elif used.data == "PLAIN" and jaas_config and jaas_config.is_known:
         accepted = login_modules(listener, "PLAIN")
-        modules = jaas.modules(written.data)
+        modules = jaas.modules(jaas_config.data)
         if accepted.or_else(()) and (rejected := rejected_user(modules, accepted.data)):
             yield Problem(
                 "credentials-rejected",
-                all_origins((written, accepted)),
+                all_origins((jaas_config, accepted)),
                 prefix,
                 listener=listener,
                 user=rejected.name,
@@ -325,23 +344,25 @@ def _rejected_authentication(
 def _provider_settings(provider: RelatedService) -> Iterator[Problem]:
     """Yield the TLS and SASL settings of a Terraform provider that do not match the port."""
     settings = provider.settings
-    listed = settings.get("bootstrap.servers", absent())
+    bootstrap_servers = settings.get("bootstrap.servers", absent())
     tls = settings["tls_enabled"]
-    if not listed.is_known or tls.or_else("") not in ("true", "false"):
+    if not bootstrap_servers.is_known or tls.or_else("") not in ("true", "false"):
         return
-    for host, port, _ in servers(listed.data)[0]:
+    for host, port, _ in servers(bootstrap_servers.data)[0]:
+        if not _MSK_HOST.search(host):
+            continue
         address = f"{host}:{port}"
         needs_tls = port != "9092"
-        if not _OF_MSK.search(host):
-            continue
         mechanism = settings.get("sasl_mechanism")
-        required = _MECHANISMS.get(port[-2:], "")
+        required = _MSK_MECHANISMS.get(port[-2:], "")
         if (mechanism.or_else(required) if mechanism else "") != required:
-            yield Problem("provider-mechanism", listed.origins, address=address, required=required)
+            yield Problem(
+                "provider-mechanism", bootstrap_servers.origins, address=address, required=required
+            )
         if needs_tls != (tls.data == "true"):
             yield Problem(
                 "provider-tls",
-                all_origins((tls, listed)),
+                all_origins((tls, bootstrap_servers)),
                 address=address,
                 tls=tls,
                 required=needs_tls,

@@ -30,7 +30,7 @@ from kafkalint.model.facts.listeners.container_ports import (
 )
 from kafkalint.model.managed import Ingress
 
-_SMALLEST_NETWORK = 8  # bits: no organisation owns a larger network
+_SHORTEST_PRIVATE_PREFIX = 8  # bits: no organisation owns a larger network
 # Plaintext, TLS, SCRAM and IAM ("Port information" in the MSK Developer Guide).
 _BROKER_PORTS = (9092, 9094, 9096, 9098)
 _PUBLIC_PORTS = (9194, 9196, 9198)  # of MSK's public access; the others stay private
@@ -55,16 +55,18 @@ def exposed_admin_port(port: PublishedPort) -> Problems:
 @check
 def closed_port(port: PublishedPort) -> Problems:
     """Yield a problem if nothing in the container accepts connections from the port."""
-    answer = is_open(port)
-    if answer.need():
+    accepts_connections = is_open(port)
+    if accepts_connections.need():
         return
-    own = listener(port)
-    if own is not None and is_bound_to_loopback(own).or_else(False):
-        yield Problem("bound-to-loopback", answer.origins, answer=answer)
+    port_listener = listener(port)
+    if port_listener is not None and is_bound_to_loopback(port_listener).or_else(False):
+        yield Problem("bound-to-loopback", accepts_connections.origins, answer=accepts_connections)
     elif is_advertised(port):
-        yield Problem("advertised-port-closed", answer.origins, answer=answer)
+        yield Problem(
+            "advertised-port-closed", accepts_connections.origins, answer=accepts_connections
+        )
     else:
-        yield Problem("no-listener", answer.origins, answer=answer)
+        yield Problem("no-listener", accepts_connections.origins, answer=accepts_connections)
 
 
 @check
@@ -90,40 +92,39 @@ def external_access(node: Node) -> Problems:
     if container is None or not has_own_network(container):
         return
     local = next(filter(is_advertised_on_loopback, advertised), None)
-    if (
-        local
-        and not container.ports
-        and platform_of(node.cluster).is_single_host
-        and len(advertised) > 1
-    ):
-        yield Problem(
-            "port-not-published", local.advertised_host.origins, local.name, listener=local
-        )
+    publishes_nothing = not container.ports and platform_of(node.cluster).is_single_host
+    if local and publishes_nothing and len(advertised) > 1:
+        origins = local.advertised_host.origins
+        yield Problem("port-not-published", origins, local.name, listener=local)
+
     internal = internal_listener(node)
-    if own := internal.get():
-        host = own.advertised_host
-        name = host.or_else("") or container.hostname.or_else("")
-        code = "container-ip" if host.is_unknown else "internal-name" if name else "container-id"
-        yield Problem(
-            code,
-            internal.origins,
-            own.name,
-            host=name,
-            unpublished=_unpublished_ports(node, container),
-        )
+    if internal.get() is None:
+        return
+    host = internal.data.advertised_host
+    name = host.or_else("") or container.hostname.or_else("")
+    if host.is_unknown:
+        code = "container-ip"
+    elif name:
+        code = "internal-name"
+    else:
+        code = "container-id"
+    unpublished = _unpublished_ports(node, container)
+    yield Problem(code, internal.origins, internal.data.name, host=name, unpublished=unpublished)
 
 
 def _unpublished_ports(node: Node, container: Container) -> list[int]:
     """Return the unpublished ports of listeners that advertise an external address."""
-    targets = {port.target.or_else(None) for port in container.ports}
+    if not all(port.target.is_known for port in container.ports):
+        return []
+    targets = {port.target.data for port in container.ports}
     names = {name.lower() for name in container.names}
-    return [
-        own.port.data
-        for own in advertised_listeners(node)
-        if own.port.or_else(0)
-        and targets.isdisjoint((None, own.port.data))
-        and own.advertised_host.or_else("").lower() not in names
-    ]
+    unpublished = []
+    for candidate in advertised_listeners(node):
+        bound = candidate.port.or_else(0)
+        is_external = candidate.advertised_host.or_else("").lower() not in names
+        if bound and bound not in targets and is_external:
+            unpublished.append(bound)
+    return unpublished
 
 
 @fact
@@ -136,15 +137,17 @@ def is_open(port: PublishedPort) -> Value[bool]:
     if not number.is_known:
         return unknown(number.reason or phrase("port.unknown"), *number.origins)
     if port.related_service is not None:
-        answer = service_listens_on(port.related_service, number.data)
-        return answer.at((port.port.origin, *answer.origins))
+        is_listening = service_listens_on(port.related_service, number.data)
+        return is_listening.at((port.port.origin, *is_listening.origins))
     assert node is not None
-    own = listener(port)
-    if own is not None and is_bound_to_loopback(own).or_else(False):
-        return known(False, *own.host.origins, port.port.origin)
-    answer = listens_on(node, number.data)
-    origins = (port.port.origin, *answer.origins) if answer.is_known else answer.origins
-    return answer.at(tuple(dict.fromkeys(origins)) or (port.anchor,))
+    port_listener = listener(port)
+    if port_listener is not None and is_bound_to_loopback(port_listener).or_else(False):
+        return known(False, *port_listener.host.origins, port.port.origin)
+    is_listening = listens_on(node, number.data)
+    origins = (
+        (port.port.origin, *is_listening.origins) if is_listening.is_known else is_listening.origins
+    )
+    return is_listening.at(tuple(dict.fromkeys(origins)) or (port.anchor,))
 
 
 @fact
@@ -173,8 +176,10 @@ class HostContainer(Entity):
 @subject("host-container")
 def host_containers(cluster: Cluster) -> Iterable[HostContainer]:
     """Yield the containers on the host's network, for which Docker Compose ignores `ports`."""
+    if cluster.platform != "compose":
+        return
     owners: list[Node | RelatedService] = [*cluster.nodes, *cluster.related_services]
-    for owner in owners if cluster.platform == "compose" else ():
+    for owner in owners:
         container = owner.container
         if isinstance(container, Container) and is_on_host_network(container):
             yield HostContainer(owner.name, owner.anchor, container)
@@ -189,10 +194,10 @@ def is_reachable_from_network(port: PublishedPort) -> Value[bool]:
 @fact
 def is_secured(port: PublishedPort) -> Value[bool]:
     """Return whether the listener on this port uses TLS and requires authentication."""
-    own = listener(port)
-    if own is None:
+    port_listener = listener(port)
+    if port_listener is None:
         return known(False, port.anchor)
-    return all_of([uses_tls(own), requires_authentication(own)])
+    return all_of([uses_tls(port_listener), requires_authentication(port_listener)])
 
 
 def _exposes(ingress: Ingress, ports: Iterable[int]) -> Value[bool]:
@@ -208,7 +213,7 @@ def _exposes(ingress: Ingress, ports: Iterable[int]) -> Value[bool]:
 def _is_internet_range(network: str) -> bool:
     """Return whether it is the internet, or a part of it such as 0.0.0.0/1."""
     try:
-        return ip_network(network.strip(), strict=False).prefixlen < _SMALLEST_NETWORK
+        return ip_network(network.strip(), strict=False).prefixlen < _SHORTEST_PRIVATE_PREFIX
     except ValueError:  # the name of a prefix list or of another group
         return False
 
@@ -216,10 +221,10 @@ def _is_internet_range(network: str) -> bool:
 @fact
 def exposes_brokers(ingress: Ingress) -> Value[bool]:
     """Return whether the rule opens a port of brokers or of their ZooKeeper to any address."""
-    of_zookeeper = all_of([_exposes(ingress, _ZOOKEEPER_PORTS), ingress.zookeeper.map(bool)])
+    exposes_zookeeper = all_of([_exposes(ingress, _ZOOKEEPER_PORTS), ingress.zookeeper.map(bool)])
     if ingress.zookeeper.is_absent:
         return _exposes(ingress, _BROKER_PORTS)
-    return any_of([_exposes(ingress, _BROKER_PORTS), of_zookeeper])
+    return any_of([_exposes(ingress, _BROKER_PORTS), exposes_zookeeper])
 
 
 @fact

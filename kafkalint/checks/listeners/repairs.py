@@ -9,7 +9,7 @@ published port, which then leads to a listener of its own.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from kafkalint.checks.listeners.admin_consoles import admin_interface
@@ -51,12 +51,13 @@ from kafkalint.model.facts.settings import is_set
 
 _DEFAULT_CONTROLLER_PORT = "9093"
 """The controller port in Kafka's sample configuration."""
-_BY_NAME = ("SASL_SSL", "SASL_PLAINTEXT", "SSL", "PLAINTEXT")
+_PROTOCOLS_SASL_FIRST = ("SASL_SSL", "SASL_PLAINTEXT", "SSL", "PLAINTEXT")
 
 _LOOPBACK = "127.0.0.1"
+_UNKNOWN_HOST = "?"
 
 # The customary port of a second listener in Compose files; any free port works.
-_FIRST_PORT = 29092
+_HOST_LISTENER_PORT = 29092
 _LEGACY_HOST_KEYS = ("advertised.host.name", "host.name")
 """Legacy keys that Kafka uses only if no listeners are set."""
 _OLD_DOCKER_HOST = "docker.for."
@@ -73,58 +74,76 @@ def written_text(node: Node, key: str) -> str:
 def repaired_listeners(node: Node) -> str:
     """Return `listeners` with a missing controller listener added and invalid entries fixed."""
     names = controller_listener_names(node)
-    written = written_text(node, "listeners")
-    if not names.is_known or not written:
+    configured = written_text(node, "listeners")
+    if not names.is_known or not configured:
         return ""
-    kept = []
-    for entry in written.split(","):
+    entries = []
+    for entry in configured.split(","):
         name = entry.partition("://")[0].strip().upper()
-        if name in names.data and not is_controller(node).or_else(True):
+        if name in names.data and is_controller(node).is_false:
             continue
-        is_refused = name in rejected_wildcards(node)
-        entry = entry.replace("://0.0.0.0:", "://:") if is_refused else entry
-        foreign = [point for point in endpoints(entry) if binds_foreign_address(node, point)]
-        is_bound = has_own_network(node.container) and foreign
-        kept.append(entry.replace(f"://{foreign[0].host}:", "://:") if is_bound else entry)
-    opened = {point.name: point.port for point in endpoints(written)}
-    missing = [name for name in names.data if name not in opened]
-    ports = (voter_ports(node).data or {_DEFAULT_CONTROLLER_PORT}) - {*opened.values()}
-    if missing and ports and is_controller(node).or_else(False):
-        kept.append(f"{missing[0]}://:{min(ports)}")
-    return ",".join(kept) if kept and kept != written.split(",") else ""
+        entries.append(_without_invalid_host(node, name, entry))
+    if controller_entry := _missing_controller_entry(node, names.data, configured):
+        entries.append(controller_entry)
+    repaired = ",".join(entries)
+    return repaired if repaired != configured else ""
+
+
+def _without_invalid_host(node: Node, name: str, entry: str) -> str:
+    """Remove a host that Kafka rejects or cannot bind from an entry of `listeners`."""
+    if name in rejected_wildcards(node):
+        entry = entry.replace("://0.0.0.0:", "://:")
+    for endpoint in endpoints(entry):
+        if binds_foreign_address(node, endpoint) and has_own_network(node.container):
+            return entry.replace(f"://{endpoint.host}:", "://:")
+    return entry
+
+
+def _missing_controller_entry(node: Node, controller_names: Sequence[str], configured: str) -> str:
+    """Return an entry for a controller listener that `configured` lacks, or "" if none fits."""
+    ports_by_name = {endpoint.name: endpoint.port for endpoint in endpoints(configured)}
+    missing = [name for name in controller_names if name not in ports_by_name]
+    candidate_ports = voter_ports(node).or_else(None) or {_DEFAULT_CONTROLLER_PORT}
+    free_ports = candidate_ports - set(ports_by_name.values())
+    if not missing or not free_ports or not is_controller(node).is_true:
+        return ""
+    return f"{missing[0]}://:{min(free_ports)}"
 
 
 @fact
 def repaired_protocol_map(node: Node) -> str:
     """Return the protocol map with misspelled protocols fixed and missing listeners added."""
-    written = written_text(node, PROTOCOL_MAP)
+    configured = written_text(node, PROTOCOL_MAP)
     mapped = list(mapped_names(node))
     missing = [name for name, value in mapped if value.is_known and not value.data]
-    if missing and not written:
-        return _protocols([name for name, _ in mapped], {})
+    if missing and not configured:
+        return _inferred_protocol_map([name for name, _ in mapped], {})
     entries = []
-    for entry in written.split(","):
+    for entry in configured.split(","):
         name, colon, protocol = entry.partition(":")
-        spelt = protocol.strip().upper().replace("-", "_").replace(".", "_")
-        is_misspelt = protocol.strip().upper() not in PROTOCOLS and spelt in PROTOCOLS
-        entries.append(f"{name}{colon}{spelt}" if is_misspelt else entry)
-    added = _protocols(missing, protocol_map(node).or_else({}))
-    entries += [added] if added else []
-    return ",".join(entries) if entries != written.split(",") else ""
+        corrected = protocol.strip().upper().replace("-", "_").replace(".", "_")
+        is_misspelt = protocol.strip().upper() not in PROTOCOLS and corrected in PROTOCOLS
+        entries.append(f"{name}{colon}{corrected}" if is_misspelt else entry)
+    added = _inferred_protocol_map(missing, protocol_map(node).or_else({}))
+    if added:
+        entries.append(added)
+    return ",".join(entries) if entries != configured.split(",") else ""
 
 
-def _protocols(names: list[str], mapped: Mapping[str, str]) -> str:
+def _inferred_protocol_map(names: list[str], mapped: Mapping[str, str]) -> str:
     """Build protocol map entries from the protocols in listener names; "" if one is ambiguous.
 
     A name that contains no protocol gets PLAINTEXT if all other listeners use it.
     """
-    meant = {
-        name: next((protocol for protocol in _BY_NAME if protocol in name), "") for name in names
-    }
-    others = {*mapped.values(), *meant.values()} - {""}
-    if not all(meant.values()) and others != {"PLAINTEXT"}:
+    inferred = {name: _protocol_in_name(name) for name in names}
+    protocols_in_use = {*mapped.values(), *inferred.values()} - {""}
+    if not all(inferred.values()) and protocols_in_use != {"PLAINTEXT"}:
         return ""
-    return ",".join(f"{name}:{protocol or 'PLAINTEXT'}" for name, protocol in meant.items())
+    return ",".join(f"{name}:{protocol or 'PLAINTEXT'}" for name, protocol in inferred.items())
+
+
+def _protocol_in_name(name: str) -> str:
+    return next((protocol for protocol in _PROTOCOLS_SASL_FIRST if protocol in name), "")
 
 
 @fact
@@ -148,7 +167,7 @@ def address_to_bind(port: PublishedPort) -> str:
     """
     node = port.node
     if node is None:
-        return _LOOPBACK  # a console or an API: people come through SSH or a proxy
+        return _LOOPBACK  # Users reach a console or an API through SSH or a proxy.
     same_line = [other for other in published_ports(node) if other.port.origin == port.port.origin]
     is_needed = any(_may_serve_others(node, other) for other in same_line)
     is_open = is_needed or is_on_host_network(port.container)
@@ -157,68 +176,93 @@ def address_to_bind(port: PublishedPort) -> str:
 
 def _may_serve_others(node: Node, port: PublishedPort) -> bool:
     """Return whether brokers, servers or clients on other machines may connect to it."""
-    inside = _names(node.cluster)
     if node.software == "zookeeper":
-        servers = (
-            v.or_else("") or "?" for k, v in node.settings.items() if k.startswith("server.")
-        )
-        hosts = [server.partition(":")[0] for server in servers]
-        return not brokers(node.cluster) or any(not _is_local_host(host, inside) for host in hosts)
-    own = listener(port)
-    if own is None:
-        return not admin_interface(port).or_else("")  # the ZooKeeper of this broker alone
-    if own.is_controller.or_else(False):
-        voters = node.settings.get("controller.quorum.voters")
-        entries = (voters.or_else("") or "?@?" if voters else "?@?").split(",")
-        hosts = [entry.partition("@")[2].rpartition(":")[0] for entry in entries]
-        return not brokers(node.cluster) or any(not _is_local_host(host, inside) for host in hosts)
-    shown = own.advertised_host
-    return is_overridable(shown) or not _is_local_host(shown.or_else("?") or "", inside)
+        return _may_have_remote_nodes(node.cluster, _ensemble_hosts(node))
+    port_listener = listener(port)
+    if port_listener is None:
+        # A ZooKeeper in the broker's container serves only that broker.
+        return not admin_interface(port).or_else("")
+    if port_listener.is_controller.is_true:
+        return _may_have_remote_nodes(node.cluster, _voter_hosts(node))
+    host = port_listener.advertised_host
+    if not host.is_known or is_overridable(host):
+        return True
+    return not _is_local_host(host.data, _container_names(node.cluster))
 
 
-def _names(cluster: Cluster) -> set[str]:
+def _ensemble_hosts(server: Node) -> list[str]:
+    hosts = []
+    for key, value in server.settings.items():
+        if key.startswith("server."):
+            address = value.or_else("") or _UNKNOWN_HOST
+            hosts.append(address.partition(":")[0])
+    return hosts
+
+
+def _voter_hosts(controller: Node) -> list[str]:
+    voters = controller.settings.get("controller.quorum.voters", absent()).or_else("")
+    hosts = []
+    for entry in voters.split(","):
+        _, _, address = entry.partition("@")
+        hosts.append(address.rpartition(":")[0])
+    return hosts
+
+
+def _may_have_remote_nodes(cluster: Cluster, quorum_hosts: list[str]) -> bool:
+    """Return whether the brokers or a member of the quorum may run on another machine."""
+    if not brokers(cluster):
+        return True
+    names = _container_names(cluster)
+    return not all(_is_local_host(host, names) for host in quorum_hosts)
+
+
+def _container_names(cluster: Cluster) -> set[str]:
     """Return the names by which only containers of the same project find each other."""
     containers = [*(node.container for node in cluster.nodes)]
     containers += [service.container for service in cluster.related_services]
     return {
-        n.lower()
+        name.lower()
         for container in containers
         if isinstance(container, Container)
-        for n in container.names
+        for name in container.names
     }
 
 
-def _is_local_host(host: str, inside: set[str]) -> bool:
-    return not host or is_loopback(host) or host.lower() in inside
+def _is_local_host(host: str, container_names: set[str]) -> bool:
+    return not host or is_loopback(host) or host.lower() in container_names
 
 
 @fact
 def opened_listeners(port: PublishedPort) -> str:
     """Return `listeners` without the port's loopback bind address, or "" if it has none."""
-    own = listener(port)
-    written = written_text(port.node, "listeners") if port.node else ""
-    if own is None or not is_loopback(own.host.or_else("") or ""):
+    port_listener = listener(port)
+    configured = written_text(port.node, "listeners") if port.node else ""
+    if port_listener is None or not is_loopback(port_listener.host.or_else("") or ""):
         return ""
-    opened = written.replace(f"{own.name}://{own.host.data}:", f"{own.name}://:")
-    return opened if opened != written else ""
+    opened = configured.replace(
+        f"{port_listener.name}://{port_listener.host.data}:", f"{port_listener.name}://:"
+    )
+    return opened if opened != configured else ""
 
 
 @fact
 def port_to_lead_to(port: PublishedPort) -> str:
     """Return the container port to which the host port should map, or "" if ambiguous."""
     node = port.node
-    public = port.published.or_else(None)
-    if node is None or public is None:
+    host_port = port.published.or_else(None)
+    if node is None or host_port is None:
         return ""
     if node.software == "zookeeper":
-        client = node.settings.get("clientPort")
-        return (client.or_else("") or "") if client is not None and public == 2181 else ""
-    meant = [
+        client_port = node.settings.get("clientPort")
+        return (
+            (client_port.or_else("") or "") if client_port is not None and host_port == 2181 else ""
+        )
+    bound_ports = [
         candidate.port.or_else(None)
         for candidate in listeners(node)
-        if candidate.advertised_port.or_else(None) == public
+        if candidate.advertised_port.or_else(None) == host_port
     ]
-    return str(meant[0]) if len(meant) == 1 and meant[0] else ""
+    return str(bound_ports[0]) if len(bound_ports) == 1 and bound_ports[0] else ""
 
 
 class ListenerSplit(NamedTuple):
@@ -237,49 +281,56 @@ def internal_listener(node: Node) -> Value[Listener]:
     Absent if a published listener has an address for other clients, or if none is published.
     """
     container = node.container
-    internal = []
     if container is None or not has_own_network(container):
         return absent(node.anchor)
-    published = {port.target.or_else(None): port for port in container.ports}
-    inside = {name.lower() for name in container.names}
+    mappings_by_target = {port.target.or_else(None): port for port in container.ports}
+    legacy_hosts = [node.settings[key] for key in _LEGACY_HOST_KEYS if key in node.settings]
+    internal = []
     for candidate in advertised_listeners(node):
         bound = candidate.port if candidate.port.is_known else candidate.advertised_port
-        port = published.get(bound.or_else(-1))
+        mapping = mappings_by_target.get(bound.or_else(-1))
         host = candidate.advertised_host
-        if port is None:
+        if mapping is None:
             continue
+        origins = (mapping.origin, *host.origins)
         if CONTAINER_ADDRESS_INPUT in host.reason.inputs:
-            internal.append(known(candidate, port.origin, *host.origins))
-            continue
-        if not host.is_known:
+            internal.append(known(candidate, *origins))
+        elif not host.is_known:
             return unknown(host.reason, *host.origins)
-        name = host.data or container.hostname.or_else("") or ""
-        is_inside = not host.data or name.lower() in inside
-        is_inside = is_inside and ("." not in name or node.pod is not None)
-        if not is_inside and not name.lower().startswith(_OLD_DOCKER_HOST):
+        elif _resolves_only_in_containers(host.data, node, container):
+            internal.append(known(candidate, *origins, *all_origins(legacy_hosts)))
+        else:
             return absent(*host.origins)
-        meant = [node.settings[key] for key in _LEGACY_HOST_KEYS if key in node.settings]
-        internal.append(known(candidate, port.origin, *host.origins, *all_origins(meant)))
     return internal[0] if internal else absent(node.anchor)
+
+
+def _resolves_only_in_containers(advertised_host: str, node: Node, container: Container) -> bool:
+    # Without a host, Kafka advertises the container's host name.
+    host = (advertised_host or container.hostname.or_else("")).lower()
+    if host.startswith(_OLD_DOCKER_HOST):
+        return True
+    if "." in host and node.pod is None:
+        return False
+    return not advertised_host or host in map(str.lower, container.names)
 
 
 @once
 def split(node: Node) -> ListenerSplit | None:
     """Plan a second listener for clients on the host; None if unnecessary or ambiguous."""
-    shown = advertised_listeners(node)
+    advertised = advertised_listeners(node)
     container = node.container
-    is_inside = internal_listener(node).is_known
-    if container is None or not host_name(node) or not (is_inside or redirects_containers(node)):
+    is_internal = internal_listener(node).is_known
+    if container is None or not host_name(node) or not (is_internal or redirects_containers(node)):
         return None
-    present = shown[0]
+    present = advertised[0]
     bound = present.port.or_else(None)
-    published = [port for port in container.ports if port.target.or_else(None) == bound]
-    is_clear = len(shown) == len(published) == 1 and is_set(node, ADVERTISED)
-    if not is_clear or published[0].published.or_else(None) != present.advertised_port.or_else(0):
+    mappings = [port for port in container.ports if port.target.or_else(None) == bound]
+    is_clear = len(advertised) == len(mappings) == 1 and is_set(node, ADVERTISED)
+    if not is_clear or mappings[0].published.or_else(None) != present.advertised_port.or_else(0):
         return None
     taken = taken_ports(node.cluster)
-    port = next(number for number in range(_FIRST_PORT, 65536) if number not in taken)
-    host = "localhost" if is_inside else present.advertised_host.data
+    port = next(number for number in range(_HOST_LISTENER_PORT, 65536) if number not in taken)
+    host = "localhost" if is_internal else present.advertised_host.data
     address = f"{host}:{present.advertised_port.data}"
     return ListenerSplit(present, f"{present.name}_HOST", port, address)
 
@@ -287,61 +338,57 @@ def split(node: Node) -> ListenerSplit | None:
 @fact
 def split_advertised(node: Node) -> str:
     """Return advertised.listeners with a listener for containers and one for the host."""
-    parts = split(node)
-    if parts is None:
+    plan = split(node)
+    if plan is None:
         return ""
-    old = parts.present
-    return f"{old.name}://{host_name(node)}:{old.port.data},{parts.name}://{parts.address}"
+    present = plan.present
+    return f"{present.name}://{host_name(node)}:{present.port.data},{plan.name}://{plan.address}"
 
 
 @fact
 def split_listeners(node: Node) -> str:
     """Return `listeners` with one more for clients on the host."""
-    parts = split(node)
-    if parts is None:
+    plan = split(node)
+    if plan is None:
         return ""
-    written = node.settings.get("listeners")
-    present = (written.or_else("") or "") if written is not None else ""
-    own = present or ",".join(
+    configured = node.settings.get("listeners", absent()).or_else("")
+    present = configured or ",".join(
         f"{listener.name}://:{listener.port.map(str).or_else('')}" for listener in listeners(node)
     )
-    return f"{own},{parts.name}://:{parts.port}"
+    return f"{present},{plan.name}://:{plan.port}"
 
 
 @fact
 def split_protocol_map(node: Node) -> str:
     """Return listener.security.protocol.map with the new listener; "" if none."""
-    parts = split(node)
-    if parts is None:
+    plan = split(node)
+    if plan is None:
         return ""
     return extended_protocol_map(
-        node, {parts.name: parts.present.protocol.or_else("") or "PLAINTEXT"}
+        node, {plan.name: plan.present.protocol.or_else("") or "PLAINTEXT"}
     )
 
 
 @fact
 def split_port(node: Node) -> str:
     """Return the host port that must be mapped to another listener, or "" if none."""
-    parts = split(node)
-    stray = misdirected_port(node)
-    if parts is not None:
-        return str(parts.present.advertised_port.data)
-    return str(stray.published.data) if stray is not None else ""
+    plan = split(node)
+    misdirected = misdirected_port(node)
+    if plan is not None:
+        return str(plan.present.advertised_port.data)
+    return str(misdirected.published.data) if misdirected is not None else ""
 
 
 @fact
 def port_of_host_listener(node: Node) -> str:
     """Return the container port to which `split_port` must be mapped, or "" if none."""
-    parts = split(node)
-    stray = misdirected_port(node)
-    if parts is not None:
-        return str(parts.port)
-    if stray is None:
+    plan = split(node)
+    misdirected = misdirected_port(node)
+    if plan is not None:
+        return str(plan.port)
+    if misdirected is None:
         return ""
-    shown = advertised_listeners(node)
-    meant = (
-        listener
-        for listener in shown
-        if listener.advertised_port.or_else(0) == stray.published.data
-    )
-    return next((str(listener.port.data) for listener in meant), "")
+    for candidate in advertised_listeners(node):
+        if candidate.advertised_port.or_else(0) == misdirected.published.data:
+            return str(candidate.port.or_else(None))
+    return ""

@@ -58,10 +58,10 @@ from kafkalint.syntax.scalar import whole_number
 
 _ENDPOINT = regex(r"[^:/]*://\[?[0-9a-zA-Z\-%._:]*\]?:-?[0-9]+\Z")
 
-_NAMES: Final = "controller.listener.names"
+_CONTROLLER_NAMES: Final = "controller.listener.names"
 
-_NAME = "inter.broker.listener.name"
-_PROTOCOL = "security.inter.broker.protocol"
+_INTER_BROKER_NAME = "inter.broker.listener.name"
+_INTER_BROKER_PROTOCOL = "security.inter.broker.protocol"
 
 
 @check
@@ -77,17 +77,16 @@ def listener_config(node: Node) -> Problems:
     yield from _foreign_addresses(node)
     if list_errors:  # The names are unreliable, so mismatches would be consequences.
         return
+    unmapped = () if map_errors else _unmapped_names(node)
     # A misspelt advertised name is neither mapped nor opened.
-    yield from first_per_item(
-        chain(() if map_errors else _unmapped_names(node), _unopened_listeners(node))
-    )
+    yield from first_per_item(chain(unmapped, _unopened_listeners(node)))
     yield from _advertised_entries(node)
     yield from _controller_listeners(node)
     yield from _early_listeners(node)
     yield from _control_plane(node)
 
 
-def _written(node: Node, key: str) -> Value[str] | None:
+def _literal_setting(node: Node, key: str) -> Value[str] | None:
     """Return the value of `key`, if it is set here without placeholders."""
     value = node.settings.get(key)
     if value is None or not value.is_known or placeholder(value.data):
@@ -95,9 +94,8 @@ def _written(node: Node, key: str) -> Value[str] | None:
     return value
 
 
-def _since(node: Node, version: str) -> bool:
-    """Whether the node's version is known to be this one or a later one."""
-    return versions.at_least(node.version, version).or_else(False) is True
+def _is_at_least(node: Node, version: str) -> bool:
+    return versions.at_least(node.version, version).is_true
 
 
 def _empty_lists(node: Node) -> Problems:
@@ -108,11 +106,11 @@ def _empty_lists(node: Node) -> Problems:
         "controller.listener.names": False,
     }
     for key, is_required in required.items():
-        if value := _written(node, key):
+        if value := _literal_setting(node, key):
             entries = [entry.strip() for entry in split_list(value.data)]
-            if not any(entries) and (is_required or _since(node, "4.2")):
+            if not any(entries) and (is_required or _is_at_least(node, "4.2")):
                 yield Problem("list-empty", value.origins, key)
-            elif not all(entries) and _since(node, "4.2"):
+            elif not all(entries) and _is_at_least(node, "4.2"):
                 yield Problem("entry-empty", value.origins, key)
 
 
@@ -127,13 +125,13 @@ def _malformed_lists(node: Node) -> Problems:
         ]:
             reported = value.origins
             yield Problem("endpoint-malformed", value.origins, key, entries=malformed)
-        for name, count in Counter(point.name for point in endpoints(value.data)).items():
+        for name, count in Counter(endpoint.name for endpoint in endpoints(value.data)).items():
             if count > 1 and not placeholder(name):
                 yield Problem("name-duplicate", value.origins, name, key=key, count=count)
 
 
 def _malformed_map(node: Node) -> Problems:
-    value = _written(node, PROTOCOL_MAP)
+    value = _literal_setting(node, PROTOCOL_MAP)
     if value is None or not value.data.strip():
         return
     # Java's split drops empty entries at the end.
@@ -156,25 +154,25 @@ def _duplicate_ports(node: Node) -> Problems:
         )
         return
     by_port: dict[str, dict[str, Endpoint]] = {}
-    for point in endpoints(bound.data):
-        if whole_number(point.port):
-            by_port.setdefault(point.port, {})[point.name] = point
-    for port, points in by_port.items():
-        if len(points) > 1 and not _may_share(node, [*points.values()]):
-            yield Problem("port-duplicate", bound.origins, port, names=[*points])
+    for endpoint in endpoints(bound.data):
+        if whole_number(endpoint.port):
+            by_port.setdefault(endpoint.port, {})[endpoint.name] = endpoint
+    for port, by_name in by_port.items():
+        if len(by_name) > 1 and not _may_share_port(node, [*by_name.values()]):
+            yield Problem("port-duplicate", bound.origins, port, names=[*by_name])
 
 
-def _may_share(node: Node, points: list[Endpoint]) -> bool:
-    """Whether two listeners may share a port: one on IPv4, one on IPv6, since 3.6 (KIP-797)."""
-    if versions.at_least(node.version, "3.6").or_else(True) is False:
+def _may_share_port(node: Node, on_same_port: list[Endpoint]) -> bool:
+    """Return whether one listener is on IPv4 and one on IPv6, as Kafka 3.6 allows (KIP-797)."""
+    if versions.at_least(node.version, "3.6").is_false:
         return False
-    kinds = set()
-    for point in points:
+    ip_versions = set()
+    for endpoint in on_same_port:
         try:
-            kinds.add(ipaddress.ip_address(point.host.strip("[]")).version)
+            ip_versions.add(ipaddress.ip_address(endpoint.host.strip("[]")).version)
         except ValueError:
-            return placeholder(point.host) is not None
-    return len(points) == 2 and kinds == {4, 6}
+            return placeholder(endpoint.host) is not None
+    return len(on_same_port) == 2 and ip_versions == {4, 6}
 
 
 def _invalid_protocols(node: Node) -> Problems:
@@ -185,10 +183,12 @@ def _invalid_protocols(node: Node) -> Problems:
 
 
 def _foreign_addresses(node: Node) -> Problems:
+    if not has_own_network(node.container):
+        return
     bound = node.settings.get("listeners", absent())
-    for point in endpoints(bound.or_else("")) if has_own_network(node.container) else ():
-        if binds_foreign_address(node, point):
-            yield Problem("address-not-local", bound.origins, point.name, host=point.host)
+    for endpoint in endpoints(bound.or_else("")):
+        if binds_foreign_address(node, endpoint):
+            yield Problem("address-not-local", bound.origins, endpoint.name, host=endpoint.host)
 
 
 def _unmapped_names(node: Node) -> Problems:
@@ -208,9 +208,13 @@ def _unopened_listeners(node: Node) -> Problems:
     if unknowns := [value for value in (advertised, bound, controllers) if value.is_unknown]:
         yield from unknowns
         return
-    names = {point.name for point in endpoints(bound.data)}
-    for point in endpoints(advertised.data):
-        if point.name in names or point.name in controllers.data or placeholder(point.name):
+    names = {endpoint.name for endpoint in endpoints(bound.data)}
+    for endpoint in endpoints(advertised.data):
+        if (
+            endpoint.name in names
+            or endpoint.name in controllers.data
+            or placeholder(endpoint.name)
+        ):
             continue
         if bound.is_default and node.container is None:
             yield unknown(phrase("unknown.listeners-elsewhere"), *advertised.origins)
@@ -218,40 +222,52 @@ def _unopened_listeners(node: Node) -> Problems:
             yield unknown(phrase("unknown.no-value", name="part of listeners"), *bound.origins)
         else:
             yield Problem(
-                "listener-not-opened", all_origins((advertised, bound)), point.name, key=ADVERTISED
+                "listener-not-opened",
+                all_origins((advertised, bound)),
+                endpoint.name,
+                key=ADVERTISED,
             )
 
 
 def _advertised_entries(node: Node) -> Problems:
-    value = _written(node, ADVERTISED)
+    value = _literal_setting(node, ADVERTISED)
     names = controller_listener_names(node)
     if value is None or not names.is_known:
         return
-    points = endpoints(value.data)
+    advertised = endpoints(value.data)
     is_kraft_broker = is_kraft(node).or_else(False) and is_broker(node).or_else(False)
-    if is_kraft_broker and points and all(point.name in names.data for point in points):
+    if (
+        is_kraft_broker
+        and advertised
+        and all(endpoint.name in names.data for endpoint in advertised)
+    ):
         yield Problem("broker-listener-missing", value.origins, key=ADVERTISED)
-    for point in points:
-        if point.host == "0.0.0.0" and (
-            point.name in names.data or not is_broker(node).or_else(True)
+    for endpoint in advertised:
+        if endpoint.host == "0.0.0.0" and (
+            endpoint.name in names.data or not is_broker(node).or_else(True)
         ):
-            yield Problem("controller-advertises-wildcard", value.origins, point.name)
+            yield Problem("controller-advertises-wildcard", value.origins, endpoint.name)
 
 
 def _early_listeners(node: Node) -> Problems:
     key = "early.start.listeners"
-    value = _written(node, key)
+    value = _literal_setting(node, key)
     bound = listeners_setting(node)
-    if value is None or not bound.is_known or placeholder(bound.data) or not _since(node, "3.3"):
+    if (
+        value is None
+        or not bound.is_known
+        or placeholder(bound.data)
+        or not _is_at_least(node, "3.3")
+    ):
         return
-    opened = {point.name for point in endpoints(bound.data)}
+    opened = {endpoint.name for endpoint in endpoints(bound.data)}
     for name in map(str.strip, value.data.split(",")):
         if name and name not in opened:
             yield Problem("listener-not-opened", all_origins((value, bound)), name, key=key)
 
 
 def _control_plane(node: Node) -> Problems:
-    value = _written(node, "control.plane.listener.name")
+    value = _literal_setting(node, "control.plane.listener.name")
     kraft = is_kraft(node)
     may_be_removed = versions.at_least(node.version, "4.0").or_else(True)
     if value is None or not value.data.strip() or not kraft.is_known or may_be_removed:
@@ -261,14 +277,14 @@ def _control_plane(node: Node) -> Problems:
     if advertised.is_absent:
         advertised = listeners_setting(node)
     if kraft.data:
-        if _since(node, "3.0"):
+        if _is_at_least(node, "3.0"):
             yield Problem("control-plane-in-kraft", value.origins)
     elif name == inter_broker_listener(node).or_else(""):
         yield Problem("control-plane-invalid", value.origins, name)
     elif (
         advertised.is_known
         and not placeholder(advertised.data)
-        and all(point.name != name for point in endpoints(advertised.data))
+        and all(endpoint.name != name for endpoint in endpoints(advertised.data))
     ):
         yield Problem("control-plane-invalid", all_origins((value, advertised)), name)
 
@@ -278,71 +294,93 @@ def _controller_listeners(node: Node) -> Problems:
     bound = listeners_setting(node)
     for name in rejected_wildcards(node):
         yield Problem("controller-binds-wildcard", bound.origins, name)
-    if not versions.at_least(node.version, "3.1").or_else(True):
-        if is_kraft(node).or_else(False):
+    kraft = is_kraft(node)
+    if versions.at_least(node.version, "3.1").is_false:
+        if kraft.is_true:
             yield from _advertised_controllers(node, [*controller_listener_names(node).or_else(())])
         return
-    kraft = is_kraft(node)
-    names = effective(node, _NAMES) if _NAMES in node.settings or node.partial else absent()
-    if unknowns := [value for value in (kraft, bound, names, roles(node)) if value.is_unknown]:
+
+    names: Value[tuple[str, ...]] = absent()
+    if _CONTROLLER_NAMES in node.settings or node.partial:
+        names = effective(node, _CONTROLLER_NAMES)
+    unknowns = [value for value in (kraft, bound, names, roles(node)) if value.is_unknown]
+    if unknowns:
         yield from unknowns
+    elif kraft.is_true:
+        yield from _kraft_controller_names(node, names)
+    else:
+        yield from _controller_names_with_zookeeper(node, names)
+
+
+def _controller_names_with_zookeeper(node: Node, names: Value[tuple[str, ...]]) -> Problems:
+    """Yield a problem if a broker in ZooKeeper mode has controller listeners but no migration."""
+    if not names.or_else(()) or names.is_default:
         return
-    listed = [str(name).strip().upper() for name in names.data or ()]
-    opened = [point.name for point in endpoints(bound.data)]
-    if not kraft.data:
-        migrating = effective(node, "zookeeper.metadata.migration.enable")
-        if listed and not names.is_default and migrating.or_else(False) is not True:
-            yield (
-                migrating
-                if migrating.is_unknown
-                else Problem("controller-names-with-zookeeper", names.origins)
-            )
-    elif unresolved_entry(bound.data) or any(map(placeholder, opened)):
+    is_migrating = effective(node, "zookeeper.metadata.migration.enable")
+    if is_migrating.is_unknown:
+        yield is_migrating
+    elif not is_migrating.is_true:
+        yield Problem("controller-names-with-zookeeper", names.origins)
+
+
+def _kraft_controller_names(node: Node, names: Value[tuple[str, ...]]) -> Problems:
+    """Yield the conflicts of controller.listener.names with the node's listeners and roles."""
+    bound = listeners_setting(node)
+    controller_names = [name.strip().upper() for name in names.or_else(())]
+    opened = [endpoint.name for endpoint in endpoints(bound.data)]
+    if unresolved_entry(bound.data) or any(map(placeholder, opened)):
         yield unknown(phrase("unknown.no-value", name="part of listeners"), *bound.origins)
-    elif not listed:
+    elif not controller_names:
         yield Problem("controller-names-missing", roles(node).origins)
     else:
         origins = all_origins((bound, names))
-        yield from _role_mismatches(roles(node).data, opened, listed, origins)
+        yield from _role_mismatches(roles(node).data, opened, controller_names, origins)
         yield from _misspelt_names(node, origins)
-        yield from _advertised_controllers(node, listed)
+        yield from _advertised_controllers(node, controller_names)
 
 
 def _role_mismatches(
-    own: tuple[NodeRole, ...], opened: list[str], listed: list[str], origins: tuple[Origin, ...]
+    node_roles: tuple[NodeRole, ...],
+    opened: list[str],
+    controller_names: list[str],
+    origins: tuple[Origin, ...],
 ) -> Problems:
-    others = [name for name in opened if name not in listed]
-    if "controller" not in own:
+    broker_names = [name for name in opened if name not in controller_names]
+    if "controller" not in node_roles:
         yield from (
             Problem("controller-listener-on-broker", origins, name)
             for name in opened
-            if name in listed
+            if name in controller_names
         )
-    elif missing := [name for name in listed if name not in opened]:
+    elif missing := [name for name in controller_names if name not in opened]:
         yield from (Problem("controller-listener-missing", origins, name) for name in missing)
-    elif own == ("controller",):
-        yield from (Problem("broker-listener-on-controller", origins, name) for name in others)
-    elif not others and "broker" in own:
+    elif node_roles == ("controller",):
+        yield from (
+            Problem("broker-listener-on-controller", origins, name) for name in broker_names
+        )
+    elif not broker_names and "broker" in node_roles:
         yield Problem("broker-listener-missing", origins, key="listeners")
 
 
 def _misspelt_names(node: Node, origins: tuple[Origin, ...]) -> Problems:
-    keeps_spaces = not versions.at_least(node.version, "4.1").or_else(True)
-    for name in node.settings.get(_NAMES, absent()).or_else("").strip().split(","):
-        if (keeps_spaces and name != name.strip()) or (
-            "controller" in roles(node).data and name != name.upper()
-        ):
+    keeps_spaces = versions.at_least(node.version, "4.1").is_false
+    needs_upper_case = "controller" in roles(node).data
+    names = node.settings.get(_CONTROLLER_NAMES, absent()).or_else("")
+    for name in names.strip().split(","):
+        has_spaces = name != name.strip()
+        has_lower_case = name != name.upper()
+        if (keeps_spaces and has_spaces) or (needs_upper_case and has_lower_case):
             yield Problem("controller-name-misspelt", origins, name.strip().upper(), written=name)
 
 
-def _advertised_controllers(node: Node, listed: list[str]) -> Problems:
+def _advertised_controllers(node: Node, controller_names: list[str]) -> Problems:
     value = node.settings.get(ADVERTISED, absent())
     if not value.is_known or versions.at_least(node.version, "3.9").or_else(True):
         return
-    if "broker" in roles(node).or_else(()) or not _since(node, "3.1"):
-        for point in endpoints(value.data):
-            if point.name in listed:
-                yield Problem("controller-listener-advertised", value.origins, point.name)
+    if "broker" in roles(node).or_else(()) or not _is_at_least(node, "3.1"):
+        for endpoint in endpoints(value.data):
+            if endpoint.name in controller_names:
+                yield Problem("controller-listener-advertised", value.origins, endpoint.name)
     elif value.data.strip() or versions.at_least(node.version, "3.3").or_else(True):
         yield Problem("controller-advertises", value.origins)
 
@@ -352,14 +390,12 @@ def inter_broker_config(node: Node) -> Problems:
     """Yield the problems of the inter-broker listener, with the settings that repair them."""
     if node.software != "kafka" or runs(node) or node.cluster.managed is not None:
         return
-    if _is_written(node, _NAME) and _PROTOCOL in node.settings:
-        both = (node.settings[_NAME], node.settings[_PROTOCOL])
-        yield next((value for value in both if value.is_unknown), None) or Problem(
-            "name-and-protocol", all_origins(both)
-        )
-    for result in first_per_item(
-        chain(_invalid_name(node), _not_advertised(node), _other_protocol(node))
-    ):
+    if _may_have_value(node, _INTER_BROKER_NAME) and _INTER_BROKER_PROTOCOL in node.settings:
+        both = (node.settings[_INTER_BROKER_NAME], node.settings[_INTER_BROKER_PROTOCOL])
+        unknowns = [value for value in both if value.is_unknown]
+        yield unknowns[0] if unknowns else Problem("name-and-protocol", all_origins(both))
+    results = chain(_invalid_name(node), _not_advertised(node), _other_protocol(node))
+    for result in first_per_item(results):
         if isinstance(result, Problem):
             result = Problem(
                 result.code,
@@ -372,25 +408,23 @@ def inter_broker_config(node: Node) -> Problems:
         yield result
 
 
-def _is_written(node: Node, key: str) -> bool:
+def _may_have_value(node: Node, key: str) -> bool:
     value = node.settings.get(key)
     return value is not None and bool(value.is_unknown or value.data.strip())
 
 
 def _invalid_name(node: Node) -> Problems:
-    if _NAME not in node.settings:
+    if _INTER_BROKER_NAME not in node.settings:
         return
     chosen = inter_broker_listener(node)
-    if not _is_written(node, _NAME):
-        yield Problem("name-empty", node.settings[_NAME].origins)
+    if not _may_have_value(node, _INTER_BROKER_NAME):
+        yield Problem("name-empty", node.settings[_INTER_BROKER_NAME].origins)
     elif not chosen.is_known:
         yield chosen
-    elif chosen.data in controller_listener_names(node).or_else(()) and versions.at_least(
-        node.version, "4.0"
-    ).or_else(False):
+    elif chosen.data in controller_listener_names(node).or_else(()) and _is_at_least(node, "4.0"):
         yield Problem("controller-listener", chosen.origins, name=chosen.data)
     else:
-        names = [point.name for point in endpoints(listeners_setting(node).or_else(""))]
+        names = [endpoint.name for endpoint in endpoints(listeners_setting(node).or_else(""))]
         mapped = has_protocol(node, chosen.data, chosen, names)
         if mapped.is_unknown:
             yield mapped
@@ -415,7 +449,9 @@ def _not_advertised(node: Node) -> Problems:
         yield from unknowns
         return
     names = [
-        point.name for point in endpoints(advertised.data) if point.name not in controllers.data
+        endpoint.name
+        for endpoint in endpoints(advertised.data)
+        if endpoint.name not in controllers.data
     ]
     if chosen.data in names:
         return
@@ -430,7 +466,7 @@ def _not_advertised(node: Node) -> Problems:
 def _other_protocol(node: Node) -> Problems:
     chosen = inter_broker_listener(node)
     mapping = protocol_map(node)
-    if _is_written(node, _NAME) or not (chosen.is_known and mapping.is_known):
+    if _may_have_value(node, _INTER_BROKER_NAME) or not (chosen.is_known and mapping.is_known):
         return
     protocol = mapping.data.get(chosen.data, "")
     is_alone = is_kraft(node).or_else(True) and broker_count(node.cluster).or_else(2) == 1
@@ -440,23 +476,33 @@ def _other_protocol(node: Node) -> Problems:
 
 def _only_listener(node: Node) -> str:
     """Return the broker's only listener if it can replace the chosen one, else ""."""
-    names = [own.name for own in listeners(node) if not own.is_controller.or_else(True)]
-    if is_set(node, _PROTOCOL) or not is_broker(node).or_else(False) or len(names) != 1:
+    names = [
+        listener.name for listener in listeners(node) if not listener.is_controller.or_else(True)
+    ]
+    if (
+        is_set(node, _INTER_BROKER_PROTOCOL)
+        or not is_broker(node).or_else(False)
+        or len(names) != 1
+    ):
         return ""
-    return "" if names[0] in ("?", written_text(node, _NAME)) else names[0]
+    return "" if names[0] in ("?", written_text(node, _INTER_BROKER_NAME)) else names[0]
 
 
 def _extended_advertised(node: Node) -> str:
     """Return advertised.listeners plus the inter-broker listener, or "" if that is not clear."""
-    written = written_text(node, ADVERTISED)
-    name = written_text(node, _NAME).strip().upper()
+    configured = written_text(node, ADVERTISED)
+    name = written_text(node, _INTER_BROKER_NAME).strip().upper()
     if (
-        not written
+        not configured
         or not host_name(node)
-        or any(point.name == name for point in endpoints(written))
+        or any(endpoint.name == name for endpoint in endpoints(configured))
     ):
         return ""
-    for own in listeners(node):
-        if own.name == name and own.port.or_else(0) and not own.is_controller.or_else(True):
-            return f"{written},{name}://{host_name(node)}:{own.port.data}"
+    for listener in listeners(node):
+        if (
+            listener.name == name
+            and listener.port.or_else(0)
+            and not listener.is_controller.or_else(True)
+        ):
+            return f"{configured},{name}://{host_name(node)}:{listener.port.data}"
     return ""
