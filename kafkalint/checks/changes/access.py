@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
+from typing import NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.listeners import successor
@@ -23,6 +24,7 @@ from kafkalint.model.facts.authentication import (
 from kafkalint.model.facts.encryption import uses_sasl
 from kafkalint.model.facts.listeners.resolution import all_listeners, listeners
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.model.kubernetes.strimzi import StrimziResource
 from kafkalint.model.managed import Grant
@@ -40,11 +42,22 @@ def _entries(cluster: Cluster, permission: str) -> dict[AclEntry, Acl]:
 
 
 def _without_new_references(
-    rows: Iterable[Iterable[str]], base: Iterable[Iterable[str]]
-) -> list[list[str]]:
-    """Make the references that the base lacks unknown: they may denote a renamed resource."""
-    familiar = {None, *(placeholder(text) for row in base for text in row)}
-    return [[text if placeholder(text) in familiar else "" for text in row] for row in rows]
+    rows: Iterable[Iterable[str]], base_rows: Iterable[Iterable[str]]
+) -> Iterator[list[str]]:
+    """Yield the rows with "" (unknown) in place of each reference that the base lacks.
+
+    Such a reference may denote a renamed resource.
+    """
+    base_references: set[str | None] = set()
+    for row in base_rows:
+        base_references.update(map(placeholder, row))
+
+    def unless_new(text: str) -> str:
+        reference = placeholder(text)
+        return text if reference is None or reference in base_references else ""
+
+    for row in rows:
+        yield [unless_new(text) for text in row]
 
 
 @check
@@ -95,55 +108,76 @@ def _user_name(principal: str) -> str:
 
 
 def _enforcement(old: Node, new: Node) -> Problems:
-    was_on = authorization.has_authorizer(old)
-    is_on = authorization.has_authorizer(new)
-    was_open = not was_on.or_else(True) or authorization.allows_everyone(old).or_else(False)
-    if not was_open or not is_on.or_else(False) or authorization.allows_everyone(new).or_else(True):
+    """Yield a problem if a broker that allowed everything starts to enforce ACLs."""
+    had_authorizer = authorization.has_authorizer(old)
+    has_authorizer = authorization.has_authorizer(new)
+    was_open = had_authorizer.is_false or authorization.allows_everyone(old).is_true
+    if not was_open or not has_authorizer.is_true:
         return
+    allows_everyone = authorization.allows_everyone(new)
+    if not allows_everyone.is_false or _are_all_clients_super_users(new):
+        return
+
     base = old.cluster
-    head = new.cluster
-    allowed = [*_entries(head, "allow"), *(_entries(base, "allow") if base.running else ())]
-    super_users = authorization.super_users(new)
-    names = {
-        _user_name(name)
-        for name in (*super_users.or_else(()), *(entry.principal for entry in allowed))
-    }
-    logins = {
-        requires_authentication(listener).or_else(True)
-        for listener in listeners(new)
-        if listener.is_client.or_else(True)
-    }
-    if logins == {False} and authorization.ANONYMOUS in super_users.or_else(()):
-        return
-    clients = {*_strimzi_users(head), *(["ANONYMOUS"] if False in logins else [])}
-    is_denied = bool(clients - names) and names.isdisjoint(("", "*"))
-    if was_on.or_else(True):
-        is_denied |= any(
-            not any(
-                entry.may_cover(AclEntry("", "", "topic", topic.name, "literal"))
-                for entry in allowed
-            )
-            for topic in base.declared_topics
-            if topic.kind == "declared" and not topic.unnamed
-        )
-        yield Problem(
-            "default-access-removed",
-            authorization.allows_everyone(new).origins,
-            is_proven=is_denied,
-        )
-    elif is_denied or not _strimzi_users(head):
-        uses_acls = super_users.is_known and authorization.enforces_acls(new).or_else(False)
-        yield Problem(
-            "authorizer-enabled", is_on.origins, is_proven=uses_acls and (is_denied or not allowed)
-        )
+    allowed = list(_entries(new.cluster, "allow"))
+    if base.running:
+        allowed += _entries(base, "allow")
+    is_denied = _has_client_without_access(new, allowed)
+    if not had_authorizer.is_false:
+        is_denied = is_denied or _has_topic_without_acl(base, allowed)
+        yield Problem("default-access-removed", allows_everyone.origins, is_proven=is_denied)
+    elif is_denied or not _strimzi_users(new.cluster):
+        is_proven = _has_known_authorization(new) and (is_denied or not allowed)
+        yield Problem("authorizer-enabled", has_authorizer.origins, is_proven=is_proven)
+
+
+def _has_known_authorization(node: Node) -> bool:
+    """Return whether ACLs and a known list of super users decide on access."""
+    return authorization.super_users(node).is_known and authorization.enforces_acls(node).is_true
+
+
+def _client_listeners(node: Node) -> list[Listener]:
+    return [listener for listener in listeners(node) if not listener.is_client.is_false]
+
+
+def _are_all_clients_super_users(node: Node) -> bool:
+    """Return whether every client is User:ANONYMOUS, and that is a super user."""
+    if authorization.ANONYMOUS not in authorization.super_users(node).or_else(()):
+        return False
+    client_listeners = _client_listeners(node)
+    are_anonymous = [requires_authentication(listener).is_false for listener in client_listeners]
+    return bool(are_anonymous) and all(are_anonymous)
+
+
+def _has_client_without_access(node: Node, allowed: Iterable[AclEntry]) -> bool:
+    """Return whether a known client is neither a super user nor the principal of an ACL."""
+    principals = list(authorization.super_users(node).or_else(()))
+    principals += [entry.principal for entry in allowed]
+    authorized = {_user_name(principal) for principal in principals}
+    if "" in authorized or "*" in authorized:
+        return False  # An unknown principal or the wildcard may cover any client.
+    clients = set(_strimzi_users(node.cluster))
+    if any(requires_authentication(listener).is_false for listener in _client_listeners(node)):
+        clients.add("ANONYMOUS")
+    return not clients <= authorized
+
+
+def _has_topic_without_acl(cluster: Cluster, allowed: Collection[AclEntry]) -> bool:
+    for topic in cluster.declared_topics:
+        if topic.kind != "declared" or topic.unnamed:
+            continue
+        any_access = AclEntry("", "", "topic", topic.name, "literal")
+        if not any(entry.may_cover(any_access) for entry in allowed):
+            return True
+    return False
 
 
 def _super_users(old: Node, new: Node) -> Problems:
     before = authorization.super_users(old)
     after = authorization.super_users(new)
-    if not differs(before, after) or not all(
-        authorization.has_authorizer(node).or_else(False) for node in (old, new)
-    ):
+    if not differs(before, after):
+        return
+    if not all(authorization.has_authorizer(node).is_true for node in (old, new)):
         return
     is_open = authorization.allows_everyone(new).or_else(True)
     for user in sorted({*before.data} - {*after.data, "User:*"}):
@@ -201,24 +235,25 @@ def _strimzi_changes(transition: Transition) -> Iterator[Problem]:
 
 def _chart_users(transition: Transition) -> Problems:
     """Yield the users that Bitnami's chart no longer writes to the JAAS configuration."""
-    before, after = (
-        [
-            item.values.get("sasl", "client", "users")
-            for item in cluster.resources
-            if isinstance(item, HelmRelease)
-        ]
-        for cluster in (transition.base, transition.head)
-    )
+    before = _chart_user_lists(transition.base)
+    after = _chart_user_lists(transition.head)
     for old, new in zip(before, after, strict=False):
         kept = {user.word for user in new.items()}
-        has_plain = any(
-            _plain_users(listener)
-            for listener in all_listeners(transition.base)
-            if listener.is_client.or_else(False)
-        )
-        if has_plain and new.is_known and not any(not name or placeholder(name) for name in kept):
+        is_resolved = new.is_known and all(name and not placeholder(name) for name in kept)
+        if _has_plain_clients(transition.base) and is_resolved:
             for name in sorted({user.word for user in old.items()} - kept - {""}):
                 yield Problem("user-removed", [new.place], name)
+
+
+def _chart_user_lists(cluster: Cluster) -> list[Field]:
+    releases = [resource for resource in cluster.resources if isinstance(resource, HelmRelease)]
+    return [release.values.get("sasl", "client", "users") for release in releases]
+
+
+def _has_plain_clients(cluster: Cluster) -> bool:
+    return any(
+        listener.is_client.is_true and _plain_users(listener) for listener in all_listeners(cluster)
+    )
 
 
 def _credentials(transition: Transition) -> Problems:
@@ -243,59 +278,68 @@ def _credentials(transition: Transition) -> Problems:
             yield Problem("user-removed", [transition.former_location(old)], old.name)
 
 
-def _bindings(cluster: Cluster) -> Iterator[tuple[Grant, list[str]]]:
-    for grant in cluster.managed.grants if cluster.managed else ():
+class _RoleBinding(NamedTuple):
+    """A role binding of Confluent Cloud; a field is "" if it is unknown."""
+
+    principal: str
+    role: str
+    scope: str
+
+    def may_cover(self, other: _RoleBinding) -> bool:
+        """Return whether it may grant everything that `other` grants."""
+        wider_roles = _WIDER_ROLES if other.role.startswith("Developer") else ()
+        if not may_match(self.principal, other.principal):
+            return False
+        if not may_match(self.role, other.role, *wider_roles):
+            return False
+        if self.role in wider_roles and self.role.endswith("Admin"):
+            return True
+        prefix = self.scope[:-1] if self.scope.endswith("*") else f"{self.scope}/"
+        return may_match(self.scope, other.scope) or other.scope.startswith(prefix)
+
+
+def _bindings(cluster: Cluster) -> dict[Grant, _RoleBinding]:
+    if cluster.managed is None:
+        return {}
+    bindings = {}
+    for grant in cluster.managed.grants:
         if grant.kind == "role-binding":
-            fields = (grant.principals, grant.actions, grant.resources)
-            yield grant, ["".join(field.or_else(())) for field in fields]
+            bindings[grant] = _RoleBinding(
+                principal="".join(grant.principals.or_else(())),
+                role="".join(grant.actions.or_else(())),
+                scope="".join(grant.resources.or_else(())),
+            )
+    return bindings
 
 
 def _role_bindings(transition: Transition) -> Problems:
-    before = dict(_bindings(transition.base))
-    remaining = _without_new_references(dict(_bindings(transition.head)).values(), before.values())
-    for grant, (principal, role, resource) in before.items():
-        wider = _WIDER_ROLES if role.startswith("Developer") else ()
-        if not any(
-            may_match(holder, principal)
-            and may_match(new_role, role, *wider)
-            and (
-                may_match(scope, resource)
-                or resource.startswith(scope[:-1] if scope.endswith("*") else f"{scope}/")
-                or (new_role in wider and new_role.endswith("Admin"))
-            )
-            for holder, new_role, scope in remaining
-        ):
+    before = _bindings(transition.base)
+    after = _bindings(transition.head)
+    rows = _without_new_references(after.values(), before.values())
+    remaining = [_RoleBinding(*row) for row in rows]
+    for grant, old in before.items():
+        if not any(new.may_cover(old) for new in remaining):
             yield Problem("role-removed", [transition.former_location(grant)], grant.name)
 
 
 def _removed_acls(transition: Transition, removed_users: set[str]) -> Problems:
-    base = transition.base
+    """Yield the allowing ACLs that a client may still need, and that no other ACL replaces."""
     head = transition.head
-    before = _entries(base, "allow")
-    nodes = brokers(head)
-    remaining = {*map(AclEntry._make, _without_new_references(_entries(head, "allow"), before))}
-    deleted = {topic.name for topic in base.declared_topics} - {
-        topic.name for topic in head.declared_topics
-    }
-    super_users = {user for node in nodes for user in authorization.super_users(node).or_else(())}
-    is_open = any(authorization.allows_everyone(node).or_else(False) for node in nodes)
+    before = _entries(transition.base, "allow")
+    after = _entries(head, "allow")
+    remaining = {AclEntry(*row) for row in _without_new_references(after, before)}
+    is_open = any(authorization.allows_everyone(node).is_true for node in brokers(head))
     ranges = bool(authorization.matches_host_ranges(head))
-    for old, acl in before.items():
-        if (
-            old in remaining
-            or is_released(transition, acl)
-            or old.principal in super_users
-            or _user_name(old.principal) in removed_users
-            or (
-                (old.resource_type, old.pattern) == ("topic", "literal")
-                and old.resource_name in deleted
-            )
-            or not authorization.host_works(acl).or_else(True)
-            or any(
-                new.may_cover(old, IMPLIED_BY.get(old.operation, ()), ranges) for new in remaining
-            )
-        ):
+    for old in _needed_entries(transition, before, removed_users):
+        acl = before[old]
+        if old in remaining or is_released(transition, acl):
             continue
+        if authorization.host_works(acl).is_false:
+            continue
+        wider_operations = IMPLIED_BY.get(old.operation, ())
+        if any(new.may_cover(old, wider_operations, ranges) for new in remaining):
+            continue
+        # allow.everyone.if.no.acl.found applies only to a resource without any ACL.
         resource = old._replace(principal="", operation="", host="")
         is_guarded = not is_open or any(new.may_cover(resource) for new in remaining)
         yield Problem(
@@ -304,6 +348,24 @@ def _removed_acls(transition: Transition, removed_users: set[str]) -> Problems:
             acl.name,
             is_proven=is_guarded and acl.permission.is_known,
         )
+
+
+def _needed_entries(
+    transition: Transition, entries: Iterable[AclEntry], removed_users: set[str]
+) -> Iterator[AclEntry]:
+    """Yield the entries that are not for a super user, a removed user or a deleted topic."""
+    deleted_topics = {topic.name for topic in transition.base.declared_topics}
+    deleted_topics -= {topic.name for topic in transition.head.declared_topics}
+    super_users: set[str] = set()
+    for node in brokers(transition.head):
+        super_users.update(authorization.super_users(node).or_else(()))
+
+    for entry in entries:
+        if entry.principal in super_users or _user_name(entry.principal) in removed_users:
+            continue
+        is_for_one_topic = entry.resource_type == "topic" and entry.pattern == "literal"
+        if not (is_for_one_topic and entry.resource_name in deleted_topics):
+            yield entry
 
 
 def _denials(transition: Transition) -> Problems:

@@ -10,7 +10,7 @@ from kafkalint.checks.changes.transitions import strimzi_kafka, working_pairs
 from kafkalint.core.comparison import differs
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, known, unknown
-from kafkalint.model import Cluster, Listener, Node, Transition, platform_of
+from kafkalint.model import Cluster, Container, Listener, Node, Transition, platform_of
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.authentication import (
     CONTROLLER_MECHANISM,
@@ -32,7 +32,7 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.settings import effective, effective_for
 
-_POSSIBLE = ("address-changed", "tls-restricted")
+_UNPROVEN_CODES = ("address-changed", "tls-restricted")
 
 
 @check
@@ -48,7 +48,7 @@ def connections(transition: Transition) -> Problems:
         if not is_single_node(transition.base).or_else(False) and not is_operated(transition.head):
             problems += _peer_changes(old, new)
     reported = set()
-    for problem in sorted(problems, key=lambda problem: problem.code in _POSSIBLE):
+    for problem in sorted(problems, key=lambda problem: problem.code in _UNPROVEN_CODES):
         if problem.item not in reported:
             reported.add(problem.item)
             yield problem
@@ -58,7 +58,7 @@ def successor(old: Listener, node: Node) -> Listener | None:
     """Return the listener of the changed node that the clients of `old` reach, or its namesake."""
 
     def similarity(new: Listener) -> tuple[bool, bool, bool]:
-        has_port = old.port.is_known and old.port.data == new.port.data
+        has_port = old.port.is_known and old.port.data == new.port.or_else(None)
         return (
             bool(_address(old)) and _address(old) == _address(new),
             has_port,
@@ -116,38 +116,52 @@ def _port(old: Listener, new: Listener) -> Iterator[Problem]:
 def _host_ports(listener: Listener) -> dict[int, bool]:
     """Return the ports of the host that lead to the listener, and whether each is on loopback."""
     container = listener.node.container
-    return {
-        port.published.data: is_loopback(port.host_ip.or_else(""))
-        for port in (container.ports if container else ())
-        if port.published.is_known and port.target.or_else(0) == listener.port.data
-    }
+    if container is None or not listener.port.is_known:
+        return {}
+    is_local_by_port = {}
+    for port in container.ports:
+        if port.published.is_known and port.target.or_else(0) == listener.port.data:
+            is_local_by_port[port.published.data] = is_loopback(port.host_ip.or_else(""))
+    return is_local_by_port
 
 
 def _reachability(old: Listener, new: Listener) -> Iterator[Problem]:
-    container = new.node.container
-    host = old.advertised_host.or_else("")
-    if (
-        not is_loopback(host)
-        and differs(old.host.map(is_loopback), new.host.map(is_loopback))
-        and is_loopback(new.host.data)
-    ):
+    """Yield the changes after which some clients cannot reach the listener's port."""
+    had_remote_clients = not is_loopback(old.advertised_host.or_else(""))
+    moves_to_loopback = old.host.map(is_loopback).is_false and new.host.map(is_loopback).is_true
+    if had_remote_clients and moves_to_loopback:
         yield Problem("access-restricted", new.host.origins, old.name)
-    if differs(old.is_external, new.is_external) and old.is_external.data:
+    if old.is_external.is_true and new.is_external.is_false:
         yield Problem("access-restricted", new.is_external.origins, old.name)
-    if old.is_controller.or_else(False) and old.advertised_host.is_absent:
-        return
+    container = new.node.container
+    if container and _has_known_mappings(new, container) and _may_have_clients_on_host(old):
+        yield from _port_mappings(old, new, container)
+
+
+def _has_known_mappings(listener: Listener, container: Container) -> bool:
+    if not has_own_network(container) or not listener.port.is_known:
+        return False
+    return not any(port.published.is_unknown or port.target.is_unknown for port in container.ports)
+
+
+def _may_have_clients_on_host(listener: Listener) -> bool:
+    if listener.is_controller.is_true and listener.advertised_host.is_absent:
+        return False
     # Clients outside Docker cannot use a listener that advertises the name of its container.
-    is_internal = "." not in host and old.node.cluster.member(host) is not None
-    if container is None or is_internal or not has_own_network(container) or not new.port.is_known:
-        return
-    if any(port.published.is_unknown or port.target.is_unknown for port in container.ports):
-        return
-    after = _host_ports(new)
+    host = listener.advertised_host.or_else("")
+    return "." in host or listener.node.cluster.member(host) is None
+
+
+def _port_mappings(old: Listener, new: Listener, container: Container) -> Iterator[Problem]:
+    """Yield the host ports that the new container no longer publishes, or only on loopback."""
+    had_remote_clients = not is_loopback(old.advertised_host.or_else(""))
+    is_local_by_port = _host_ports(new)
     origins = [port.origin for port in container.ports] or [new.node.anchor]
     for number, was_local in _host_ports(old).items():
-        if number not in after and old.advertised_port.or_else(number) == number:
-            yield Problem("port-unpublished", origins, old.name, number=number)
-        elif after.get(number) and not was_local and not is_loopback(host):
+        if number not in is_local_by_port:
+            if old.advertised_port.or_else(number) == number:
+                yield Problem("port-unpublished", origins, old.name, number=number)
+        elif is_local_by_port[number] and not was_local and had_remote_clients:
             yield Problem("access-restricted", origins, old.name)
 
 
@@ -168,7 +182,11 @@ def _ports_bound_to_loopback(transition: Transition) -> Iterator[Problem]:
 
 
 def _removed(before: Value[tuple[str, ...]], after: Value[tuple[str, ...]]) -> tuple[str, ...]:
-    return tuple(name for name in before.or_else(()) if name not in (after.or_else(()) or [name]))
+    """Return the items that only `before` has; none if `after` is empty or not known."""
+    remaining = after.or_else(())
+    if not remaining:
+        return ()
+    return tuple(name for name in before.or_else(()) if name not in remaining)
 
 
 def _security(old: Listener, new: Listener) -> Iterator[Problem]:
@@ -181,73 +199,89 @@ def _security(old: Listener, new: Listener) -> Iterator[Problem]:
             after=new.protocol,
         )
     if any(key.startswith(old.prefix) for key in old.node.changed):
+        return  # The listener's dynamic settings override the files.
+    if uses_sasl(old).is_true:
+        yield from _removed_mechanisms(old, new)
+    yield from _client_certificates(old, new)
+    if uses_tls(old).is_true:
+        yield from _removed_tls_options(old, new)
+
+
+def _removed_mechanisms(old: Listener, new: Listener) -> Iterator[Problem]:
+    names = _removed(mechanisms(old), mechanisms(new))
+    if not names:
         return
-    if uses_sasl(old).or_else(False) and (names := _removed(mechanisms(old), mechanisms(new))):
+    if old.is_controller.is_true:
+        is_used = effective(old.node, CONTROLLER_MECHANISM).or_else(None) in names
+    else:
         # Kafka's default, GSSAPI, has no clients unless Kerberos is set up.
         is_default = names == ("GSSAPI",) and mechanisms(old).is_default
         is_used = not is_default or _has_kerberos(old)
-        if old.is_controller.or_else(False):
-            is_used = effective(old.node, CONTROLLER_MECHANISM).data in names
-        if is_used:
-            yield Problem("mechanism-removed", mechanisms(new).origins, old.name, names=names)
+    if is_used:
+        yield Problem("mechanism-removed", mechanisms(new).origins, old.name, names=names)
+
+
+def _client_certificates(old: Listener, new: Listener) -> Iterator[Problem]:
     before = client_auth(old)
     after = client_auth(new)
-    if differs(before, after) and after.data == "required":
+    if not differs(before, after):
+        return
+    if after.data == "required":
         yield Problem("certificate-required", after.origins, old.name, before=before.data)
-    if (
-        differs(before, after)
-        and after.data == "none"
-        and old.protocol.data == "SSL"
-        and denies_anonymous(new.node).or_else(False)
-    ):
+    becomes_anonymous = after.data == "none" and old.protocol.or_else("") == "SSL"
+    if becomes_anonymous and denies_anonymous(new.node).is_true:
         yield Problem("certificate-ignored", after.origins, old.name)
-    for key in (
-        ("ssl.enabled.protocols", "ssl.cipher.suites") if uses_tls(old).or_else(False) else ()
-    ):
-        if names := _removed(effective_for(old, key), effective_for(new, key)):
-            yield Problem("tls-restricted", effective_for(new, key).origins, old.name, names=names)
+
+
+def _removed_tls_options(old: Listener, new: Listener) -> Iterator[Problem]:
+    for key in ("ssl.enabled.protocols", "ssl.cipher.suites"):
+        after = effective_for(new, key)
+        if names := _removed(effective_for(old, key), after):
+            yield Problem("tls-restricted", after.origins, old.name, names=names)
 
 
 def _has_kerberos(listener: Listener) -> bool:
-    return (
-        any(
-            module.short == "Krb5LoginModule"
-            for module in login_modules(listener, "GSSAPI").or_else(())
-        )
-        or effective_for(listener, "sasl.kerberos.service.name").is_known
-    )
+    modules = login_modules(listener, "GSSAPI").or_else(())
+    if any(module.short == "Krb5LoginModule" for module in modules):
+        return True
+    return effective_for(listener, "sasl.kerberos.service.name").is_known
 
 
 def _peer_changes(old: Node, new: Node) -> Iterator[Problem]:
-    """Yield what a restarted node uses to reach its peers although they do not offer it yet."""
+    """Yield the listeners and mechanisms that a restarted node needs before its peers have them."""
     offered = {listener.name: listener for listener in listeners(old)}
-    for listener in listeners(new) if "?" not in offered else ():
-        is_inter_broker = listener.is_inter_broker.or_else(False) and is_broker(old).or_else(False)
-        previous = offered.get(listener.name)
-        if previous is None:
+    if "?" in offered:
+        return
+    for listener in listeners(new):
+        name = listener.name
+        is_inter_broker = listener.is_inter_broker.is_true and is_broker(old).is_true
+        if name not in offered:
             if is_inter_broker:
-                yield Problem(
-                    "peers-not-ready", [listener.anchor], listener.name, needed=listener.name
-                )
-        elif uses_sasl(previous).or_else(False) and (
-            is_inter_broker or listener.is_controller.or_else(False)
-        ):
-            key = INTER_BROKER_MECHANISM if is_inter_broker else CONTROLLER_MECHANISM
-            used = effective(new, key)
-            enabled_before = mechanisms(previous)
-            if (
-                differs(effective(old, key), used)
-                and enabled_before.is_known
-                and used.data not in enabled_before.data
-            ):
-                yield Problem("peers-not-ready", used.origins, listener.name, needed=used)
+                yield Problem("peers-not-ready", [listener.anchor], name, needed=name)
+        elif is_inter_broker:
+            yield from _peer_mechanism(offered[name], new, INTER_BROKER_MECHANISM)
+        elif listener.is_controller.is_true:
+            yield from _peer_mechanism(offered[name], new, CONTROLLER_MECHANISM)
+
+
+def _peer_mechanism(old: Listener, node: Node, key: str) -> Iterator[Problem]:
+    """Yield a problem if `key` on the changed node selects a mechanism that `old` lacks."""
+    used = effective(node, key)
+    if not uses_sasl(old).is_true or not differs(effective(old.node, key), used):
+        return
+    enabled = mechanisms(old)
+    if enabled.is_known and used.data not in enabled.data:
+        yield Problem("peers-not-ready", used.origins, old.name, needed=used)
 
 
 def _strimzi_types(transition: Transition) -> Iterator[Problem]:
     base = strimzi_kafka(transition.base)
     head = strimzi_kafka(transition.head)
-    for old, new in product(base.kafka.listeners, head.kafka.listeners) if base and head else ():
-        if old.port.is_known and old.port.data == new.port.data and differs(old.kind, new.kind):
+    if base is None or head is None:
+        return
+    for old, new in product(base.kafka.listeners, head.kafka.listeners):
+        has_same_port = old.port.is_known and old.port.data == new.port.or_else(None)
+        if has_same_port and differs(old.kind, new.kind):
             yield Problem(
                 "type-changed",
                 new.kind.origins,

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import islice
-from typing import Any, Literal
+from typing import Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
@@ -16,7 +15,7 @@ from kafkalint.core.comparison import differs
 from kafkalint.core.package_data import json_table
 from kafkalint.core.values import Origin, Value, absent, all_origins
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model import Cluster, Node, Transition, platform_of
+from kafkalint.model import Cluster, Node, Quorum, Transition, platform_of
 from kafkalint.model.addresses import servers
 from kafkalint.model.container import Definition
 from kafkalint.model.facts import nodes, once
@@ -47,13 +46,14 @@ def lost_members(transition: Transition) -> Problems:
     if transition.base_state == "stopped":
         return  # The files do not show how many nodes hold its data.
     is_comparable = _shows_removed_nodes(transition)
-    removals = [*_brokers(transition)] if is_comparable else []
-    if any(
+    removals = [*_removed_brokers(transition)] if is_comparable else []
+    is_blocked = any(
         problem.code == "scale-down-blocked" and problem.values["is_proven"] for problem in removals
-    ):
-        yield from removals
+    )
+    if not is_blocked and (problem := _quorum_problem(transition, is_comparable)):
+        yield problem
     else:
-        yield from [*islice(_quorum(transition, is_comparable), 1)] or removals
+        yield from removals
 
 
 def _shows_removed_nodes(transition: Transition) -> bool:
@@ -77,7 +77,8 @@ def _zookeeper_address(old: Node, new: Node) -> Problems:
     after = text_of(new, "zookeeper.connect")
     if not differs(before, after) or nodes.is_kraft(new).or_else(True) or connection_failures(old):
         return
-    (old_servers, old_root), (new_servers, new_root) = servers(before.data), servers(after.data)
+    old_servers, old_root = servers(before.data)
+    new_servers, new_root = servers(after.data)
     if old_root != new_root:
         yield Problem(
             "chroot-changed", after.origins, before=old_root or "/", after=new_root or "/"
@@ -86,60 +87,85 @@ def _zookeeper_address(old: Node, new: Node) -> Problems:
         yield Problem("ensemble-changed", after.origins)
 
 
-def _quorum(transition: Transition, has_all_nodes: bool) -> Problems:
-    base = transition.base
-    head = transition.head
-    old = quorum(base)
-    new = quorum(head)
+def _quorum_problem(transition: Transition, has_all_nodes: bool) -> Problem | None:
+    old = quorum(transition.base)
+    new = quorum(transition.head)
     if old is None or new is None or (old.kind == "zookeeper") != (new.kind == "zookeeper"):
-        return
-    members = nodes.zookeepers if old.kind == "zookeeper" else nodes.controllers
-    before, after = (nodes.process_count(members(cluster)) for cluster in (base, head))
-    has_roles = all(nodes.is_controller(node).is_known for node in head.nodes)
-    if has_all_nodes and has_roles and differs(before, after) and old.size.is_known and after.data:
-        kept = old.size.data - before.data + after.data
-        is_gradual = old.kind == "zookeeper" and platform_of(head).manages_zookeeper
-        if 0 < kept * 2 <= old.size.data and not is_gradual:
-            yield Problem("majority-removed", after.origins, before=old.size.data, after=kept)
+        return None
+    if has_all_nodes and (problem := _removed_majority(old, new)):
+        return problem
+    return _changed_static_voters(old, new)
+
+
+def _members(cluster_quorum: Quorum) -> Sequence[Node]:
+    if cluster_quorum.kind == "zookeeper":
+        return nodes.zookeepers(cluster_quorum.cluster)
+    return nodes.controllers(cluster_quorum.cluster)
+
+
+def _removed_majority(old: Quorum, new: Quorum) -> Problem | None:
+    """Return a problem if the remaining voters are not a majority of the base's quorum."""
+    head = new.cluster
+    if old.kind == "zookeeper" and platform_of(head).manages_zookeeper:
+        return None  # The platform scales the ensemble gradually.
+    if not all(nodes.is_controller(node).is_known for node in head.nodes):
+        return None
+    before = nodes.process_count(_members(old))
+    after = nodes.process_count(_members(new))
+    if not differs(before, after) or not old.size.is_known or after.data == 0:
+        return None
+    kept = old.size.data - before.data + after.data
+    if 0 < kept * 2 <= old.size.data:
+        return Problem("majority-removed", after.origins, before=old.size.data, after=kept)
+    return None
+
+
+def _changed_static_voters(old: Quorum, new: Quorum) -> Problem | None:
+    """Return a problem if a static KRaft quorum that works gets other voters."""
     if new.kind != "kraft-static" or old.kind == "kraft-dynamic":
-        return
-    old_ids, new_ids = ({voter.id for voter in side.voters} for side in (old, new))
-    is_replaced = len(old_ids) == len(new_ids) == new.size.data and old_ids != new_ids
-    if (differs(old.size, new.size) or is_replaced) and not any(
-        quorum_config(node).problems for node in members(base) if not nodes.runs(node)
-    ):
-        is_static = not platform_of(head).may_use_dynamic_quorum
-        yield Problem("voters-changed", new.size.origins, is_proven=is_static)
+        return None
+    old_ids = {voter.id for voter in old.voters}
+    new_ids = {voter.id for voter in new.voters}
+    is_replaced = len(old_ids) == len(new_ids) == new.size.or_else(None) and old_ids != new_ids
+    if not differs(old.size, new.size) and not is_replaced:
+        return None
+    if any(quorum_config(node).problems for node in _members(old) if not nodes.runs(node)):
+        return None
+    is_static = not platform_of(new.cluster).may_use_dynamic_quorum
+    return Problem("voters-changed", new.size.origins, is_proven=is_static)
 
 
-def _brokers(transition: Transition) -> Iterator[Problem]:
+def _removed_brokers(transition: Transition) -> Iterator[Problem]:
+    """Yield a problem if brokers that may hold replicas are removed or lose their role."""
     base = transition.base
-    head = transition.head
-    before, after = (nodes.process_count(nodes.brokers(cluster)) for cluster in (base, head))
+    before = nodes.process_count(brokers(base))
+    after = nodes.process_count(brokers(transition.head))
     if not (before.is_known and after.is_known):
         return
-    pairs = dict(node_pairs(transition))
     demoted = [
         new
-        for old, new in pairs.items()
-        if nodes.is_broker(old).or_else(False) and not nodes.is_broker(new).or_else(True)
+        for old, new in node_pairs(transition)
+        if nodes.is_broker(old).is_true and nodes.is_broker(new).is_false
     ]
-    kept = min(after.data, before.data - nodes.described_process_count(demoted))
+    kept = min(after.data, before.data - described_process_count(demoted))
     if kept >= before.data:
         return
-    is_proven = nodes.shown_broker_count(base).is_known and kept < _brokers_in_use(
-        base, before.data
-    )
+    has_count = nodes.shown_broker_count(base).is_known
+    is_proven = has_count and kept < _brokers_in_use(base, before.data)
     if base.running is not None and not is_proven:
         return
-    kafka = strimzi_kafka(head)
-    is_blocked = (
-        kafka
-        and kafka.manifest.annotations.get(_SKIP_CHECK) != "true"
-        and (base.running or all(node in pairs for node in nodes.brokers(base)))
-    )
-    code = "scale-down-blocked" if is_blocked else "brokers-removed"
+    code = "scale-down-blocked" if _strimzi_checks_scale_down(transition) else "brokers-removed"
     yield Problem(code, after.origins, before=before.data, after=kept, is_proven=is_proven)
+
+
+def _strimzi_checks_scale_down(transition: Transition) -> bool:
+    kafka = strimzi_kafka(transition.head)
+    if kafka is None or kafka.manifest.annotations.get(_SKIP_CHECK) == "true":
+        return False
+    if transition.base.running:
+        return True
+    successors = dict(node_pairs(transition))
+    return all(node in successors for node in brokers(transition.base))
 
 
 def _brokers_in_use(cluster: Cluster, total: int) -> int:
@@ -162,14 +188,14 @@ def restarts(transition: Transition) -> Problems:
         if update.action in ("restart", "recreate")
     }
     restarted = [node for node in brokers(transition.base) if node in causes]
-    if nodes := restarted or [*causes]:
+    if affected := restarted or list(causes):
         count = described_process_count(restarted)
-        cause = causes[nodes[0]]
+        cause = causes[affected[0]]
         yield Problem(
             "brokers" if count > 1 else "nodes",
             cause.origins,
             count=count,
-            names=tuple(node.name for node in nodes),
+            names=tuple(node.name for node in affected),
             field=cause.field,
             is_possible=not cause.is_certain,
         )
@@ -250,7 +276,24 @@ def _operator_updates(transition: Transition) -> Iterator[Update]:
         yield Update("recreate", "Strimzi", after.pins, is_certain)
 
 
+class _FieldBehaviour(NamedTuple):
+    """What a platform does when a field changes: a row of `changes/containers.json`."""
+
+    action: Literal["none", "recreate", "reject", "resize"]
+    is_possible: bool = False
+    has_unknown_default: bool = False
+
+
+class _FieldChange(NamedTuple):
+    """The values of a definition's field in the base and the head."""
+
+    path: str
+    before: Value[str]
+    after: Value[str]
+
+
 def _field_updates(old: Node, new: Node) -> Iterator[Update]:
+    """Yield the changed fields of the service, workload or resource that defines a node."""
     before = definition_of(old)
     after = definition_of(new)
     if before is None or after is None:
@@ -259,40 +302,77 @@ def _field_updates(old: Node, new: Node) -> Iterator[Update]:
     if not is_same or before.kind != after.kind:
         yield Update("recreate", "name", (new.anchor,))
         return
-    table = json_table("changes", "containers.json")
+    is_partial = before.is_partial or after.is_partial
+    for change in _changed_fields(before, after, new.anchor):
+        behaviour = _field_behaviour(change.path, before, after)
+        if update := _field_update(change, behaviour, is_partial):
+            yield update
+
+
+def _changed_fields(
+    before: Definition, after: Definition, anchor: Origin
+) -> Iterator[_FieldChange]:
     for path in sorted({*before.fields, *after.fields}):
-        values = [side.fields.get(path, absent(new.anchor)) for side in (before, after)]
-        if values[0].data == values[1].data:
+        old = before.fields.get(path, absent(anchor))
+        new = after.fields.get(path, absent(anchor))
+        if old.known_part == new.known_part:
             continue
-        if any(value.is_absent for value in values) and any(value.is_default for value in values):
+        if (old.is_absent and new.is_default) or (old.is_default and new.is_absent):
             continue  # Neither revision sets it, and the default of one is unknown.
-        defaults = table["defaults"].items()
-        default = next((text for pattern, text in defaults if re.fullmatch(pattern, path)), None)
-        was, will = (_normalized(path, value.or_else(default)) for value in values)
-        row = _row(path, before, after)
-        if was == will or row["action"] == "none":
-            continue
-        is_open = before.is_partial or after.is_partial or row.get("has_unknown_default")
-        is_certain = not row.get("is_possible") and not any(
-            value.is_unknown or placeholder(value.or_else("")) or (is_open and value.is_absent)
-            for value in values
-        )
-        if row["action"] != "resize":
-            yield Update(row["action"], path, values[1].origins, is_certain)
-        elif isinstance(was, int) and isinstance(will, int):
-            yield Update("grow" if will > was else "shrink", path, values[1].origins)
+        yield _FieldChange(path, old, new)
 
 
-def _row(path: str, before: Definition, after: Definition) -> Mapping[str, Any]:
+def _field_update(
+    change: _FieldChange, behaviour: _FieldBehaviour, is_partial: bool
+) -> Update | None:
+    """Return the update for a field; None if the change has no effect.
+
+    `is_partial` is whether a definition may have fields that the files do not show.
+    """
+    default = _field_default(change.path)
+    before = _normalized(change.path, change.before.or_else(default))
+    after = _normalized(change.path, change.after.or_else(default))
+    if before == after or behaviour.action == "none":
+        return None
+    if behaviour.action == "resize":
+        if not isinstance(before, int) or not isinstance(after, int):
+            return None
+        return Update("grow" if after > before else "shrink", change.path, change.after.origins)
+
+    is_certain = not behaviour.is_possible
+    for value in (change.before, change.after):
+        may_be_set = value.is_absent and (is_partial or behaviour.has_unknown_default)
+        if value.is_unknown or placeholder(value.or_else("")) or may_be_set:
+            is_certain = False
+    return Update(behaviour.action, change.path, change.after.origins, is_certain)
+
+
+def _field_default(path: str) -> str | None:
+    defaults: Mapping[str, str] = json_table("changes", "containers.json")["defaults"]
+    for pattern, default in defaults.items():
+        if re.fullmatch(pattern, path):
+            return default
+    return None
+
+
+def _field_behaviour(path: str, before: Definition, after: Definition) -> _FieldBehaviour:
     """Return the first matching row whose `part`, such as one volume, is in both versions."""
-    rows: list[Mapping[str, Any]] = json_table("changes", "containers.json")["updates"]
-    for row in rows:
-        if after.kind in row["kinds"] and (match := re.match(rf"(?:{row['fields']})\b", path)):
-            part = match.groupdict().get("part")
-            sides = (before, after) if part else ()
-            if all(any(key.startswith(f"{part}.") for key in side.fields) for side in sides):
-                return row
-    return {"action": "recreate"}
+    for row in json_table("changes", "containers.json")["updates"]:
+        if after.kind not in row["kinds"]:
+            continue
+        match = re.match(rf"(?:{row['fields']})\b", path)
+        if match is None:
+            continue
+        part = match.groupdict().get("part")
+        if not part or (_has_part(before, part) and _has_part(after, part)):
+            return _FieldBehaviour(
+                row["action"], row.get("is_possible", False), row.get("has_unknown_default", False)
+            )
+    return _FieldBehaviour("recreate")
+
+
+def _has_part(definition: Definition, part: str) -> bool:
+    return any(path.startswith(f"{part}.") for path in definition.fields)
 
 
 def _normalized(path: str, text: str | None) -> str | int | None:
@@ -304,23 +384,35 @@ def _normalized(path: str, text: str | None) -> str | int | None:
 
 
 def _setting_updates(old: Node, new: Node) -> Iterator[Update]:
+    """Yield the changed settings and JVM options that take effect only after a restart."""
     is_running = old.cluster.running is not None
     is_rolled = platform_of(new.cluster).recreates_for_static_settings
-    # A running broker also reports the settings that its image or operator adds.
-    has_additions = is_running and (new.definition or new.container or new.defaults)
-    for key in sorted({*new.settings, *(() if has_additions else old.settings)} - old.changed):
-        written = new.settings.get(key, absent(new.anchor))
-        if old.settings.get(key, absent()).known_part == written.known_part:
-            continue
+    action: UpdateAction = "recreate" if is_rolled else "restart"
+    for key in _edited_keys(old, new):
         before = _in_base_unit(old, key)
         after = _in_base_unit(new, key)
         is_certain = not (before.is_unknown or after.is_unknown)
-        if (is_certain and before.data == after.data) or (is_rolled and _is_dynamic(new, key)):
+        if is_certain and before.get() == after.get():
             continue
-        if not is_running or (before.is_known and after.is_known):
-            yield Update("recreate" if is_rolled else "restart", key, written.origins, is_certain)
+        if is_rolled and _is_dynamic(new, key):
+            continue
+        if not is_running or differs(before, after):
+            origins = new.settings.get(key, absent(new.anchor)).origins
+            yield Update(action, key, origins, is_certain)
     if not is_running and not new.definition and _launch_options(old) != _launch_options(new):
         yield Update("restart", "JVM", (new.anchor,))
+
+
+def _edited_keys(old: Node, new: Node) -> Iterator[str]:
+    """Yield the keys whose text differs, except those that a dynamic setting overrides."""
+    keys = set(new.settings)
+    # A running broker also reports the settings that its image or operator adds.
+    has_additions = old.cluster.running and (new.definition or new.container or new.defaults)
+    if not has_additions:
+        keys.update(old.settings)
+    for key in sorted(keys - old.changed):
+        if old.settings.get(key, absent()).known_part != new.settings.get(key, absent()).known_part:
+            yield key
 
 
 def _launch_options(node: Node) -> set[str]:

@@ -45,51 +45,71 @@ def updates(transition: Transition) -> tuple[Update, ...]:
     resource = transition.head.provisioned
     if resource is None:
         return ()
-    by_argument: dict[str, list[Update]] = {}
-    for row in update_behaviours(resource.type):
-        if row.argument in by_argument or resource.ignores(row.argument):
-            continue
-        old = _argument(transition.base, row)
-        new = _argument(transition.head, row)
-        if row.field == "release" and transition.base.running and not old.is_known:
-            old = _running_release(transition)
-        before = old.map(_joined)
-        after = new.map(_joined)
-        if old.is_known and new.is_known and _differ(old.data, new.data, resource.stack):
-            if row.matches(resource.stack.tool, before.data, after.data):
-                by_argument[row.argument] = [
-                    Update(action, row.argument, before, after, row.is_possible)
-                    for action in row.actions.split()
-                ]
-        elif not transition.base.running and _may_differ(old, new):
-            was_resolved = old.is_known and UNRESOLVED not in old.data
-            if row.is_immutable or (
-                was_resolved and row.may_harm(resource.stack.tool, before.data)
-            ):
-                action = row.actions.split()[0]
-                by_argument[row.argument] = [Update(action, row.argument, before, after, True)]
-    return tuple(update for group in by_argument.values() for update in group)
+    results: list[Update] = []
+    for behaviour in update_behaviours(resource.type):
+        has_match = any(update.argument == behaviour.argument for update in results)
+        if not has_match and not resource.ignores(behaviour.argument):
+            results += _matching_updates(transition, behaviour, resource.stack)
+    return tuple(results)
+
+
+def _matching_updates(
+    transition: Transition, behaviour: UpdateBehaviour, stack: StackState
+) -> list[Update]:
+    """Return the actions of one row of the table; empty if the row does not apply."""
+    old = _deployed_argument(transition, behaviour)
+    new = _argument(transition.head, behaviour)
+    before = old.map(_joined)
+    after = new.map(_joined)
+    argument = behaviour.argument
+    actions = behaviour.actions.split()
+    if old.is_known and new.is_known and _differ(old.data, new.data, stack):
+        if not behaviour.matches(stack.tool, before.data, after.data):
+            return []
+        return [
+            Update(action, argument, before, after, behaviour.is_possible) for action in actions
+        ]
+
+    if transition.base.running or not _may_differ(old, new):
+        return []
+    may_harm = not _is_unresolved(old) and behaviour.may_harm(stack.tool, before.data)
+    if behaviour.is_immutable or may_harm:
+        return [Update(actions[0], argument, before, after, is_possible=True)]
+    return []
+
+
+def _deployed_argument(
+    transition: Transition, behaviour: UpdateBehaviour
+) -> Value[tuple[str, ...]]:
+    value = _argument(transition.base, behaviour)
+    if behaviour.field == "release" and transition.base.running and not value.is_known:
+        return _running_release(transition)
+    return value
 
 
 def _running_release(transition: Transition) -> Value[tuple[str, ...]]:
     """Return the brokers' release if its minor version changes; they reveal no patch version."""
     before = kafka_version(transition.base)
     after = kafka_version(transition.head)
-    if not after.is_known or before.data == after.data:
+    if not after.is_known or before.or_else(None) == after.data:
         return absent()
     uses_kraft = any(is_kraft(node).or_else(False) for node in transition.base.nodes)
     return before.map(lambda minor: (f"{minor}.x.kraft" if uses_kraft else f"{minor}.x",))
 
 
-def _argument(cluster: Cluster, row: UpdateBehaviour) -> Value[tuple[str, ...]]:
-    if row.field and cluster.managed:
+def _argument(cluster: Cluster, behaviour: UpdateBehaviour) -> Value[tuple[str, ...]]:
+    if behaviour.field and cluster.managed:
         fields = vars(cluster.managed) | cluster.managed.authentication
-        value: Value[object] = fields.get(row.field, absent())
+        value: Value[object] = fields.get(behaviour.field, absent())
         return value.map(lambda data: (str(data).lower() if isinstance(data, bool) else str(data),))
-    if cluster.provisioned is None or row.argument not in cluster.provisioned.arguments:
+    if cluster.provisioned is None or behaviour.argument not in cluster.provisioned.arguments:
         return absent()
-    value = cluster.provisioned.arguments[row.argument]
-    return Value((row.default,), value.origins) if value.is_absent and row.default else value
+    value = cluster.provisioned.arguments[behaviour.argument]
+    return (
+        Value((behaviour.default,), value.origins)
+        if value.is_absent and behaviour.default
+        else value
+    )
 
 
 def _joined(items: tuple[str, ...]) -> str:
@@ -98,22 +118,31 @@ def _joined(items: tuple[str, ...]) -> str:
 
 def _may_differ(old: Value[tuple[str, ...]], new: Value[tuple[str, ...]]) -> bool:
     """Return whether a resolved value becomes unresolved, or the reverse."""
-    was, will = (value.is_unknown or UNRESOLVED in value.or_else(()) for value in (old, new))
-    return was != will and not (old.is_absent or new.is_absent)
+    if old.is_absent or new.is_absent:
+        return False
+    return _is_unresolved(old) != _is_unresolved(new)
+
+
+def _is_unresolved(value: Value[tuple[str, ...]]) -> bool:
+    return value.is_unknown or UNRESOLVED in value.or_else(())
 
 
 def _differ(old: tuple[str, ...], new: tuple[str, ...], stack: StackState) -> bool:
     """Return whether two sets differ, even if a reference resolves to a literal of the other."""
     if UNRESOLVED in (*old, *new) or old == new:
         return len(old) != len(new)
-    before, after = (
-        {
-            REFERENCE + stack.destination(item.removeprefix(REFERENCE))
-            if item.startswith(REFERENCE)
-            else item
-            for item in items
-        }
-        for items in (old, new)
-    )
-    kinds = {item.startswith(REFERENCE) for item in before ^ after if item != "none"}
-    return len(before) != len(after) or len(kinds) == 1
+    before = {_after_moves(item, stack) for item in old}
+    after = {_after_moves(item, stack) for item in new}
+    if len(before) != len(after):
+        return True
+    changed = (before ^ after) - {"none"}
+    has_references = any(item.startswith(REFERENCE) for item in changed)
+    has_literals = any(not item.startswith(REFERENCE) for item in changed)
+    return has_references != has_literals
+
+
+def _after_moves(item: str, stack: StackState) -> str:
+    """Return a reference with the address to which the stack moves it; a literal as it is."""
+    if not item.startswith(REFERENCE):
+        return item
+    return REFERENCE + stack.destination(item.removeprefix(REFERENCE))

@@ -2,50 +2,59 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.checks.changes.provisioning import new_stack, updates
+from kafkalint.checks.changes.provisioning import Update, new_stack, updates
 from kafkalint.checks.changes.version_steps import blocking_problem
+from kafkalint.core.values import Origin, Value
 from kafkalint.model import Topic, Transition
 from kafkalint.model.cluster import UNRESOLVED, Provisioned, without_keys
 from kafkalint.model.facts.nodes import brokers
 
 _REJECTIONS = frozenset({"rejected", "volume-shrunk"})
+_REVISION = "configuration_info.revision"
 
 
 @check
 def replacement(transition: Transition) -> Problems:
     """Yield the cluster, or else the topics and ACLs, that would be deleted and created again."""
-    base = transition.base
-    head = transition.head
-    if not transition.must_keep_storage and base.path != head.path:
+    if not transition.must_keep_storage and transition.base.path != transition.head.path:
         return
-    yield from _cluster_replacement(transition)
-    if _needs_replacement(transition):
-        return
-    topics = {topic.name: topic for topic in base.declared_topics}
-    addresses = {_key(topic.provisioned) for topic in base.declared_topics if topic.provisioned}
-    is_ambiguous = len(topics) < len(addresses)  # one name on several external clusters
-    for topic in head.declared_topics:
+    if problem := _cluster_replacement(transition):
+        yield problem
+    if not _needs_replacement(transition):
+        yield from _topic_replacements(transition)
+        yield from _acl_replacements(transition)
+
+
+def _topic_replacements(transition: Transition) -> Iterator[Problem]:
+    deployed = transition.base.declared_topics
+    by_name = {topic.name: topic for topic in deployed}
+    addresses = {_key(topic.provisioned) for topic in deployed if topic.provisioned}
+    is_ambiguous = len(by_name) < len(addresses)  # One name is on several external clusters.
+    for topic in transition.head.declared_topics:
         is_kept = is_ambiguous and topic.provisioned and _key(topic.provisioned) in addresses
-        if topic.name in topics and not is_kept:
-            yield from _topic_replacement(transition, topics[topic.name], topic)
-    kept = {_key(acl.provisioned) for acl in head.acls if acl.provisioned}
-    acls = {acl.name: acl for acl in head.acls if acl.permission.or_else("") == "allow"}
-    for acl in base.acls:
+        if topic.name in by_name and not is_kept:
+            yield from _topic_replacement(transition, by_name[topic.name], topic)
+
+
+def _acl_replacements(transition: Transition) -> Iterator[Problem]:
+    """Yield the allowing ACLs that the tool deletes and creates again under another address."""
+    declared = transition.head.acls
+    addresses = {_key(acl.provisioned) for acl in declared if acl.provisioned}
+    by_name = {acl.name: acl for acl in declared if acl.permission.or_else("") == "allow"}
+    for acl in transition.base.acls:
+        successor = by_name.get(acl.name)
+        if successor is None:
+            continue
         old = acl.provisioned
-        match = acls.get(acl.name)
-        if (
-            old
-            and match
-            and (new := match.provisioned)
-            and _key(old) not in kept
-            and _is_readdressed(transition, old, new)
-            and not _obstacle(transition, old, new)
-        ):
+        new = successor.provisioned
+        if old is None or new is None or _key(old) in addresses:
+            continue
+        if _is_readdressed(transition, old, new) and not _obstacle(transition, old, new):
             yield Problem(
-                "acl-address", [match.anchor], acl.name, before=old.address, after=new.address
+                "acl-address", [successor.anchor], acl.name, before=old.address, after=new.address
             )
 
 
@@ -54,39 +63,46 @@ def _key(resource: Provisioned) -> tuple[str, str]:
 
 
 def _needs_replacement(transition: Transition) -> bool:
-    return any(problem.code != "unresolved" for problem in _cluster_replacement(transition))
+    problem = _cluster_replacement(transition)
+    return problem is not None and problem.code != "unresolved"
 
 
-def _cluster_replacement(transition: Transition) -> Iterator[Problem]:
-    base = transition.base
-    head = transition.head
-    if (new := head.provisioned) is None:
-        return
-    old = base.provisioned or new
-    suspects = [update for update in updates(transition) if update.action == "replace"]
-    causes = [update for update in suspects if not update.is_possible]
+def _cluster_replacement(transition: Transition) -> Problem | None:
+    name = transition.base.name
+    new = transition.head.provisioned
+    if new is None:
+        return None
+    old = transition.base.provisioned or new
+    causes = [update for update in _replacing_updates(transition) if not update.is_possible]
     is_readdressed = _is_readdressed(transition, old, new)
     is_replaced = new.address in new.stack.replaced if new.stack.prior else bool(causes)
     if not is_readdressed and not is_replaced:
-        if suspects and not new.stack.prior:
-            names = [update.argument for update in suspects]
-            yield Problem(
-                "unresolved", suspects[0].after.origins, base.name, kind="cluster", arguments=names
-            )
-        return
-    keeps_name = base.name == head.name and old.type != "confluent_kafka_cluster"
+        return _possible_cluster_replacement(transition, new)
+
+    keeps_name = name == transition.head.name and old.type != "confluent_kafka_cluster"
     origins = causes[0].after.origins if causes else ()
     if code := _obstacle(transition, old, new, keeps_name):
-        yield Problem(code, origins, base.name, kind="cluster", address=old.address)
-    elif is_readdressed:
-        yield Problem(
-            "address", (), base.name, kind="cluster", before=old.address, after=new.address
-        )
-    elif causes:
-        names = [cause.argument for cause in causes]
-        yield Problem("argument", origins, base.name, kind="cluster", arguments=names)
-    else:
-        yield Problem("planned", (), base.name, kind="cluster", address=new.address)
+        return Problem(code, origins, name, kind="cluster", address=old.address)
+    if is_readdressed:
+        return Problem("address", (), name, kind="cluster", before=old.address, after=new.address)
+    if causes:
+        arguments = [cause.argument for cause in causes]
+        return Problem("argument", origins, name, kind="cluster", arguments=arguments)
+    return Problem("planned", (), name, kind="cluster", address=new.address)
+
+
+def _possible_cluster_replacement(transition: Transition, resource: Provisioned) -> Problem | None:
+    """Return a problem if an unresolved argument may replace the cluster, and no plan decides."""
+    suspects = _replacing_updates(transition)
+    if not suspects or resource.stack.prior:
+        return None
+    origins = suspects[0].after.origins
+    arguments = [update.argument for update in suspects]
+    return Problem("unresolved", origins, transition.base.name, kind="cluster", arguments=arguments)
+
+
+def _replacing_updates(transition: Transition) -> list[Update]:
+    return [update for update in updates(transition) if update.action == "replace"]
 
 
 def _topic_replacement(transition: Transition, before: Topic, topic: Topic) -> Iterator[Problem]:
@@ -149,10 +165,10 @@ def _replaces_configuration(transition: Transition) -> bool:
     resource = transition.head.provisioned
     if not (old and new and resource) or resource.module or resource.stack.tool != "terraform":
         return False
-    versions = {x.configuration_versions.or_else((UNRESOLVED,)) for x in (old, new)}
+    versions = {managed.configuration_versions.or_else((UNRESOLVED,)) for managed in (old, new)}
     is_changed = len(versions) > 1 and not any(UNRESOLVED in items for items in versions)
     name = new.configuration_name
-    return is_changed and name.is_known and name.data == old.configuration_name.data
+    return is_changed and name.is_known and name.data == old.configuration_name.known_part
 
 
 @check
@@ -161,31 +177,49 @@ def managed_update(transition: Transition) -> Problems:
     head = transition.head
     if head.provisioned is None or head.managed is None or _needs_replacement(transition):
         return
-    changes = [update for update in updates(transition) if update.action != "replace"]
-    rejected = [
-        update for update in changes if update.action in _REJECTIONS and not update.is_possible
-    ]
+    in_place = [update for update in updates(transition) if update.action != "replace"]
+    rejected = [update for update in in_place if _is_rejected(update)]
     if not rejected and blocking_problem(transition):
         return
     if _replaces_configuration(transition):
         yield Problem("configuration-replaced", head.managed.configuration_versions.origins)
-        return
-    causes = {}
-    for action, argument, before, after, is_possible in rejected or changes:
+    else:
+        yield from _in_place_effects(transition, head.provisioned, rejected or in_place)
+
+
+def _is_rejected(update: Update) -> bool:
+    return update.action in _REJECTIONS and not update.is_possible
+
+
+def _in_place_effects(
+    transition: Transition, resource: Provisioned, changes: list[Update]
+) -> Iterator[Problem]:
+    """Yield the effects of changed arguments and settings, with one problem for all restarts."""
+    restart_causes = {}
+    for action, argument, before, after, is_possible in changes:
         if action == "restart":
-            causes[argument] = after
+            restart_causes[argument] = after
         else:
             yield Problem(
                 action, after.origins, argument, before=before, after=after, is_possible=is_possible
             )
+
     edited = transition.edited_configuration
     if edited and transition.keeps_revision:
-        revision = head.provisioned.arguments["configuration_info.revision"]
-        origins = (*next(iter(edited.values())).origins, *revision.origins)
+        revision = resource.arguments[_REVISION]
+        origins = (*_first_origins(edited), *revision.origins)
         yield Problem("revision-pinned", origins, keys=list(edited), revision=revision.data[0])
-    elif not rejected and not head.provisioned.ignores("configuration_info.revision"):
-        causes |= edited
-    if causes:
-        count = len(brokers(transition.base)) if head.managed.brokers.is_known else "all"
-        origins = next(iter(causes.values())).origins
-        yield Problem("restart", origins, causes=list(causes), count=count)
+    elif not any(map(_is_rejected, changes)) and not resource.ignores(_REVISION):
+        restart_causes |= edited
+    if restart_causes:
+        yield _restart(transition, restart_causes)
+
+
+def _restart(transition: Transition, causes: Mapping[str, Value[str]]) -> Problem:
+    managed = transition.head.managed
+    count = len(brokers(transition.base)) if managed and managed.brokers.is_known else "all"
+    return Problem("restart", _first_origins(causes), causes=list(causes), count=count)
+
+
+def _first_origins(values: Mapping[str, Value[str]]) -> tuple[Origin, ...]:
+    return next(iter(values.values())).origins

@@ -9,7 +9,7 @@ from kafkalint.checks.changes.nodes import Update, node_updates
 from kafkalint.checks.changes.provisioning import is_released
 from kafkalint.checks.changes.transitions import can_start, node_pairs
 from kafkalint.core.regex import regex
-from kafkalint.core.values import absent
+from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Directory, Node, Transition, platform_of
 from kafkalint.model.facts import fact
@@ -44,36 +44,43 @@ _STORAGE_FIELD = regex(
 def separation(transition: Transition) -> Problems:
     """Yield the differences from the base that make the existing data unusable."""
     base = transition.base
-    head = transition.head
-    if (
-        base.managed
-        or head.managed
-        or base.source.is_job_service
-        or not transition.must_keep_storage
-    ):
+    if base.managed or transition.head.managed:
+        return
+    if base.source.is_job_service or not transition.must_keep_storage:
         return
     problems: list[Problem] = []
     for old, successors in _successors(transition):
-        renamed = (Update("recreate", "name", (successors[0].anchor,)),)
-        updates = node_updates(transition).get(old, renamed)
-        if not any(update.is_rejected and update.is_certain for update in updates):
-            losses = [*_recreations(old, _applied_updates(transition, successors[0], updates))]
-            if not losses or _has_mixed_storage(old):
-                losses += _moves(old, successors, updates)
-                losses += _host_changes(old, successors)
-            losses = (
-                losses
-                or [*_changed_ids(old, successors)]
-                or [*_renames(old, successors[0], updates)]
-            )
-            if losses and not _is_repaired(old, successors[0]):
-                problems += losses
-    for old, new in node_pairs(transition) if base.running else ():
-        # The files show neither the current volumes nor how a setting reaches the container.
-        for update in node_updates(transition)[old][:1]:
-            problems += _recreations(new, [Update("recreate", update.field, update.origins, False)])
+        losses = _losses(transition, old, successors)
+        if losses and not _is_repaired(old, successors[0]):
+            problems += losses
+    if base.running:
+        problems += _possible_recreations(transition)
     # Only the first problem of each code is reported.
     yield from sorted(problems, key=lambda problem: bool(problem.values.get("is_possible")))
+
+
+def _losses(transition: Transition, old: Node, successors: Sequence[Node]) -> list[Problem]:
+    """Return the most direct reasons why a node's successors lack its data."""
+    new = successors[0]
+    renamed = (Update("recreate", "name", (new.anchor,)),)
+    updates = node_updates(transition).get(old, renamed)
+    if any(update.is_rejected and update.is_certain for update in updates):
+        return []
+    losses = list(_recreations(old, _applied_updates(transition, new, updates)))
+    if not losses or _has_mixed_storage(old):
+        losses += _moves(old, successors, updates)
+        losses += _host_changes(old, successors)
+    return losses or list(_changed_ids(old, successors)) or list(_renames(old, new, updates))
+
+
+def _possible_recreations(transition: Transition) -> Iterator[Problem]:
+    """Yield the nodes of a running cluster that lose their data if an update recreates them."""
+    for old, new in node_pairs(transition):
+        updates = node_updates(transition)[old]
+        if updates:
+            # The files show neither the current volumes nor how a setting reaches the container.
+            cause = Update("recreate", updates[0].field, updates[0].origins, is_certain=False)
+            yield from _recreations(new, [cause])
 
 
 @check
@@ -122,48 +129,81 @@ def _applied_updates(
 
 
 def _recreations(old: Node, updates: Sequence[Update]) -> Iterator[Problem]:
-    # A pod cannot be restarted without being replaced, but nothing forces that restart.
-    causes = [update for update in updates if update.action == "recreate"]
-    causes += [update for update in updates if update.action == "restart" and old.pod]
-    for directory in directories(old) if causes and old.definition else ():
-        kind = storage_kind(directory)
-        cause = causes[0]
-        if is_ephemeral(directory) or kind.is_unknown:
-            may_have_volume = kind.data == "container" and not (old.pod or image_family(old))
-            is_certain = kind.is_known and cause.is_certain and cause.action == "recreate"
+    """Yield a problem for each directory that may be lost with the node's container or pod."""
+    cause = _recreating_update(old, updates)
+    if cause is None or not old.definition:
+        return
+    is_recreated = cause.is_certain and cause.action == "recreate"
+    for directory in directories(old):
+        if is_ephemeral(directory) or storage_kind(directory).is_unknown:
+            is_certain = is_recreated and _lacks_volume(directory)
             yield Problem(
                 "container-recreated",
                 cause.origins,
                 name=old.name,
                 field=cause.field,
-                is_possible=may_have_volume or not is_certain or _is_declared_ephemeral(directory),
+                is_possible=not is_certain,
             )
+
+
+def _recreating_update(node: Node, updates: Sequence[Update]) -> Update | None:
+    causes = [update for update in updates if update.action == "recreate"]
+    if node.pod:
+        # A pod cannot be restarted without being replaced, but nothing forces that restart.
+        causes += [update for update in updates if update.action == "restart"]
+    return causes[0] if causes else None
+
+
+def _lacks_volume(directory: Directory) -> bool:
+    """Return whether a directory that is not known to persist certainly has no volume at all."""
+    kind = storage_kind(directory)
+    if not kind.is_known or _is_declared_ephemeral(directory):
+        return False
+    # An unknown image may declare a volume.
+    node = directory.node
+    may_have_volume = kind.data == "container" and not (node.pod or image_family(node))
+    return not may_have_volume
 
 
 def _renames(old: Node, new: Node, updates: Sequence[Update]) -> Iterator[Problem]:
     """Yield a possible loss if a chart's name is overridden and the release name is unknown."""
-    before, after = (item.name if item else "" for item in map(definition_of, (old, new)))
-    for update in updates if bool(before) != bool(after) else ():
+    if _has_known_name(old) == _has_known_name(new):
+        return
+    for update in updates:
         if update.field.endswith("fullnameOverride"):
             yield Problem("name-overridden", update.origins, is_possible=True)
 
 
+def _has_known_name(node: Node) -> bool:
+    definition = definition_of(node)
+    return definition is not None and bool(definition.name)
+
+
 def _moves(old: Node, successors: Sequence[Node], updates: Sequence[Update]) -> Iterator[Problem]:
-    stored = directories(old)
+    """Yield the directories whose data the successors look for in another location."""
+    sources = directories(old)
     targets = [directory for node in successors for directory in directories(node)]
-    if not stored or not targets:
+    if not sources or not targets:
         return
     is_edited = any(_STORAGE_FIELD.match(update.field) for update in updates)
-    for directory in stored:
-        if not _holders(directory, successors) and (data_location(directory) or is_edited):
-            alike = [target for target in targets if target.purpose == directory.purpose]
-            yield _move(directory, alike or targets)
+    for source in sources:
+        if not _holders(source, successors) and (data_location(source) or is_edited):
+            with_same_purpose = [target for target in targets if target.purpose == source.purpose]
+            yield _move(source, with_same_purpose or targets)
+    if _splits_off_log(old, targets[-1]):
+        yield _move(sources[0], [targets[-1]])
+
+
+def _splits_off_log(old: Node, target: Directory) -> bool:
+    """Return whether `target` is a new, separate directory for metadata or transaction logs."""
+    sources = directories(old)
+    if target.purpose not in ("metadata", "journal") or sources[-1].purpose == target.purpose:
+        return False
     # Without a directory of their own, metadata and transaction logs are in the first one.
-    first = data_location(stored[0])
-    last = targets[-1]
-    is_split = last.purpose in ("metadata", "journal") and stored[-1].purpose != last.purpose
-    if is_split and first and not old.partial and not first.may_be(data_location(last)):
-        yield _move(stored[0], [last])
+    location = data_location(sources[0])
+    if location is None or old.partial:
+        return False
+    return not location.may_be(data_location(target))
 
 
 def _move(directory: Directory, targets: Sequence[Directory]) -> Problem:
@@ -176,7 +216,9 @@ def _move(directory: Directory, targets: Sequence[Directory]) -> Problem:
     before = source.label if source else directory.name
     after = target.label if target else targets[0].name
     if source and target:
-        pools = [x.name.removeprefix("pool ") for x in (old, new) if x.name.startswith("pool ")]
+        pools = [
+            node.name.removeprefix("pool ") for node in (old, new) if node.name.startswith("pool ")
+        ]
         if not may_equal(source.namespace, target.namespace):
             code = "namespace-changed"
             before = source.namespace
@@ -187,11 +229,14 @@ def _move(directory: Directory, targets: Sequence[Directory]) -> Problem:
             before = source.owner
             after = target.owner
         elif len(set(pools)) > 1:
-            code, (before, after) = "pool-renamed", pools
-    is_possible = _is_declared_ephemeral(directory) or not (
-        source and all(map(data_location, targets))
+            code = "pool-renamed"
+            before, after = pools
+    has_locations = source is not None and all(map(data_location, targets))
+    is_possible = (
+        _is_declared_ephemeral(directory)
+        or not has_locations
+        or any(_may_be_same_path(directory, other) for other in targets)
     )
-    is_possible = is_possible or any(_may_be_same_path(directory, other) for other in targets)
     return Problem(
         code, origins, name=old.name, before=before, after=after, is_possible=is_possible
     )
@@ -227,12 +272,14 @@ def _holders(directory: Directory, successors: Sequence[Node]) -> list[Node]:
     if location is None:
         return []
     is_shared = platform_of(head).is_single_host and location.kind != "container"
-    return [
-        node
-        for node in (head.nodes if is_shared else successors)
-        if any(location.may_be(data_location(target)) for target in directories(node))
-        or any(_is_running_from(directory, target) for target in directories(node))
-    ]
+    candidates = head.nodes if is_shared else successors
+    holders = []
+    for node in candidates:
+        for target in directories(node):
+            if location.may_be(data_location(target)) or _is_running_from(directory, target):
+                holders.append(node)
+                break
+    return holders
 
 
 def _may_be_same_path(one: Directory, other: Directory) -> bool:
@@ -248,13 +295,16 @@ def _may_be_same_path(one: Directory, other: Directory) -> bool:
     return absolute[0].endswith(suffix)
 
 
-def _is_running_from(reported: Directory, written: Directory) -> bool:
+def _is_running_from(reported: Directory, declared: Directory) -> bool:
     """Return whether a running broker resolved this relative path to the one that it reports."""
     broker = reported.node
-    if broker.cluster.running is None or not _may_be_same_path(reported, written):
+    if broker.cluster.running is None or not _may_be_same_path(reported, declared):
         return False
-    configured = {normalize_path(x.path.or_else("")) for x in configured_log_directories(broker)}
-    return normalize_path(written.path.or_else("")) in configured
+    configured = {
+        normalize_path(directory.path.or_else(""))
+        for directory in configured_log_directories(broker)
+    }
+    return normalize_path(declared.path.or_else("")) in configured
 
 
 def _changed_ids(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
@@ -267,19 +317,30 @@ def _changed_ids(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
     before = node_id(old).or_else("")
     ids = [node_id(node).or_else("") for node in holders]
     is_same_node = new in successors or not any(
-        node_id(node).data == ids[0] for node in _holders(stored[0], [old])
+        node_id(node).or_else(None) == ids[0] for node in _holders(stored[0], [old])
     )
     if is_same_node and before not in ids and all(map(str.isdecimal, (before, *ids))):
         yield Problem("node-id-changed", node_id(new).origins, before, after=ids[0], name=old.name)
-    was, will = (
-        node.cluster.metadata.get(f"cluster.id@{node.name}")
-        or node.cluster.metadata.get("cluster.id", absent())
-        for node in (old, new)
-    )
-    is_checked = versions.at_least(new.version, _CHECKS_CLUSTER_ID).or_else(False)
-    if not may_equal(was.or_else(""), will.or_else("")):
-        values = {"before": was.data, "after": will.data}
-        yield Problem("cluster-id-changed", will.origins, is_possible=not is_checked, **values)
+    yield from _changed_cluster_id(old, new)
+
+
+def _changed_cluster_id(old: Node, new: Node) -> Iterator[Problem]:
+    before = _cluster_id(old)
+    after = _cluster_id(new)
+    if not may_equal(before.or_else(""), after.or_else("")):
+        is_checked = versions.at_least(new.version, _CHECKS_CLUSTER_ID).is_true
+        yield Problem(
+            "cluster-id-changed",
+            after.origins,
+            is_possible=not is_checked,
+            before=before.data,
+            after=after.data,
+        )
+
+
+def _cluster_id(node: Node) -> Value[str]:
+    metadata = node.cluster.metadata
+    return metadata.get(f"cluster.id@{node.name}") or metadata.get("cluster.id", absent())
 
 
 def _is_declared_ephemeral(directory: Directory) -> bool:
@@ -290,4 +351,6 @@ def _is_declared_ephemeral(directory: Directory) -> bool:
 @fact
 def declares_storage(cluster: Cluster) -> bool:
     """Whether some node has a mount, or does not run in a container."""
-    return not cluster.nodes or any(not x.container or x.container.mounts for x in cluster.nodes)
+    return not cluster.nodes or any(
+        not node.container or node.container.mounts for node in cluster.nodes
+    )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.provisioning import is_released
@@ -41,14 +41,16 @@ _ARGUMENTS = {
 _MIN_ISR: Final = "min.insync.replicas"
 _ASSUMED = phrase("default.assumed")
 _Brokers = tuple[Node | None, Node | None]
+_Resize = Literal["adds", "applies", "replaces", "rejects", "may-reject"]
+"""What a tool does if the partition count or the replication factor of a topic changes."""
 
 
 class _Manager(NamedTuple):
-    """How a tool updates a topic: it "applies", "replaces", "rejects" or "may-reject" a change."""
+    """How a tool updates a topic: a row of `changes/topic-managers.json`."""
 
     deletes: bool = False
-    fewer_partitions: str = "rejects"
-    other_replicas: str = "applies"
+    fewer_partitions: _Resize = "rejects"
+    other_replicas: _Resize = "applies"
     keeps_removed_settings: bool = False
     is_operator: bool = False
     source: str = ""
@@ -91,11 +93,14 @@ def _declared_pairs(transition: Transition) -> list[tuple[Topic, Topic | None]]:
     pairs = []
     for old in topics(transition.base):
         new = by_name.get(old.name)
-        same = by_resource.get(old.declared_as)
-        if same and (
-            _manager(old).is_operator or same.name == old.name or old.unnamed or same.unnamed
+        same_resource = by_resource.get(old.declared_as)
+        if same_resource and (
+            _manager(old).is_operator
+            or same_resource.name == old.name
+            or old.unnamed
+            or same_resource.unnamed
         ):
-            new = same
+            new = same_resource
         if old.kind != "internal" or not _has_refused_replicas(old):
             pairs.append((old, new and _requested(old, new)))
     return pairs
@@ -233,7 +238,7 @@ class _Change(NamedTuple):
             return ""
         return "lower" if _limit(self.after) < _limit(self.before) else "higher"
 
-    def problem(self, code: str, **values: Any) -> Problem:
+    def problem(self, code: str, **values: object) -> Problem:
         """Return a problem, which is only possible if one of the values is assumed."""
         values = {
             "key": self.key,
@@ -278,53 +283,71 @@ def _stored_min_isr(transition: Transition) -> Iterator[Problem]:
     head = transition.head
     if base.running or head.managed or platform_of(head).updates_dynamic_settings:
         return
-    before, after = (common_broker_value(side, _MIN_ISR) for side in (base, head))
+    before = common_broker_value(base, _MIN_ISR)
+    after = common_broker_value(head, _MIN_ISR)
     change = _Change(_MIN_ISR, before, after)
     if change.is_edit and versions.at_least(kafka_version(base), "4.1").or_else(False):
         yield change.problem("min-isr-stored")
 
 
 def _setting_problems(transition: Transition) -> Iterator[Problem]:
+    pairs = _compared_brokers(transition)
+    for pair in pairs:
+        yield from _broker_limits(pair, transition.head)
+
     base = transition.base
-    head = transition.head
-    pairs: list[_Brokers] = [*broker_pairs(transition)]
-    pairs = pairs or [*zip(brokers(base), brokers(head) or brokers(base), strict=False)]
-    if transition.keeps_revision:
-        pairs = [(old, old) for old, _ in pairs]
-    defaults: dict[object, list[_Change]] = {}
-    for pair in pairs or [(None, None)]:
-        for key, row in _rows("broker").items():
-            change = _broker_change(key, (key,), row["default"], pair)
-            if change.direction == row["harmful"]:
-                yield change.problem(row["problem"], target=f"cluster {head.name}")
-        inherited = [
-            _broker_change(key, kafka_settings.synonyms(key), row["default"], pair)
-            for key, row in _rows("topic").items()
-        ]
-        # Brokers usually agree, and then the topics need only one pass.
-        defaults.setdefault(tuple((c.before.data, c.after.data) for c in inherited), inherited)
     is_complete = base.running is not None and not base.gaps.unknown_topics_reason
+    defaults = _distinct_topic_defaults(pairs)
     for old, new in _surviving_topics(transition):
         if is_complete and old.placement.is_absent:
-            continue
-        for inherited in defaults.values():
+            continue  # The topic does not exist.
+        for inherited in defaults:
             changes = {change.key: _topic_change(change, old, new) for change in inherited}
             yield from _min_isr(transition, changes[_MIN_ISR], old, new)
             if old.kind != "internal":
                 yield from _record_problems(changes)
 
 
-def _broker_change(key: str, synonyms: tuple[str, ...], default: Any, pair: _Brokers) -> _Change:
-    def resolve(node: Node | None) -> Value[Any]:
-        for synonym in synonyms:
-            value = node and effective(node, synonym)
-            if (
-                node
-                and value
-                and (value.is_known or synonym in node.settings)
-                and not value.is_absent
-            ):
-                return kafka_settings.scaled(value, kafka_settings.factor(key, synonym))
+def _compared_brokers(transition: Transition) -> list[_Brokers]:
+    """Return the brokers before and after the change; one pair of None if there are none."""
+    pairs: list[_Brokers] = list(broker_pairs(transition))
+    if not pairs:
+        before = brokers(transition.base)
+        after = brokers(transition.head) or before
+        pairs = list(zip(before, after, strict=False))
+    if transition.keeps_revision:
+        pairs = [(old, old) for old, _ in pairs]
+    return pairs or [(None, None)]
+
+
+def _broker_limits(pair: _Brokers, head: Cluster) -> Iterator[Problem]:
+    for key, row in _rows("broker").items():
+        change = _broker_change(key, (key,), row["default"], pair)
+        if change.direction == row["harmful"]:
+            yield change.problem(row["problem"], target=f"cluster {head.name}")
+
+
+def _distinct_topic_defaults(pairs: list[_Brokers]) -> list[list[_Change]]:
+    """Return the changes that topics inherit, once for all brokers that agree on them."""
+    # Brokers usually agree, and then the topics need only one pass.
+    by_values: dict[object, list[_Change]] = {}
+    for pair in pairs:
+        inherited = [
+            _broker_change(key, kafka_settings.synonyms(key), row["default"], pair)
+            for key, row in _rows("topic").items()
+        ]
+        values = [(change.before.known_part, change.after.known_part) for change in inherited]
+        by_values.setdefault(tuple(values), inherited)
+    return list(by_values.values())
+
+
+def _broker_change(key: str, synonyms: tuple[str, ...], default: object, pair: _Brokers) -> _Change:
+    def resolve(node: Node | None) -> Value[object]:
+        if node is not None:
+            for synonym in synonyms:
+                value = effective(node, synonym)
+                if value.is_known or (value.is_unknown and synonym in node.settings):
+                    return kafka_settings.scaled(value, kafka_settings.factor(key, synonym))
         data = tuple(default) if isinstance(default, list) else default
         return known(data, provenance=Provenance.KAFKA, reason=_ASSUMED)
 
@@ -342,16 +365,21 @@ def _topic_change(inherited: _Change, old: Topic, new: Topic) -> _Change:
     key = inherited.key
     if key not in old.settings and key not in new.settings:
         return inherited
-    before, after = (
-        topic_setting(topic, key) if key in topic.settings or topic.partial else default
-        for topic, default in ((old, inherited.before), (new, inherited.after.at((new.anchor,))))
-    )
+    before = _topic_value(old, key, inherited.before)
+    after = _topic_value(new, key, inherited.after.at((new.anchor,)))
     return _Change(key, before, after, old.name)
+
+
+def _topic_value(topic: Topic, key: str, inherited: Value[object]) -> Value[object]:
+    if key in topic.settings or topic.partial:
+        return topic_setting(topic, key)
+    return inherited
 
 
 def _record_problems(changes: dict[str, _Change]) -> Iterator[Problem]:
     policy = changes["cleanup.policy"]
-    before, after = ({*value.or_else(["delete"])} for value in (policy.before, policy.after))
+    before = set(policy.before.or_else(["delete"]))
+    after = set(policy.after.or_else(["delete"]))
     added = after - before if policy.is_edit else set()
     limits = (changes[key].after for key in ("retention.ms", "retention.bytes"))
     if "compact" in added:
@@ -374,10 +402,10 @@ def _min_isr(transition: Transition, change: _Change, old: Topic, new: Topic) ->
     if old.kind == "default" and change.direction == "higher":
         yield change.problem("min-isr-raised")
     # The other internal topics store their own min ISR when they are created.
-    has_own = old.kind == "internal" and min_isr_key(old) != _MIN_ISR
+    stores_min_isr = old.kind == "internal" and min_isr_key(old) != _MIN_ISR
     before = replication_factor(old)
     after = new.replicas if new.replicas.or_else(0) > 0 else before
-    if has_own or _has_refused_replicas(old):
+    if stores_min_isr or _has_refused_replicas(old):
         return
     if not all(value.is_known for value in (before, after, change.before, change.after)):
         return

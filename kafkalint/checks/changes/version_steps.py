@@ -17,7 +17,7 @@ from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions.settings import definition
 from kafkalint.knowledge.strimzi_operator import api_removed_in
 from kafkalint.knowledge.version_boundaries import Artifact, Boundary, VersionRange, artifacts
-from kafkalint.model import Cluster, Node, Transition, platform_of
+from kafkalint.model import Cluster, Node, Setting, Transition, platform_of
 from kafkalint.model.cluster import REFERENCE
 from kafkalint.model.facts import once
 from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
@@ -75,8 +75,10 @@ def version_step(transition: Transition) -> Problems:
 
 def blocking_problem(transition: Transition) -> Problem | None:
     """Return the first reason why the step as a whole is rejected, rather than one setting."""
-    crossed = _crossed_boundaries(transition)
-    return next((x for row, x in crossed if row.effect == Effect.REFUSED and not x.item), None)
+    for boundary, problem in _crossed_boundaries(transition):
+        if boundary.effect == Effect.REFUSED and not problem.item:
+            return problem
+    return None
 
 
 @once
@@ -268,16 +270,20 @@ def _format_change(step: Step, rises: bool) -> Iterator[_Match]:
 
 def _removed_settings(step: Step) -> Iterator[_Match]:
     for old, new in step.nodes:
-        for setting in written_settings(new.cluster) if _is_older(old.version, new.version) else ():
-            if (
-                setting.node is new
-                and setting.key in old.settings
-                and definition(setting.key, old.version.data)
-                and missing_in_version(setting).problems
-                and not is_harmless_leftover(setting)
-                and not is_of_minor_importance(setting)
-            ):
+        if not _is_older(old.version, new.version):
+            continue
+        for setting in written_settings(new.cluster):
+            if setting.node is new and _loses_effect(setting, old):
                 yield _Match(setting.value.origins, {"version": new.version}, setting.key)
+
+
+def _loses_effect(setting: Setting, old: Node) -> bool:
+    """Return whether an important setting worked on `old`, but the new version lacks it."""
+    if setting.key not in old.settings or not definition(setting.key, old.version.data):
+        return False
+    if not missing_in_version(setting).problems:
+        return False
+    return not is_harmless_leftover(setting) and not is_of_minor_importance(setting)
 
 
 def _unsupported_kafka(step: Step) -> Iterator[_Match]:
@@ -345,7 +351,7 @@ def _configuration_replaced(step: Step) -> Iterator[_Match]:
 def _configuration_name_kept(step: Step) -> Iterator[_Match]:
     old = step.transition.base.managed
     new = step.transition.head.managed
-    if old and new and old.configuration_name.data == new.configuration_name.data:
+    if old and new and old.configuration_name.known_part == new.configuration_name.known_part:
         yield from _configuration_replaced(step)
 
 
