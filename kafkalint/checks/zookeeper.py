@@ -41,9 +41,9 @@ from kafkalint.model.facts.settings import effective, text_of
 from kafkalint.syntax.placeholders import partition, placeholder, split_list
 from kafkalint.syntax.scalar import whole_number
 
-_PORTS = frozenset({"clientPort", "secureClientPort", "dynamicConfigFile"})
+_CLIENT_PORT_KEYS = frozenset({"clientPort", "secureClientPort", "dynamicConfigFile"})
 _PLAIN_NAME = regex(r"[a-z][a-z0-9_-]*")
-_ADDRESS = regex(r"\d+\.\d+\.\d+\.\d+(?=:)")
+_IPV4_ADDRESS = regex(r"\d+\.\d+\.\d+\.\d+(?=:)")
 _NEXT_SERVER = regex(r"server\.\d+=|,")
 
 _UNSAFE_SETTINGS = (
@@ -53,12 +53,12 @@ _UNSAFE_SETTINGS = (
     ("empty-snapshot-trusted", "zookeeper.snapshot.trust.empty", "true"),
 )
 
-_LOGIN = "java.security.auth.login.config"
+_JAAS_PROPERTY = "java.security.auth.login.config"
 _TRUE = frozenset({"true", "yes", "1", "on"})
 
 _SERVERS_VARIABLE = "ZOO_SERVERS"
 _QUORUM_PORTS = ":2888:3888"
-_SERVERS = {
+_SERVER_LIST_FORMATS = {
     "zookeeper": (" ", f"server.{{number}}={{host}}{_QUORUM_PORTS};2181"),
     "bitnami-zookeeper": (",", f"{{host}}{_QUORUM_PORTS}::{{number}}"),
 }
@@ -95,7 +95,7 @@ def _client_port(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
     platform = platform_of(node.cluster)
     is_handwritten = platform.runs_on_hosts or platform.runs_on_docker or platform.has_plain_pods
     is_complete = is_handwritten and not node.partial
-    if lines and is_complete and not has_port and not _PORTS & node.settings.keys():
+    if lines and is_complete and not has_port and not _CLIENT_PORT_KEYS & node.settings.keys():
         if _image_family(node) is None:
             yield Problem("client-port-missing", all_origins(lines.values()))
         elif _image_family(node) == "zookeeper":  # sets no clientPort since 3.5
@@ -113,11 +113,17 @@ def _time_limits(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
 
 
 def _duplicate_addresses(lines: Mapping[str, Value[str]]) -> Problems:
-    addresses = (line.data.split(";")[0].split(":")[:2] for line in lines.values())
-    counts = Counter(":".join(part.strip().lower() for part in parts) for parts in addresses)
+    counts = Counter(_quorum_address(line.data) for line in lines.values())
     for address, count in counts.items():
         if count > 1 and address and not placeholder(address):
             yield Problem("address-duplicate", all_origins(lines.values()), address, count=count)
+
+
+def _quorum_address(server: str) -> str:
+    """Return "zk1:2888" for the line "zk1:2888:3888;2181"."""
+    peer_address, _, _ = server.partition(";")
+    host_and_port = peer_address.split(":")[:2]
+    return ":".join(part.strip().lower() for part in host_and_port)
 
 
 def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
@@ -128,14 +134,14 @@ def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
     if number not in lines:
         yield Problem("id-not-listed", origins, id=number)
         return
-    own = lines[number]
-    host = own.data.partition(":")[0]
+    line = lines[number]
+    host = line.data.partition(":")[0]
     names = node.container.names if node.container else (host,)
     is_alone = len(zookeepers(node.cluster)) == 1
     if server_id.is_default and is_alone and host not in ("0.0.0.0", *names):
         yield Problem("id-missing", origins, id=number, count=len(lines))
-    elif _is_elsewhere(own.data, node):
-        yield Problem("peer-address-not-local", own.origins, host=host)
+    elif _has_foreign_address(line.data, node):
+        yield Problem("peer-address-not-local", line.origins, host=host)
 
 
 def _misnumbered(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
@@ -150,37 +156,40 @@ def _misnumbered(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
 def _ids_by_host(cluster: Cluster) -> dict[str, tuple[str, str]]:
     """Return the name and ID of each server, by host name."""
     return {
-        host.lower(): (server.name, str(own).strip())
+        host.lower(): (server.name, str(server_id).strip())
         for server in zookeepers(cluster)
-        if (own := node_id(server).or_else("")) and server.container
+        if (server_id := node_id(server).or_else("")) and server.container
         for host in server.container.names
     }
 
 
 def _standalone_servers(node: Node) -> Problems:
-    """Servers that run alone, each with data of its own, and that brokers take for one ensemble."""
-    servers_here = [peer.container.names for peer in zookeepers(node.cluster) if peer.container]
-    own = node.container.names if node.container else ()
+    """Yield a problem if a broker uses this and another standalone server as one ensemble."""
+    server_names = [peer.container.names for peer in zookeepers(node.cluster) if peer.container]
+    node_names = node.container.names if node.container else ()
     for broker in brokers(node.cluster):
-        written = text_of(broker, "zookeeper.connect")
-        hosts = {address.host for address in servers(written.or_else("") or "")[0]}
-        count = sum(not hosts.isdisjoint(map(str.lower, names)) for names in servers_here)
-        if count > 1 and not hosts.isdisjoint(map(str.lower, own)):
-            yield Problem("standalone", (node.anchor, *written.origins), broker=broker, count=count)
+        connect = text_of(broker, "zookeeper.connect")
+        hosts = {address.host for address in servers(connect.or_else("") or "")[0]}
+        count = sum(not hosts.isdisjoint(map(str.lower, names)) for names in server_names)
+        if count > 1 and not hosts.isdisjoint(map(str.lower, node_names)):
+            yield Problem("standalone", (node.anchor, *connect.origins), broker=broker, count=count)
 
 
-def _is_elsewhere(server: str, node: Node) -> bool:
-    """Whether a server's own address is the machine's, behind which Docker keeps its container."""
-    address = _ADDRESS.match(server)
+def _has_foreign_address(server: str, node: Node) -> bool:
+    """Return whether the container cannot bind the address in its own `server.N` line."""
+    address = _IPV4_ADDRESS.match(server)
     container = node.container
-    everywhere = zookeeper_setting(node, "quorumListenOnAllIPs", "false").or_else("true")
-    if container is None or node.pod is not None or _is_true(everywhere):
+    binds_all_addresses = zookeeper_setting(node, "quorumListenOnAllIPs", "false").or_else("true")
+    if container is None or node.pod is not None or _is_true(binds_all_addresses):
         return False
     if address is None:
         host = server.partition(":")[0].strip().lower()
-        near = container.resolves if _PLAIN_NAME.fullmatch(host) else None
-        is_lost = near is not None and host not in (*near, *container.other_hosts)
-        return is_virtual_host(node, host) or is_lost
+        resolvable_names = container.resolves if _PLAIN_NAME.fullmatch(host) else None
+        is_unresolvable = resolvable_names is not None and host not in (
+            *resolvable_names,
+            *container.other_hosts,
+        )
+        return is_virtual_host(node, host) or is_unresolvable
     if is_loopback(address[0]):
         return False
     return has_own_network(container) and address[0] not in ("0.0.0.0", *container.names)
@@ -198,13 +207,12 @@ def reachability(node: Node) -> Problems:
 def connect_string(node: Node) -> Problems:
     """Yield the problems of the servers and the chroot in zookeeper.connect."""
     value = node.settings.get("zookeeper.connect", absent())
-    ensemble = zookeepers(node.cluster)
     text = (value.get() or "").strip()
     origins = value.origins
     if "://" in text and connection_failures(node):
         return  # The slashes of a protocol are not a chroot.
-    hosts = [part.strip() for part in split_list(text) if part.strip()]
-    if sum(partition(host, "/")[1] != "" for host in hosts) > 1:
+    entries = _connect_entries(text)
+    if sum(partition(entry, "/")[1] != "" for entry in entries) > 1:
         yield Problem("chroot-repeated", origins)
         return
     if placeholder(text):
@@ -212,19 +220,37 @@ def connect_string(node: Node) -> Problems:
         return
     if text and len(_chroots(node.cluster)) > 1:
         yield Problem("chroots-differ", origins)
-    if has_own_network(node.container) and len(hosts) > 1 and not connection_failures(node):
-        failed = tuple(
-            f"{address.host}:{address.port or 2181}"
-            for address in servers(text)[0]
-            if _address_failure(address, node)
-        )
-        if failed:
-            yield Problem("server-unreachable", origins, addresses=failed)
-    if len(ensemble) >= 3 and len(hosts) == 1:
-        host = hosts[0].partition("/")[0].rpartition(":")[0].lower()
-        # A Kubernetes Service can lead to several servers.
-        if sum(host in server.container.names for server in ensemble if server.container) < 2:
-            yield Problem("single-server", origins, count=len(ensemble))
+    if len(entries) > 1 and (unreachable := _partly_unreachable(node, text)):
+        yield Problem("server-unreachable", origins, addresses=unreachable)
+    if len(entries) == 1 and _omits_servers(entries[0], node.cluster):
+        yield Problem("single-server", origins, count=len(zookeepers(node.cluster)))
+
+
+def _connect_entries(connect: str) -> list[str]:
+    return [entry.strip() for entry in split_list(connect) if entry.strip()]
+
+
+def _partly_unreachable(node: Node, connect: str) -> tuple[str, ...]:
+    """Return the addresses that the broker cannot reach; none if `reachability` reports all."""
+    if not has_own_network(node.container) or connection_failures(node):
+        return ()
+    addresses, _ = servers(connect)
+    return tuple(
+        f"{address.host}:{address.port or 2181}"
+        for address in addresses
+        if _address_failure(address, node)
+    )
+
+
+def _omits_servers(entry: str, cluster: Cluster) -> bool:
+    """Return whether an address leads to at most one server of an ensemble of three or more."""
+    ensemble = zookeepers(cluster)
+    if len(ensemble) < 3:
+        return False
+    address, _, _ = entry.partition("/")
+    host = address.rpartition(":")[0].lower()
+    # A Kubernetes Service can lead to several servers.
+    return sum(host in server.container.names for server in ensemble if server.container) < 2
 
 
 @check
@@ -262,7 +288,7 @@ def metadata_access(cluster: Cluster) -> Problems:
         return  # Its ZooKeeper accepts only certificates that the operator issues.
     servers = zookeepers(cluster)
     authenticated = all_of([authenticates(node) for node in servers])
-    if names := tuple(node.name for node in servers if authenticates(node).data is False):
+    if names := tuple(node.name for node in servers if authenticates(node).is_false):
         # Brokers cannot set ACLs until they authenticate.
         yield Problem("anonymous-clients", authenticated.origins, servers=names)
         return
@@ -296,17 +322,19 @@ def has_secure_port(node: Node) -> Value[bool]:
 @fact
 def authenticates(node: Node) -> Value[bool]:
     """Return whether the ZooKeeper server authenticates clients, with SASL or certificates."""
-    means = [value for key, value in node.settings.items() if key.startswith("authProvider")]
-    logins = [option for option in node.jvm_options if _LOGIN in (option.or_else("") or "")]
-    if means:
-        return known(True, *all_origins(means))
+    providers = [value for key, value in node.settings.items() if key.startswith("authProvider")]
+    jaas_options = [
+        option for option in node.jvm_options if _JAAS_PROPERTY in (option.or_else("") or "")
+    ]
+    if providers:
+        return known(True, *all_origins(providers))
     scheme = zookeeper_setting(node, "requireClientAuthScheme", "")
     if scheme.need():
         return scheme.map(bool)
     enforced = zookeeper_setting(node, "enforce.auth.enabled", "false").map(_is_true)
     if enforced.need():
         return enforced
-    return known(bool(logins), *(all_origins(logins) or [node.anchor]))
+    return known(bool(jaas_options), *(all_origins(jaas_options) or [node.anchor]))
 
 
 def _is_true(text: str) -> bool:
@@ -348,24 +376,23 @@ def allows_every_command(node: Node) -> Value[bool]:
 @fact
 def publishes_admin_server(node: Node) -> Value[bool]:
     """Return whether the AdminServer is enabled and other machines can reach its port."""
-    enabled = zookeeper_setting(node, "admin.enableServer", "true").map(
-        lambda text: text.strip().lower() in ("true", "yes", "1", "on")
-    )
+    enabled = zookeeper_setting(node, "admin.enableServer", "true").map(_is_true)
     number = zookeeper_setting(node, "admin.serverPort", "8080").or_else("")
-    for port in node.container.ports if node.container else ():
+    mappings = node.container.ports if node.container else ()
+    for port in mappings:
         if port.target.map(str).or_else("") == number and not is_loopback(port.host_ip.or_else("")):
             return enabled.at((port.origin, *enabled.origins))
     if admin_port_of_host(node):
-        near = node.container.network_mode if node.container else text_of(node, "clientPort")
-        return enabled.at(near.origins or (node.anchor,))
+        cause = node.container.network_mode if node.container else text_of(node, "clientPort")
+        return enabled.at(cause.origins or (node.anchor,))
     return known(False, node.anchor)
 
 
 def zookeeper_setting(node: Node, key: str, default: str) -> Value[str]:
     """Return the value of `key` in zoo.cfg, or ZooKeeper's `default` if it is not set."""
-    written = text_of(node, key)
-    if not written.is_absent:
-        return written
+    value = text_of(node, key)
+    if not value.is_absent:
+        return value
     reason = defaults_to("ZooKeeper", f"{key}={default}") if default else NO_REASON
     return Value(default, (node.anchor,), Provenance.KAFKA, reason)
 
@@ -393,30 +420,41 @@ def connection_failures(node: Node) -> list[Problem]:
 
 def _address_failure(address: Address, node: Node) -> Problem | None:
     """Return why the broker cannot reach ZooKeeper at an address, or None if it may."""
+    host = address.host
     port = whole_number(address.port or "2181")
     if port is None:
         return None
-    if is_loopback(address.host) or address.host == "0.0.0.0":
-        if listens_on(node, port).or_else(True):
-            return None
-        return Problem("loopback", host=address.host)
+    if is_loopback(host) or host == "0.0.0.0":
+        return Problem("loopback", host=host) if listens_on(node, port).is_false else None
     if (defect := service_defect(address, node.container)).is_known:
-        return Problem("service-mismatch", defect.origins, host=address.host)
-    own_hosts = node.container.other_hosts if node.container else ()
-    for server in zookeepers(node.cluster):
+        return Problem("service-mismatch", defect.origins, host=host)
+    return _mistyped_address(host, port, node) or _unresolvable_host(host, node)
+
+
+def _mistyped_address(host: str, port: int, broker: Node) -> Problem | None:
+    """Return a problem if the address is a server's with a wrong port or a misspelled name."""
+    extra_hosts = broker.container.other_hosts if broker.container else ()
+    for server in zookeepers(broker.cluster):
         names = server.container.names if server.container else ()
-        if address.host in map(str.lower, names) and has_own_network(server.container):
+        if host in map(str.lower, names) and has_own_network(server.container):
             is_open = listens_on(server, port)
-            if is_open.or_else(True) is False:
+            if is_open.is_false:
                 return Problem("wrong-port", is_open.origins, server=server, port=port)
-        if meant := intended_name(address.host, (*names, *own_hosts)):
-            return Problem("unknown-host", host=address.host, suggestion=meant)
-    near = node.container.resolves if node.container else None
-    if near is not None and "." not in address.host and address.host not in (*near, *own_hosts):
-        if not zookeepers(node.cluster) and "," in str(text_of(node, "zookeeper.connect").data):
-            return None  # The whole ensemble may run on other hosts.
-        return Problem("unknown-host", host=address.host, suggestion="")
+        if suggestion := intended_name(host, (*names, *extra_hosts)):
+            return Problem("unknown-host", host=host, suggestion=suggestion)
     return None
+
+
+def _unresolvable_host(host: str, broker: Node) -> Problem | None:
+    container = broker.container
+    if container is None or container.resolves is None:
+        return None
+    if "." in host or host in container.resolves or host in container.other_hosts:
+        return None
+    lists_several = "," in text_of(broker, "zookeeper.connect").or_else("")
+    if lists_several and not zookeepers(broker.cluster):
+        return None  # The whole ensemble may run on other hosts.
+    return Problem("unknown-host", host=host, suggestion="")
 
 
 def admin_port(node: Node) -> int | None:
@@ -426,15 +464,18 @@ def admin_port(node: Node) -> int | None:
     """
     image = node.container.image if node.container else None
     is_official = image is not None and image.family == "zookeeper"
-    if node.software != "zookeeper" or not (is_official or _is_file(node)):
+    if node.software != "zookeeper" or not (is_official or _is_complete_host_file(node)):
         return None
-    is_late = image is None or (versions.parts(image.tag.or_else("") or "") or (0, 0)) >= (3, 5)
+    has_admin_server = image is None or (versions.parts(image.tag.or_else("") or "") or (0, 0)) >= (
+        3,
+        5,
+    )
     enabled = zookeeper_setting(node, "admin.enableServer", "true").or_else("")
     port = whole_number(zookeeper_setting(node, "admin.serverPort", "8080").or_else(""))
-    return port if is_late and enabled == "true" else None
+    return port if has_admin_server and enabled == "true" else None
 
 
-def _is_file(node: Node) -> bool:
+def _is_complete_host_file(node: Node) -> bool:
     """Return whether a complete configuration file on a VM describes the server."""
     return node.container is None and platform_of(node.cluster).runs_on_hosts and not node.partial
 
@@ -442,8 +483,8 @@ def _is_file(node: Node) -> bool:
 @fact
 def admin_port_of_host(node: Node) -> int:
     """Return the port of the host that the AdminServer takes for itself; 0 if it takes none."""
-    is_there = _is_file(node) or is_on_host_network(node.container)
-    return (admin_port(node) or 0) if is_there else 0
+    uses_host_ports = _is_complete_host_file(node) or is_on_host_network(node.container)
+    return (admin_port(node) or 0) if uses_host_ports else 0
 
 
 @fact
@@ -454,26 +495,26 @@ def corrected_connect(node: Node) -> Value[str]:
     """
     parts = text_of(node, "zookeeper.connect").need().split(",")
     hosts = [part.strip().partition("/")[0] for part in parts if part.strip()]
-    own = {part.partition("/")[2] for part in parts} - {""}
+    chroots = {part.partition("/")[2] for part in parts} - {""}
     names = [server.name for server in zookeepers(node.cluster)]
     name, colon, port = hosts[0].partition(":")
     is_one_of_several = len(hosts) == 1 and len(names) > 1
-    is_unclear = len(own) > 1 or len(_chroots(node.cluster)) > 1
+    is_unclear = len(chroots) > 1 or len(_chroots(node.cluster)) > 1
     if is_unclear or (is_one_of_several and name not in names):
         return absent(node.anchor)
     if is_one_of_several:
         hosts = [f"{server}{colon}{port}" for server in names]
     elif any(_address_failure(address, node) for address in servers(",".join(hosts))[0]):
         hosts = _client_addresses(node.cluster) or hosts
-    return known("/".join([",".join(hosts), *own]), node.anchor)
+    return known("/".join([",".join(hosts), *chroots]), node.anchor)
 
 
 @fact
 def reachable_zookeeper(node: Node) -> str:
     """Return zookeeper.connect with the servers that are described here; "" if they are not."""
     is_missing = node in brokers(node.cluster) and "zookeeper.connect" not in node.settings
-    is_lost = is_missing or connection_failures(node)
-    return ",".join(_client_addresses(node.cluster)) if is_lost else ""
+    needs_repair = is_missing or connection_failures(node)
+    return ",".join(_client_addresses(node.cluster)) if needs_repair else ""
 
 
 def _client_addresses(cluster: Cluster) -> list[str]:
@@ -494,7 +535,7 @@ def repaired_server_list(node: Node) -> str:
     The result is "" unless all of them are described here.
     """
     container = node.container
-    servers_here = zookeepers(node.cluster)
+    ensemble = zookeepers(node.cluster)
     family = container.image.family if container and container.image else ""
     variables = container.variables if container else ()
     listed = "".join(
@@ -502,10 +543,12 @@ def repaired_server_list(node: Node) -> str:
         for variable in variables
         if variable.name == _SERVERS_VARIABLE
     )
-    members = {node_id(server).or_else("") or "": host_name(server) for server in servers_here}
-    is_whole = all(members) and all(members.values()) and len(members) == len(servers_here)
-    is_usual = listed.count(_QUORUM_PORTS) == len(members) and family in _SERVERS
-    if not is_whole or not is_usual:
+    members = {node_id(server).or_else("") or "": host_name(server) for server in ensemble}
+    has_all_servers = all(members) and all(members.values()) and len(members) == len(ensemble)
+    is_usual = listed.count(_QUORUM_PORTS) == len(members) and family in _SERVER_LIST_FORMATS
+    if not has_all_servers or not is_usual:
         return ""
-    between, form = _SERVERS[family]
-    return between.join(form.format(number=number, host=host) for number, host in members.items())
+    separator, entry_format = _SERVER_LIST_FORMATS[family]
+    return separator.join(
+        entry_format.format(number=number, host=host) for number, host in members.items()
+    )

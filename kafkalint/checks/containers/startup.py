@@ -22,6 +22,7 @@ from kafkalint.model import (
     Cluster,
     Container,
     Entity,
+    Image,
     Listener,
     Mount,
     Node,
@@ -45,17 +46,17 @@ from kafkalint.model.facts.settings import image_family
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
 
-_MISSING = "variable-missing"
+_VARIABLE_MISSING = "variable-missing"
 
-_SETTINGS = {
+_SETTINGS_FILES = {
     "kafka": regex(r"/(?:server|kafka|broker|controller)\.properties\Z"),
     "zookeeper": regex(r"/(?:zookeeper\.properties|zoo\.cfg)\Z"),
 }
-_LOGGING = regex(r"/log4j(?:2\.yaml|\.properties)\Z")
-_READ = ("replaces", "joins")
+_LOGGING_FILE = regex(r"/log4j(?:2\.yaml|\.properties)\Z")
+_EFFECTS_OF_READ_FILES = ("replaces", "joins")
 
-_ANY = frozenset({"", "0.0.0.0", "::"})
-_OWN_PORT = frozenset({"PORT", "SERVER_PORT", "HTTP_PORT"})
+_WILDCARD_ADDRESSES = frozenset({"", "0.0.0.0", "::"})
+_PORT_VARIABLES = frozenset({"PORT", "SERVER_PORT", "HTTP_PORT"})
 """Variables that set the port a console or registry listens on."""
 
 _TOOL = regex(
@@ -75,7 +76,7 @@ _FOUR_LETTERS = regex(r"\b(ruok|stat|mntr|conf|isro)\b.*\|.*(?:\bgrep\b|\bimok\b
 _WITH_WHITELIST = {"zookeeper": (3, 5), "bitnami-zookeeper": (3, 5), "cp-zookeeper": (5, 4)}
 """The first tags of images with ZooKeeper 3.5."""
 _NOT_ON_PATH = "apache-kafka"
-_DIRECTORIES = ("/usr/bin/", "/opt/bitnami/kafka/bin/", "/opt/kafka/bin/")
+_TOOL_DIRECTORIES = ("/usr/bin/", "/opt/bitnami/kafka/bin/", "/opt/kafka/bin/")
 
 _TOOL_CALL = regex(
     r"(?<![\w-])kafka-(?:topics|broker-api-versions|cluster|configs|metadata-quorum|consumer-groups)"
@@ -100,7 +101,7 @@ _LAST_WITH_ZOOKEEPER = {
 def image_startup(node: Node) -> Problems:
     """Yield the reasons why the container exits before Kafka or ZooKeeper starts."""
     for problem in _startup_problems(node):
-        if problem.code == _MISSING and is_past_zookeeper(node).or_else(False):
+        if problem.code == _VARIABLE_MISSING and is_past_zookeeper(node).or_else(False):
             yield Problem("zookeeper-mode-removed", problem.origins, names=problem.values["names"])
         else:
             yield problem
@@ -114,15 +115,15 @@ def java_files(node: Node) -> Problems:
 
 def _startup_problems(node: Node) -> Iterator[Problem]:
     """Yield a problem for each startup error, and one for all missing variables together."""
-    if missing := [error for error in node.refusals if error.kind == _MISSING]:
+    if missing := [error for error in node.refusals if error.kind == _VARIABLE_MISSING]:
         names = tuple(dict.fromkeys(error.name for error in missing))
         yield Problem(
-            _MISSING, chain.from_iterable(error.origins for error in missing), names=names
+            _VARIABLE_MISSING, chain.from_iterable(error.origins for error in missing), names=names
         )
     for error in node.refusals:
         if error.kind == "variable-forbidden" and _is_service_link(node, error.name):
             yield Problem("service-link-conflict", error.origins, error.name)
-        elif error.kind != _MISSING:
+        elif error.kind != _VARIABLE_MISSING:
             yield _as_problem(error)
 
 
@@ -142,26 +143,32 @@ def _is_service_link(node: Node, name: str) -> bool:
 def mounted_settings(mount: NamedMount) -> Problems:
     """Yield a problem if the start script overwrites or ignores a mounted file."""
     node = mount.owner
-    path = target_path(mount)
     if not isinstance(node, Node) or node.container is None or node.refusals:
         return
-    container = node.container
     family = image_family(node)
-    is_default_start = container.command.is_absent and container.entrypoint.is_absent
-    if family is None or not family.config_files or container.is_built or not is_default_start:
+    if family is None or not family.config_files or not _runs_start_script(node.container):
         return
-    if _LOGGING.search(path) and any(re.fullmatch(pattern, path) for pattern in family.writes):
+    path = target_path(mount)
+    if _LOGGING_FILE.search(path) and any(re.fullmatch(pattern, path) for pattern in family.writes):
         yield Problem("logging-overwritten", image=family.title)
+    if _SETTINGS_FILES[node.software].search(path) and not node.partial:
+        yield from _ignored_settings_file(path, node, node.container, family)
+
+
+def _runs_start_script(container: Container) -> bool:
+    return not container.is_built and container.command.is_absent and container.entrypoint.is_absent
+
+
+def _ignored_settings_file(
+    path: str, node: Node, container: Container, family: images.Family
+) -> Problems:
     environment = {variable.name: variable.value for variable in container.variables}
     tag = container.image.tag.or_else("") if container.image else ""
     effects = family.config_paths(environment, tag)
     if effects.get(path) == "fallback" and not node.discards_defaults:
         return
-    read_paths = [file for file, effect in effects.items() if effect in _READ]
-    if not _SETTINGS[node.software].search(path) or path in read_paths or node.partial:
-        return
-    directory = posixpath.dirname(path)
-    if any(directory in str(variable.value.or_else(directory)) for variable in container.variables):
+    read_paths = [file for file, effect in effects.items() if effect in _EFFECTS_OF_READ_FILES]
+    if path in read_paths or _may_be_in_variable(posixpath.dirname(path), container):
         return
     if read_paths:
         yield Problem("wrong-path", image=family.title, path=read_paths[0])
@@ -169,7 +176,12 @@ def mounted_settings(mount: NamedMount) -> Problems:
         yield Problem("variables-only", image=family.title)
 
 
-class _Need(NamedTuple):
+def _may_be_in_variable(text: str, container: Container) -> bool:
+    values = [variable.value for variable in container.variables]
+    return any(not value.is_known or text in value.data for value in values)
+
+
+class _HostPort(NamedTuple):
     """A port of the host that a service takes for itself."""
 
     member: Node | RelatedService
@@ -182,33 +194,33 @@ class _Need(NamedTuple):
 @check
 def port_conflict(cluster: Cluster) -> Problems:
     """Yield the host ports that several containers need."""
-    needs: dict[int, list[_Need]] = {}
+    taken: dict[int, list[_HostPort]] = {}
     members: list[Node | RelatedService] = [*cluster.nodes, *cluster.related_services]
     is_described = platform_of(cluster).is_single_host and cluster.running is None
     if not is_described or spans_machines(cluster):
         return
     for member in members:
-        yield from _own_copies(member)
-        for need in _needs(member):
-            for other in needs.get(need.number, ()):
-                if _exclude_each_other(need, other):
-                    yield _conflict(need, other)
+        yield from _replica_conflicts(member)
+        for port in _host_ports(member):
+            for other in taken.get(port.number, ()):
+                if _exclude_each_other(port, other):
+                    yield _conflict(port, other)
                     break
-            needs.setdefault(need.number, []).append(need)
+            taken.setdefault(port.number, []).append(port)
 
 
-def _conflict(need: _Need, other: _Need) -> Problem:
-    first, second = (need, other) if need.is_admin_server else (other, need)
+def _conflict(port: _HostPort, other: _HostPort) -> Problem:
+    first, second = (port, other) if port.is_admin_server else (other, port)
     return Problem(
         "admin-server" if first.is_admin_server else "shared-by-services",
-        (*need.origins, *other.origins),
-        str(need.number),
+        (*port.origins, *other.origins),
+        str(port.number),
         first=first.member,
         second=second.member,
     )
 
 
-def _own_copies(member: Node | RelatedService) -> Problems:
+def _replica_conflicts(member: Node | RelatedService) -> Problems:
     """Yield a problem if a service has more replicas than published host ports."""
     container = member.container
     if container is None or not has_own_network(container):
@@ -222,48 +234,56 @@ def _own_copies(member: Node | RelatedService) -> Problems:
             yield Problem("shared-by-replicas", origins, number, service=member, count=copies.data)
 
 
-def _exclude_each_other(one: _Need, other: _Need) -> bool:
-    """Whether both are started together, on the same machine, with overlapping addresses."""
-    containers = one.member.container, other.member.container
-    profiles = [{*container.profiles} if container else set() for container in containers]
-    is_apart = all(profiles) and not profiles[0] & profiles[1]
-    is_same_file = one.member.anchor.path == other.member.anchor.path
-    overlap = one.address == other.address or bool({one.address, other.address} & _ANY)
-    return one.member is not other.member and is_same_file and overlap and not is_apart
+def _exclude_each_other(one: _HostPort, other: _HostPort) -> bool:
+    """Return whether two services that start together bind overlapping addresses."""
+    if one.member is other.member or one.member.anchor.path != other.member.anchor.path:
+        return False
+    profiles = _profiles(one.member)
+    other_profiles = _profiles(other.member)
+    if profiles and other_profiles and profiles.isdisjoint(other_profiles):
+        return False
+    has_wildcard = one.address in _WILDCARD_ADDRESSES or other.address in _WILDCARD_ADDRESSES
+    return has_wildcard or one.address == other.address
 
 
-def _needs(member: Node | RelatedService) -> Iterator[_Need]:
+def _profiles(member: Node | RelatedService) -> set[str]:
+    return set(member.container.profiles) if member.container else set()
+
+
+def _host_ports(member: Node | RelatedService) -> Iterator[_HostPort]:
     container = member.container
     if container is None:
         return
     if has_own_network(container):
         for port in container.ports:
             if port.protocol == "tcp" and port.published.is_known and port.host_ip.is_known:
-                yield _Need(member, port.published.data, port.host_ip.data, (port.origin,))
+                yield _HostPort(member, port.published.data, port.host_ip.data, (port.origin,))
     elif container.network_mode.or_else("") == "host":
         if isinstance(member, Node):
-            yield from _of_node(member, container)
+            yield from _node_ports(member, container)
         else:
-            yield from _of_service(member, container)
+            yield from _service_ports(member, container)
 
 
-def _of_service(member: RelatedService, container: Container) -> Iterator[_Need]:
-    written = [v for v in container.variables if v.name in _OWN_PORT]
-    for variable in written:
-        port = whole_number(str(variable.value.or_else("")))
+def _service_ports(service: RelatedService, container: Container) -> Iterator[_HostPort]:
+    variables = [variable for variable in container.variables if variable.name in _PORT_VARIABLES]
+    for variable in variables:
+        port = whole_number(variable.value.or_else(""))
         if port is not None:
-            yield _Need(member, port, "", variable.value.origins)
-    for port in () if written else (listening_ports(member) or {default_port(member)}):
+            yield _HostPort(service, port, "", variable.value.origins)
+    if variables:
+        return
+    for port in listening_ports(service) or {default_port(service)}:
         if port is not None:
-            yield _Need(member, port, "", container.network_mode.origins)
+            yield _HostPort(service, port, "", container.network_mode.origins)
 
 
-def _of_node(node: Node, container: Container) -> Iterator[_Need]:
+def _node_ports(node: Node, container: Container) -> Iterator[_HostPort]:
     for listener in listeners(node):
         if listener.port.is_known and listener.host.is_known:
-            yield _Need(node, listener.port.data, listener.host.data, listener.port.origins)
+            yield _HostPort(node, listener.port.data, listener.host.data, listener.port.origins)
     if (port := admin_port(node)) is not None and container.image:
-        yield _Need(node, port, "", container.image.reference.origins, is_admin_server=True)
+        yield _HostPort(node, port, "", container.image.reference.origins, is_admin_server=True)
 
 
 @check
@@ -276,33 +296,43 @@ def health_check(node: Node) -> Problems:
     if not container.healthcheck.or_else(""):
         return
     text = container.healthcheck.data
-    places = container.healthcheck.origins
+    origins = container.healthcheck.origins
     if placeholder(text):
-        raise Undecided(phrase("unknown.no-value", name="a variable in the health check"), *places)
-    yield from _missing_tools(container, text)
+        raise Undecided(phrase("unknown.no-value", name="a variable in the health check"), *origins)
+    if container.image and container.image.family:
+        yield from _missing_programs(container, container.image, text)
+        yield from _wrong_tool_paths(container, container.image, text)
     yield from _forbidden_command(node, container, text)
     yield from _unreachable_addresses(node, container, text)
 
 
-def _missing_tools(container: Container, text: str) -> Problems:
-    family = container.image.family if container.image else ""
-    directory = images.family(family).tools if family else ""
-    tag = versions.parts(container.image.tag.or_else("") or "") if container.image else None
-    for program in _PROGRAM.findall(text) if family else ():
-        since = images.family(family).lacks.get(program)
-        if since == "" or (since and (tag or (0, 0)) >= (versions.parts(since) or (0, 0))):
+def _missing_programs(container: Container, image: Image, text: str) -> Problems:
+    """Yield the programs in a health check that the image does not contain."""
+    tag = versions.parts(image.tag.or_else("")) or (0, 0)
+    missing_since = images.family(image.family).lacks
+    for program in _PROGRAM.findall(text):
+        since = missing_since.get(program)
+        if since is None:
+            continue
+        if not since or tag >= (versions.parts(since) or (0, 0)):
             yield Problem("program-missing", container.healthcheck.origins, program)
-    if not directory or any(variable.name == "PATH" for variable in container.variables):
+
+
+def _wrong_tool_paths(container: Container, image: Image, text: str) -> Problems:
+    """Yield the Kafka tools that a health check calls by their path in another image."""
+    tool_directory = images.family(image.family).tools
+    if not tool_directory or any(variable.name == "PATH" for variable in container.variables):
         return
-    ending = "" if directory == "/usr/bin/" else ".sh"
+    extension = "" if tool_directory == "/usr/bin/" else ".sh"
     for match in _TOOL.finditer(text):
-        own = match[1] or ""
-        name = match[2]
-        end = match[3] or ""
-        is_reachable = own == directory or (not own and family != _NOT_ON_PATH)
-        if (not own or own in _DIRECTORIES) and not (is_reachable and end == ending):
-            right = f"{directory if family == _NOT_ON_PATH or own else ''}{name}{ending}"
-            yield Problem("tool-path-wrong", container.healthcheck.origins, match[0], path=right)
+        directory, tool, _ = match.groups("")
+        if directory and directory not in _TOOL_DIRECTORIES:
+            continue
+        correct = tool + extension
+        if directory or image.family == _NOT_ON_PATH:
+            correct = tool_directory + correct
+        if match[0] != correct:
+            yield Problem("tool-path-wrong", container.healthcheck.origins, match[0], path=correct)
 
 
 def _taken_ports(node: Node) -> Problems:
@@ -329,25 +359,39 @@ def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
 
 
 def _unreachable_addresses(node: Node, container: Container, text: str) -> Problems:
+    """Yield the addresses in a health check at which no suitable listener responds."""
+    for number in _HTTP.findall(text):
+        if _listener_on(node, int(number)):
+            yield Problem("http-to-kafka", container.healthcheck.origins, number)
+    for match in _PROBED.finditer(text):
+        yield from _probed_address(node, container, match)
+
+
+def _probed_address(node: Node, container: Container, match: re.Match[str]) -> Problems:
     names = {name.lower() for name in container.names}
     origins = container.healthcheck.origins
-    by_port = {listener.port.or_else(0): listener for listener in reversed(listeners(node))}
-    for number in _HTTP.findall(text):
-        if int(number) in by_port:
-            yield Problem("http-to-kafka", origins, number)
-    for match in _PROBED.finditer(text):
-        host = match[1].lower()
-        port = int(match[2])
-        address = f"{match[1]}:{match[2]}"
-        target = node if is_loopback(host) or host in names else _node_named(host, node)
-        listener = by_port.get(port) if target is node else None
-        if listener is None:
-            if target is not None and listens_on(target, port).or_else(True) is False:
-                yield Problem("port-closed", origins, address)
-        elif is_loopback(host) and str(listener.host.or_else("")).lower() in names:
-            yield Problem("bound-elsewhere", origins, address, listener=listener)
-        elif match[0].startswith("--") and _advertises_closed_port(node, listener):
-            yield Problem("redirected", origins, address, listener=listener)
+    host = match[1].lower()
+    port = int(match[2])
+    address = f"{match[1]}:{match[2]}"
+    is_kafka_tool = match[0].startswith("--")
+    target = node if is_loopback(host) or host in names else _node_named(host, node)
+    if target is None:
+        return
+    listener = _listener_on(node, port) if target is node else None
+    if listener is None:
+        if listens_on(target, port).is_false:
+            yield Problem("port-closed", origins, address)
+    elif is_loopback(host) and listener.host.or_else("").lower() in names:
+        yield Problem("bound-elsewhere", origins, address, listener=listener)
+    elif is_kafka_tool and _advertises_closed_port(node, listener):
+        yield Problem("redirected", origins, address, listener=listener)
+
+
+def _listener_on(node: Node, port: int) -> Listener | None:
+    for listener in listeners(node):
+        if listener.port.or_else(0) == port:
+            return listener
+    return None
 
 
 def _advertises_closed_port(node: Node, listener: Listener) -> bool:
@@ -375,8 +419,9 @@ def all_mounts(cluster: Cluster) -> Iterable[NamedMount]:
     """Yield the mounts of all containers."""
     owners: list[Node | RelatedService] = [*cluster.nodes, *cluster.related_services]
     for owner in owners:
-        container = owner.container
-        for mount in container.mounts if isinstance(container, Container) else ():
+        if owner.container is None:
+            continue
+        for mount in owner.container.mounts:
             yield NamedMount(owner.name, mount.origin, mount, owner)
 
 

@@ -26,23 +26,23 @@ from kafkalint.syntax.scalar import whole_number
 
 _SECURITY_KEY = regex(r"^(?:authorizer|super|allow|listener\.name)\.|\b(?:ssl|sasl)\.")
 """Security settings, which may deny or grant access once they take effect."""
-_ESSENTIAL = ("process.roles", "node.id", "controller.listener.names")
+_REQUIRED_KRAFT_KEYS = ("process.roles", "node.id", "controller.listener.names")
 
 _CONTROLLER = "CONTROLLER"
 _USUAL_PORT = 9093
 
 _PREFIX = "KAFKA_"
-_BITNAMI = "KAFKA_CFG_"
+_BITNAMI_PREFIX = "KAFKA_CFG_"
 _FIXED = ("spotify",)
 """Image behaviours that map only a fixed set of variables."""
 _LISTENER = "listener.name."
 _PRODUCER_SIZE_VARIABLE = "KAFKA_CFG_MAX_REQUEST_SIZE"
 _CONVENTIONAL = Family("", "broker")
 
-_IN_OPTIONS = regex(
+_PORT_IN_JVM_OPTIONS = regex(
     r"-javaagent:[^\s=]+=(?:[^\s:=]*:)?(\d{1,5}):|-Dcom\.sun\.management\.jmxremote\.port=(\d{1,5})"
 )
-_OPTIONS = ("KAFKA_OPTS", "KAFKA_JMX_OPTS")
+_JVM_OPTION_VARIABLES = ("KAFKA_OPTS", "KAFKA_JMX_OPTS")
 
 _ZOOKEEPERS = ("cp-zookeeper", "zookeeper", "bitnami-zookeeper")
 _COLON = regex(r"[A-Z][A-Z0-9_]+:")
@@ -51,6 +51,7 @@ _CREATE_TOPICS_VARIABLE = "KAFKA_CREATE_TOPICS"
 """A variable of wurstmeister/kafka that other images do not support."""
 _WITHOUT_TOPICS = ("apache", "bitnami", "cp_kafka")
 _ZOOKEEPER_PREFIX = regex(r"\AZOO(?:KEEPER)?_")
+_SERVER_SEPARATOR = regex(r"[\s,;]")
 _ALIASES = {"MY_ID": "myid", "SERVER_ID": "myid", "SERVERS": "server.1", "SERVER_1": "server.1"}
 _DEFAULTS = {"clientPort": "2181", "myid": "1"}
 """Default values; an ignored variable with the same value is harmless."""
@@ -96,7 +97,8 @@ def _overridden_by_file(variable: EnvironmentVariable, family: Family) -> Proble
     if not _is_kafka_setting(key, node.version):
         return
     in_file = node.settings.get(key, absent())
-    intended, actual = ((value.get() or "").strip() for value in (variable.value, in_file))
+    intended = (variable.value.get() or "").strip()
+    actual = (in_file.get() or "").strip()
     if in_file.is_absent and node.partial:
         yield unknown(node.partial, node.anchor)
     elif in_file.is_absent or intended != actual:
@@ -107,23 +109,25 @@ def _overridden_by_file(variable: EnvironmentVariable, family: Family) -> Proble
 def _configuration_file_origins(node: Node, family: Family) -> tuple[Origin, ...]:
     """Return the location of the configuration file's mount, or else of the start command."""
     container = node.container
-    for mount in container.mounts if container else ():
-        target = mount.target.or_else("") or ""
+    if container is None:
+        return ()
+    for mount in container.mounts:
+        target = mount.target.or_else("")
         if any(path == target or path.startswith(f"{target}/") for path in family.config_files):
             return (mount.origin,)
-    commands = (container.command, container.entrypoint) if container else ()
-    return all_origins(value for value in commands if value.is_known)
+    commands = (container.command, container.entrypoint)
+    return all_origins(command for command in commands if command.is_known)
 
 
 @fact
 def correct_name(variable: EnvironmentVariable) -> str:
     """Return the variable that sets the intended key; "" if the image has none."""
-    if (right := _corrected_spelling(variable)) is not None:
-        return right
+    if (corrected := _corrected_spelling(variable)) is not None:
+        return corrected
     family = family_of(variable.node)
     key = intended_key(variable)
-    is_there = family is not None and _is_kafka_setting(key, variable.node.version)
-    return naming.variable_of(family, key, variable.node.version) if family and is_there else ""
+    is_setting = family is not None and _is_kafka_setting(key, variable.node.version)
+    return naming.variable_of(family, key, variable.node.version) if family and is_setting else ""
 
 
 @fact
@@ -143,12 +147,13 @@ def _stops_writes(variable: EnvironmentVariable) -> bool:
         return False
     factor = "default.replication.factor"
     others = all_variables(variable.node.cluster)
-    copies = [
+    replica_counts = [
         settings.parse(factor, other.value) for other in others if intended_key(other) == factor
     ]
-    wanted = settings.parse("min.insync.replicas", variable.value).or_else(0)
+    min_isr = settings.parse("min.insync.replicas", variable.value).or_else(0)
     return any(
-        replicas.or_else(0) < wanted for replicas in copies or [effective(variable.node, factor)]
+        replicas.or_else(0) < min_isr
+        for replicas in replica_counts or [effective(variable.node, factor)]
     )
 
 
@@ -173,20 +178,29 @@ def missing_essentials(node: Node) -> Value[tuple[str, ...]]:
         return known((), node.anchor)
     if node.partial:
         return unknown(node.partial, node.anchor)
+    origins = _setting_variable_origins(node, family) or _configuration_file_origins(node, family)
+    return known(_missing_kraft_keys(node), *(origins or [node.anchor]))
+
+
+def _missing_kraft_keys(node: Node) -> tuple[str, ...]:
     present = {
         key for key, value in node.settings.items() if value.is_unknown or value.data.strip()
     }
-    present |= {"node.id"} if "broker.id" in present else set()
-    missing = [key for key in _ESSENTIAL if key not in present]
+    if "broker.id" in present:
+        present.add("node.id")
+    missing = [key for key in _REQUIRED_KRAFT_KEYS if key not in present]
     if missing and present.isdisjoint(QUORUM_KEYS):
         missing.append(QUORUM_KEYS[0])
+    return tuple(missing)
+
+
+def _setting_variable_origins(node: Node, family: Family) -> tuple[Origin, ...]:
+    """Return the locations of the variables that the image turns into settings."""
     variables = node.container.variables if node.container else ()
-    makes = [images.property_of(family, variable.name, node.version) for variable in variables]
-    written = all_origins(
-        variable.value for variable, key in zip(variables, makes, strict=True) if key
-    )
-    return known(
-        tuple(missing), *(written or _configuration_file_origins(node, family) or [node.anchor])
+    return all_origins(
+        variable.value
+        for variable in variables
+        if images.property_of(family, variable.name, node.version)
     )
 
 
@@ -196,7 +210,7 @@ def is_missing_all(node: Node) -> bool:
     return len(missing_essentials(node).or_else(()) or ()) == 4 and len(node.cluster.nodes) == 1
 
 
-def _port(node: Node) -> int:
+def _free_controller_port(node: Node) -> int:
     """Return the first free port for the controller listener."""
     taken = {listener.port.or_else(None) for listener in listeners(node)}
     return next(port for port in range(_USUAL_PORT, 65536) if port not in taken)
@@ -205,16 +219,20 @@ def _port(node: Node) -> int:
 @fact
 def own_vote(node: Node) -> str:
     """Return a single-node controller.quorum.voters; "" unless `is_missing_all`."""
-    return f"1@localhost:{_port(node)}" if is_missing_all(node) else ""
+    return f"1@localhost:{_free_controller_port(node)}" if is_missing_all(node) else ""
 
 
 @fact
 def listeners_with_controller(node: Node) -> str:
     """Return `listeners` with a controller listener added; "" unless `is_missing_all`."""
-    own = [
+    entries = [
         f"{listener.name}://:{listener.port.map(str).or_else('')}" for listener in listeners(node)
     ]
-    return ",".join([*own, f"{_CONTROLLER}://:{_port(node)}"]) if is_missing_all(node) else ""
+    return (
+        ",".join([*entries, f"{_CONTROLLER}://:{_free_controller_port(node)}"])
+        if is_missing_all(node)
+        else ""
+    )
 
 
 @fact
@@ -279,10 +297,10 @@ def looks_like_setting(variable: EnvironmentVariable) -> bool:
     if node.ignores_environment:
         return _is_kafka_setting(_conventional_key(variable, family), node.version)
     key = images.property_of(family, name, node.version)
-    of_bitnami = family.behaviour == "bitnami"
+    is_bitnami = family.behaviour == "bitnami"
     if key is None:
-        return of_bitnami or family.behaviour in _FIXED
-    return key.startswith(_LISTENER) or (name.startswith(_BITNAMI) and not of_bitnami)
+        return is_bitnami or family.behaviour in _FIXED
+    return key.startswith(_LISTENER) or (name.startswith(_BITNAMI_PREFIX) and not is_bitnami)
 
 
 def _is_console_producer_limit(variable: EnvironmentVariable, family: Family) -> bool:
@@ -295,22 +313,33 @@ def _is_console_producer_limit(variable: EnvironmentVariable, family: Family) ->
 
 
 def _without_prefix(name: str, node: Node, family: Family) -> str:
-    """Return the setting intended by a variable that lacks the required prefix or upper case.
-
-    A command or a script of the user's may read such a variable, and a second one may set the key.
-    LOG_DIR is where Kafka's start scripts write the server's own log.
-    """
-    is_setting = name.isupper() and ("_" in name or name == "LISTENERS")
-    key = variable_names.confluent(name) if is_setting else ""
-    if name.islower():
-        key = images.property_of(family, name.upper(), node.version) or ""
-    container = node.container
-    present = node.settings.get(key)
-    is_read = name == "LOG_DIR" or images.property_of(family, name, node.version) is not None
-    if not key or container is None or node.ignores_environment or is_read or container.is_built:
+    """Return the setting intended by a variable that lacks the required prefix or upper case."""
+    key = _key_of_unprefixed(name, node, family)
+    if not key or node.ignores_environment or _may_be_read(name, node, family):
         return ""
-    has_own_start = not (container.command.is_absent and container.entrypoint.is_absent)
-    return "" if has_own_start or (present is not None and not present.is_default) else key
+    present = node.settings.get(key)
+    if present is not None and not present.is_default:
+        return ""  # Another variable sets the key.
+    return key
+
+
+def _key_of_unprefixed(name: str, node: Node, family: Family) -> str:
+    if name.islower():
+        return images.property_of(family, name.upper(), node.version) or ""
+    if name.isupper() and ("_" in name or name == "LISTENERS"):
+        return variable_names.confluent(name)
+    return ""
+
+
+def _may_be_read(name: str, node: Node, family: Family) -> bool:
+    """Return whether the image, or a user's command or script, may read the variable."""
+    # LOG_DIR is where Kafka's start scripts write the server's own log.
+    if name == "LOG_DIR" or images.property_of(family, name, node.version) is not None:
+        return True
+    container = node.container
+    if container is None or container.is_built:
+        return True
+    return not (container.command.is_absent and container.entrypoint.is_absent)
 
 
 def _corrected_spelling(variable: EnvironmentVariable) -> str | None:
@@ -343,15 +372,15 @@ def intended_key(variable: EnvironmentVariable) -> str:
     if family is None or name in family.own or name in family.excluded:
         return ""
     key = images.property_of(family, name, node.version)
-    of_bitnami = family.behaviour == "bitnami"
+    is_bitnami = family.behaviour == "bitnami"
     if not name.startswith(_PREFIX):
         candidate = _without_prefix(name, node, family)
     elif key is None:
         names = (name.removeprefix(_PREFIX + part) for part in ("", "CONF_", "CFG_"))
-        is_strict = of_bitnami or family.behaviour in _FIXED
-        meant = map(variable_names.bitnami, names if is_strict else ())
-        return next(filter(settings.exists_in_any_version, meant), "")  # whatever version has it
-    elif name.startswith(_BITNAMI) and not of_bitnami:
+        is_strict = is_bitnami or family.behaviour in _FIXED
+        keys = map(variable_names.bitnami, names if is_strict else ())
+        return next(filter(settings.exists_in_any_version, keys), "")  # whatever version has it
+    elif name.startswith(_BITNAMI_PREFIX) and not is_bitnami:
         candidate = key.removeprefix("cfg.")
     else:
         candidate = _with_escapes(key, node)
@@ -376,9 +405,11 @@ def _with_escapes(key: str, node: Node) -> str:
     for name in sorted(names, key=len, reverse=True):
         dotted = re.sub("[_-]+", ".", name)
         if dotted != name and rest.startswith(f"{dotted}."):
-            behind = rest[len(dotted) + 1 :]
-            inside = rest.partition(".")[2]
-            candidates = [f"{_LISTENER}{name}.{suffix}" for suffix in (behind, inside)]
+            after_full_name = rest[len(dotted) + 1 :]
+            after_first_word = rest.partition(".")[2]
+            candidates = [
+                f"{_LISTENER}{name}.{suffix}" for suffix in (after_full_name, after_first_word)
+            ]
             return next(filter(settings.exists_in_any_version, candidates), candidates[0])
     return _LISTENER + rest
 
@@ -391,11 +422,11 @@ def opened_port(variable: Variable) -> str:
     text = variable.value.or_else("") or ""
     if variable.name == "JMX_PORT":  # an overlay may change it to what is not known here
         return text if text.isdecimal() else ""
-    match = _IN_OPTIONS.search(text) if variable.name in _OPTIONS else None
+    match = _PORT_IN_JVM_OPTIONS.search(text) if variable.name in _JVM_OPTION_VARIABLES else None
     return (match[1] or match[2]) if match else ""
 
 
-def _corrected_variable_name(variable: Variable, node: Node, of_image: Family) -> str | None:
+def _corrected_variable_name(variable: Variable, node: Node, family: Family) -> str | None:
     """Return the image's name for a misnamed variable, or None if the name is correct.
 
     "" if the image has no variable for it.
@@ -405,41 +436,53 @@ def _corrected_variable_name(variable: Variable, node: Node, of_image: Family) -
     if _COLON.match(name):
         return name.partition(":")[0]
     if node.software == "zookeeper":
-        return _for_zookeeper(variable, node, of_image)
+        return _corrected_zookeeper_name(variable, node, family)
     if name != name.strip():
         return name.strip()
-    is_own_start = container is not None and container.command.is_absent
-    if name == _CREATE_TOPICS_VARIABLE and is_own_start and of_image.behaviour in _WITHOUT_TOPICS:
+    has_default_command = container is not None and container.command.is_absent
+    if (
+        name == _CREATE_TOPICS_VARIABLE
+        and has_default_command
+        and family.behaviour in _WITHOUT_TOPICS
+    ):
         return ""
-    meant = _closest_name(name, frozenset({*of_image.own, of_image.cluster_id} - {""}))
-    variables = container.variables if meant and container else ()
-    return meant if meant and all(other.name != meant for other in variables) else None
+    intended = _closest_name(name, frozenset({*family.own, family.cluster_id} - {""}))
+    variables = container.variables if intended and container else ()
+    return intended if intended and all(other.name != intended for other in variables) else None
 
 
 @lru_cache(maxsize=4096)
-def _closest_name(name: str, own: frozenset[str]) -> str:
-    return intended_name(name.lower(), own).upper()
+def _closest_name(name: str, image_variables: frozenset[str]) -> str:
+    return intended_name(name.lower(), image_variables).upper()
 
 
-def _for_zookeeper(variable: Variable, node: Node, of_image: Family) -> str | None:
+def _corrected_zookeeper_name(variable: Variable, node: Node, family: Family) -> str | None:
+    """Return the image's name for a variable of another ZooKeeper image, if its value matters."""
     suffix = _ZOOKEEPER_PREFIX.sub("", variable.name)
-    written = str(variable.value.or_else("") or "")
-    is_read = variable.name in of_image.own or variable.name in of_image.keys
-    if suffix == variable.name or is_read or not of_image.keys or node.ignores_environment:
+    is_read = variable.name in family.own or variable.name in family.keys
+    if suffix == variable.name or is_read or not family.keys or node.ignores_environment:
         return None
     key = _ALIASES.get(suffix) or _keys_by_suffix().get(suffix)
-    present = node.settings.get(key) if key else None
-    usual = str(present.or_else("")) if present else _DEFAULTS.get(key or "", "")
-    is_alone = key == "server.1" and suffix != "SERVER_1" and not regex(r"[\s,;]").search(written)
-    if key is None or written == usual or is_alone:
+    if key is None:
         return None
-    return next((name for name, meaning in _names(of_image) if meaning == key), "")
+    text = variable.value.or_else("")
+    is_server_list = key == "server.1" and suffix != "SERVER_1"
+    is_single_server = is_server_list and not _SERVER_SEPARATOR.search(text)
+    if is_single_server or text == _effective_zookeeper_text(node, key):
+        return None
+    return next((name for name, its_key in _zookeeper_variables(family) if its_key == key), "")
 
 
-def _names(of_image: Family) -> Iterator[tuple[str, str]]:
+def _effective_zookeeper_text(node: Node, key: str) -> str:
+    if key in node.settings:
+        return node.settings[key].or_else("")
+    return _DEFAULTS.get(key, "")
+
+
+def _zookeeper_variables(family: Family) -> Iterator[tuple[str, str]]:
     """Yield the image's variables with the key that each sets."""
-    yield from of_image.keys.items()
-    for name in of_image.own:
+    yield from family.keys.items()
+    for name in family.own:
         yield name, _ALIASES.get(_ZOOKEEPER_PREFIX.sub("", name), "")
 
 
