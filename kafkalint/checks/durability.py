@@ -8,7 +8,7 @@ from itertools import product
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
-from kafkalint.model import Cluster, Topic, platform_of
+from kafkalint.model import Cluster, Node, Topic, platform_of
 from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.availability.failure_outcomes import is_writable
 from kafkalint.model.facts.durability import CONTROLLER_KEYS, AuxiliaryTopic
@@ -123,16 +123,15 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
     for controller, broker in product(dedicated_controllers(cluster), brokers(cluster)):
         if controller.is_from_files and cluster.described and is_operated(cluster.described):
             return unknown(controller.partial, controller.anchor)  # The operator adds settings.
-        for key in CONTROLLER_KEYS:
-            # A dynamic value is either for one broker alone, or known to the controllers too.
-            if not is_set(broker, key) or key in broker.changed or key in keys:
+        for key in _static_controller_keys(broker):
+            if key in keys:
                 continue
             on_broker = effective(broker, key)
             on_controller = effective(controller, key)
             for value in (on_broker, on_controller):
                 if value.is_unknown:
                     return unknown(value.reason, *value.origins)
-            if on_broker.data != on_controller.data:
+            if on_broker.get() != on_controller.get():
                 keys.append(key)
                 values += [on_broker, on_controller]
 
@@ -142,6 +141,12 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
                 return unknown(broker.partial, cluster.anchor)
     origins = all_origins(values) or (cluster.anchor,)
     return known(tuple(keys), *origins)
+
+
+def _static_controller_keys(broker: Node) -> list[str]:
+    """Return the keys that controllers use and that the broker's static configuration sets."""
+    # A dynamic value is either for one broker alone, or known to the controllers too.
+    return [key for key in CONTROLLER_KEYS if is_set(broker, key) and key not in broker.changed]
 
 
 @fact

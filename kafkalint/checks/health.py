@@ -68,14 +68,17 @@ _CODES = {"offline": "offline", "refusing": "under-min-isr", "lagging": "under-r
 
 _MAX_LISTED_TOPICS = 3  # topics in a message
 _LAG_SHARE_DIVISOR = 1000  # a lag above this fraction of all records is more than a short delay
-_OPTIONS = {
+_LISTING_OPTIONS = {
     "offline": "--unavailable-partitions",
     "refusing": "--under-min-isr-partitions",
     "lagging": "--under-replicated-partitions",
 }
 
-_RATES = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
-_REPLICAS = ("leader.replication.throttled.replicas", "follower.replication.throttled.replicas")
+_THROTTLE_RATE_KEYS = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
+_THROTTLED_REPLICA_KEYS = (
+    "leader.replication.throttled.replicas",
+    "follower.replication.throttled.replicas",
+)
 
 
 @check
@@ -121,10 +124,12 @@ def broker_share(node: Node) -> Problems:
 def _down_together(node: Node) -> list[Node]:
     """Return all brokers of its rack if none of them is up, and others are; else just the node."""
     up = [broker for broker in brokers(node.cluster) if broker.is_up.or_else(True)]
-    own = rack(node).or_else("")
-    neighbours = [broker for broker in brokers(node.cluster) if rack(broker).or_else("") == own]
-    is_rack = own and up and not any(broker in up for broker in neighbours)
-    return neighbours if is_rack else [node]
+    rack_name = rack(node).or_else("")
+    neighbours = [
+        broker for broker in brokers(node.cluster) if rack(broker).or_else("") == rack_name
+    ]
+    is_rack_down = rack_name and up and not any(broker in up for broker in neighbours)
+    return neighbours if is_rack_down else [node]
 
 
 @check
@@ -172,7 +177,10 @@ def partition_health(state: PartitionProblem) -> Problems:
             is_copying = state.name == "refusing" and _lacks_only_new_replicas(topic, part)
             by_code["reassigning" if is_copying else _CODES[state.name]][topic] += 1
     for code, counts in by_code.items():
-        shares = [f"{t.name} ({n}/{t.partitions.or_else(n)})" for t, n in counts.items()]
+        shares = [
+            f"{topic.name} ({count}/{topic.partitions.or_else(count)})"
+            for topic, count in counts.items()
+        ]
         origins = tuple(topic.anchor for topic in counts)
         yield Problem(code, origins, count=counts.total(), topics=tuple(shares[:_MAX_TOPICS]))
 
@@ -262,7 +270,7 @@ def has_fair_share(node: Node) -> Value[bool]:
     """Return whether the node's number of replicas is between half and twice the average."""
     # Our choice: a factor of two tolerates the skew of ordinary replica assignment.
     return derive(
-        lambda own, mean: mean <= 2 * own and own <= 2 * mean,
+        lambda count, mean: mean <= 2 * count and count <= 2 * mean,
         replica_count(node),
         mean_replicas(node.cluster),
     )
@@ -281,8 +289,10 @@ def mean_replicas(cluster: Cluster) -> Value[int]:
 @fact
 def affected_topics(directory: Directory) -> tuple[str, ...]:
     """Return the topics with the most offline replicas on its broker."""
-    own = broker_id(directory.node)
-    return _top_topics(count_partitions(directory.node.cluster, lambda part: own in part.offline))
+    broker = broker_id(directory.node)
+    return _top_topics(
+        count_partitions(directory.node.cluster, lambda part: broker in part.offline)
+    )
 
 
 def _top_topics(counts: Counter[str]) -> tuple[str, ...]:
@@ -317,7 +327,9 @@ def disks(cluster: Cluster) -> Iterable[Disk]:
     if cluster.published_metrics:
         yield from _measured_disks(cluster, cluster.published_metrics)
         return
-    for directory in all_directories(cluster) if cluster.running else ():
+    if not cluster.running:
+        return
+    for directory in all_directories(cluster):
         is_online = running_cluster.is_online(directory)
         if is_online.is_unknown:
             free: Value[int] = unknown(is_online.reason, *is_online.origins)
@@ -372,15 +384,19 @@ def is_far_behind(group: ConsumerGroup) -> Value[bool]:
 
 
 def _has_large_lag(group: ConsumerGroup, topic: str) -> Value[bool]:
-    written: int | None = group.written[topic].or_else(None) if topic in group.written else None
+    record_count: int | None = (
+        group.written[topic].or_else(None) if topic in group.written else None
+    )
 
     def decide(lag: int) -> bool:
         if lag < SMALL_LAG or lag >= EXTREME_LAG:
             return lag >= EXTREME_LAG
-        if written is None:
+        if record_count is None:
             return lag >= LARGE_LAG
         # On a quiet topic, a lag of half of all records is large whatever its size.
-        return lag * 2 >= written or (lag >= LARGE_LAG and lag * _LAG_SHARE_DIVISOR >= written)
+        return lag * 2 >= record_count or (
+            lag >= LARGE_LAG and lag * _LAG_SHARE_DIVISOR >= record_count
+        )
 
     return group.lag[topic].map(decide)
 
@@ -402,7 +418,7 @@ def missing_brokers(partition_problem: PartitionProblem) -> tuple[str, ...]:
 @fact
 def listing_option(partition_problem: PartitionProblem) -> str:
     """Return the option of kafka-topics.sh --describe that lists these partitions."""
-    return _OPTIONS[partition_problem.name]
+    return _LISTING_OPTIONS[partition_problem.name]
 
 
 @fact
@@ -426,13 +442,15 @@ def leftover_throttles(cluster: Cluster) -> Value[tuple[str, ...]]:
 
 def _throttled(cluster: Cluster) -> list[tuple[Node | Topic, list[str]]]:
     """Return the throttled brokers and topics, each with its throttle keys."""
-    owners: list[tuple[Node | Topic, tuple[str, ...]]] = [(n, _RATES) for n in brokers(cluster)]
-    owners += [(topic, _REPLICAS) for topic in cluster.declared_topics]
-    throttled = [
-        (owner, [key for key in keys if key in owner.settings and owner.settings[key].or_else("")])
-        for owner, keys in owners
-    ]
-    return [(owner, keys) for owner, keys in throttled if keys]
+    owners: list[Node | Topic] = [*brokers(cluster), *cluster.declared_topics]
+    throttled = []
+    for owner in owners:
+        candidates = _THROTTLED_REPLICA_KEYS if isinstance(owner, Topic) else _THROTTLE_RATE_KEYS
+        settings = owner.settings
+        keys = [key for key in candidates if key in settings and settings[key].or_else("")]
+        if keys:
+            throttled.append((owner, keys))
+    return throttled
 
 
 @fact
@@ -445,10 +463,16 @@ def is_replication_slowed(cluster: Cluster) -> bool:
 @fact
 def throttle_removal(cluster: Cluster) -> str:
     """Return the commands that remove the leftover limits, one a line."""
+    if not leftover_throttles(cluster).or_else(()):
+        return ""
     lines = []
-    for owner, keys in _throttled(cluster) if leftover_throttles(cluster).or_else(()) else ():
-        is_topic = isinstance(owner, Topic)
-        kind, name = ("topics", owner.name) if is_topic else ("brokers", owner.name.split()[-1])
+    for owner, keys in _throttled(cluster):
+        if isinstance(owner, Topic):
+            kind = "topics"
+            name = owner.name
+        else:
+            kind = "brokers"
+            name = owner.name.split()[-1]
         lines.append(
             f"kafka-configs.sh --entity-type {kind} --entity-name {shell_words.quote(name)} "
             f"--alter --delete-config {','.join(keys)}"
@@ -482,10 +506,10 @@ def observers(cluster: Cluster) -> Iterable[Member]:
 @fact
 def is_only_broker(member: Member) -> Value[bool]:
     """Return whether the member is a broker without the controller role, as observers should be."""
-    mine = [node for node in brokers(member.cluster) if broker_id(node) == member.id]
-    if not mine and member.cluster.gaps.unknown_nodes_reason:
+    nodes = [node for node in brokers(member.cluster) if broker_id(node) == member.id]
+    if not nodes and member.cluster.gaps.unknown_nodes_reason:
         return unknown(member.cluster.gaps.unknown_nodes_reason, member.anchor)
-    return known(bool(mine) and not is_controller(mine[0]).is_true, member.anchor)
+    return known(bool(nodes) and not is_controller(nodes[0]).is_true, member.anchor)
 
 
 @fact

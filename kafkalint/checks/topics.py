@@ -55,20 +55,20 @@ _MAX_LAG = "max.compaction.lag.ms"
 _REMOTE: Final = "remote.storage.enable"
 _REMOTE_SYSTEM: Final = "remote.log.storage.system.enable"
 # Topic settings of vendors and forks, which Apache Kafka's definitions cannot validate.
-_OF_OTHERS = ("confluent.", "redpanda.", "automq.", "inkless.", "diskless.", "write.caching")
+_VENDOR_PREFIXES = ("confluent.", "redpanda.", "automq.", "inkless.", "diskless.", "write.caching")
 
-_CHECK: Final = "log.retention.check.interval.ms"
+_CHECK_INTERVAL: Final = "log.retention.check.interval.ms"
 _SMALLEST_SEGMENT = 1 << 20  # LogConfig refuses smaller ones since 4.1
-_SHORTEST = 600_000  # shorter ones are for tests, or in another unit
-_KEYS = ("cleanup.policy", "retention.ms", "retention.bytes")
+_SHORTEST_RETENTION_MS = 600_000  # shorter ones are for tests, or in another unit
+_RETENTION_KEYS = ("cleanup.policy", "retention.ms", "retention.bytes")
 
-_OF_CONNECT = ("config.storage.topic", "offset.storage.topic", "status.storage.topic")
+_CONNECT_TOPIC_KEYS = ("config.storage.topic", "offset.storage.topic", "status.storage.topic")
 
 
-_REQUEST = "producer.max.request.size"
-_ACCEPTED: Final = "message.max.bytes"
-_UNKNOWN = 1 << 62
-_DEFAULT = 1 << 20
+_MAX_REQUEST_SIZE = "producer.max.request.size"
+_MESSAGE_MAX_BYTES: Final = "message.max.bytes"
+_UNLIMITED_BYTES = 1 << 62
+_DEFAULT_REQUEST_BYTES = 1 << 20
 """max.request.size of producers (ProducerConfig), those of Connect and MirrorMaker among them."""
 
 _CONNECT = "Kafka Connect"
@@ -97,13 +97,13 @@ def invalid_definition(topic: Topic) -> Problems:
         yield Problem("replicas-invalid")
     if topic.cluster.running is None:
         for key, value in topic.settings.items():
-            if not key.startswith(_OF_OTHERS) and not unknown_keys.owner(key):
+            if not key.startswith(_VENDOR_PREFIXES) and not unknown_keys.owner(key):
                 yield from _setting(topic, key, value)
         yield from _compaction_lags(topic)
         yield from _remote_storage(topic)
 
 
-def _possible(topic: Topic) -> tuple[str, ...]:
+def _broker_versions(topic: Topic) -> tuple[str, ...]:
     members = brokers(topic.cluster)
     return possible_versions(members[0]) if members else versions.known_from(versions.OLDEST)
 
@@ -118,7 +118,7 @@ def _setting(topic: Topic, key: str, value: Value[str]) -> Problems:
         value = unknown(phrase("unknown.no-value", name=key), *value.origins)
 
     members = brokers(topic.cluster)
-    possible = _possible(topic)
+    possible = _broker_versions(topic)
     undecided = unknown(phrase("version.decides"))
     if members:
         backport = possible_backport(members[0], key, "topic")
@@ -145,13 +145,13 @@ def _in_version(key: str, value: Value[str], version: str) -> Problem | None:
     return None
 
 
-def _own_number(topic: Topic, key: str) -> Value[int]:
+def _explicit_number(topic: Topic, key: str) -> Value[int]:
     return topic_setting(topic, key) if key in topic.settings else absent()
 
 
 def _compaction_lags(topic: Topic) -> Problems:
-    least = _own_number(topic, _MIN_LAG)
-    most = _own_number(topic, _MAX_LAG)
+    least = _explicit_number(topic, _MIN_LAG)
+    most = _explicit_number(topic, _MAX_LAG)
     if least.is_known and most.is_known and least.data > most.data > 0:
         yield Problem(
             "compaction-lags-reversed", all_origins((least, most)), least=least, most=most
@@ -159,17 +159,17 @@ def _compaction_lags(topic: Topic) -> Problems:
 
 
 def _remote_storage(topic: Topic) -> Problems:
-    own = topic_setting(topic, _REMOTE) if _REMOTE in topic.settings else absent()
+    is_enabled = topic_setting(topic, _REMOTE) if _REMOTE in topic.settings else absent()
     managed = topic.cluster.managed
-    if own.or_else(False) is not True:
+    if is_enabled.or_else(False) is not True:
         return
     switches = []
     if managed is not None and not managed.tiered_storage.is_absent:
         switches = [managed.tiered_storage]
-    elif all((versions.parts(version) or (0, 0)) >= (3, 6) for version in _possible(topic)):
+    elif all((versions.parts(version) or (0, 0)) >= (3, 6) for version in _broker_versions(topic)):
         switches = [effective(node, _REMOTE_SYSTEM) for node in brokers(topic.cluster)]
     if switches and not any(switch.or_else(True) for switch in switches):
-        yield Problem("tiered-storage-disabled", all_origins((own, *switches)))
+        yield Problem("tiered-storage-disabled", all_origins((is_enabled, *switches)))
 
 
 @check
@@ -234,7 +234,7 @@ def delayed_deletion(topic: Topic) -> Problems:
     size = retention_bytes(topic)
     if policy.is_known and "delete" not in policy.data:
         return
-    interval = common_broker_value(topic.cluster, _CHECK)
+    interval = common_broker_value(topic.cluster, _CHECK_INTERVAL)
     roll = segment_ms(topic)
     segment = topic_setting(topic, "segment.bytes")
     if _is_above(interval, age):
@@ -251,7 +251,9 @@ def delayed_deletion(topic: Topic) -> Problems:
             segment=format_bytes(segment.data),
             advised=max(_SMALLEST_SEGMENT, size.data // 4),
         )
-    is_chosen = not roll.is_default or (not age.is_default and age.or_else(0) >= _SHORTEST)
+    is_chosen = not roll.is_default or (
+        not age.is_default and age.or_else(0) >= _SHORTEST_RETENTION_MS
+    )
     if is_chosen and _is_above(roll, age):
         yield Problem(
             "segment-long",
@@ -277,7 +279,7 @@ def expiring_state(topic: Topic) -> Problems:
         return
     if program.expires_by_design and "compact" in policy:
         return
-    origins = all_origins(topic.settings[key] for key in _KEYS if key in topic.settings)
+    origins = all_origins(topic.settings[key] for key in _RETENTION_KEYS if key in topic.settings)
     limits = {"retention.ms": retention_ms(topic), "retention.bytes": retention_bytes(topic)}
     if active := [f"{key}={limit.data}" for key, limit in limits.items() if limit.or_else(-1) >= 0]:
         if program.name == _CONNECT:
@@ -297,29 +299,35 @@ def record_sizes(flow: RecordFlow) -> Problems:
         if not limit.is_known:
             yield limit
         elif limit.data < size:
-            own = () if limit.is_default else limit.origins
-            origins = (*own, *largest(flow).origins, *flow.sent.origins)
+            limit_origins = () if limit.is_default else limit.origins
+            origins = (*limit_origins, *largest(flow).origins, *flow.sent.origins)
             yield Problem(code, origins, sent=format_bytes(size), limit=limit.map(format_bytes))
 
 
 @check
 def shared_connect_topics(service: RelatedService) -> Problems:
     """Yield the Connect workers of other groups that use the same internal topics."""
-    own = service.settings
-    group = own.get("group.id", absent()).or_else("")
-    for other in service.cluster.related_services if group else ():
-        other_group = other.settings.get("group.id", absent()).or_else("")
-        pairs = [(own.get(key, absent()), other.settings.get(key, absent())) for key in _OF_CONNECT]
-        shared = [pair for pair in pairs if pair[0].or_else("") and pair[0].data == pair[1].data]
-        if shared and other_group and other_group != group:
-            origins = all_origins(value for pair in shared for value in pair)
-            yield Problem(
-                "topics-shared",
-                origins,
-                other_group,
-                other=other,
-                topics=[topic for topic, _ in shared],
-            )
+    group = _group_id(service)
+    if not group:
+        return
+    for other in service.cluster.related_services:
+        other_group = _group_id(other)
+        if not other_group or other_group == group:
+            continue
+        topics = []
+        origins: list[Origin] = []
+        for key in _CONNECT_TOPIC_KEYS:
+            topic = service.settings.get(key, absent())
+            other_topic = other.settings.get(key, absent())
+            if topic.or_else("") and topic.data == other_topic.or_else(None):
+                topics.append(topic)
+                origins += [*topic.origins, *other_topic.origins]
+        if topics:
+            yield Problem("topics-shared", origins, other_group, other=other, topics=topics)
+
+
+def _group_id(service: RelatedService) -> str:
+    return service.settings.get("group.id", absent()).or_else("")
 
 
 @fact
@@ -366,25 +374,25 @@ def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
     """Yield the flows from MirrorMaker and from producers with a known request size limit."""
     if not brokers(cluster):
         return
-    accepted = common_broker_value(cluster, _ACCEPTED)
+    accepted = common_broker_value(cluster, _MESSAGE_MAX_BYTES)
     for mirror in cluster.mirrors:
         if brokers(mirror.source):
             sent = _largest_record(mirror.source)
             request = _size(mirror.largest_request)
-            is_of_topic = sent.or_else(0) > common_broker_value(mirror.source, _ACCEPTED).or_else(
-                _UNKNOWN
-            )
+            has_topic_limit = sent.or_else(0) > common_broker_value(
+                mirror.source, _MESSAGE_MAX_BYTES
+            ).or_else(_UNLIMITED_BYTES)
             yield RecordFlow(
                 mirror.name,
                 mirror.anchor,
                 sent=sent,
                 request=request,
-                accepted=sent if is_of_topic else accepted,  # copies have their topic's limit
+                accepted=sent if has_topic_limit else accepted,  # copies have their topic's limit
             )
     for service in cluster.related_services:
-        written = service.settings.get(_REQUEST, absent(service.anchor))
-        if not written.is_absent:
-            size = _size(written)
+        setting = service.settings.get(_MAX_REQUEST_SIZE, absent(service.anchor))
+        if not setting.is_absent:
+            size = _size(setting)
             yield RecordFlow(
                 service.name, service.anchor, sent=size, request=size, accepted=accepted
             )
@@ -392,18 +400,21 @@ def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
 
 def _largest_record(cluster: Cluster) -> Value[int]:
     """Return the largest record size that the brokers or any declared topic accept."""
-    own = [common_broker_value(cluster, _ACCEPTED)]
-    for topic in cluster.declared_topics if own[0].is_known else ():
-        if (size := topic_setting(topic, "max.message.bytes")).is_known:
-            own.append(size)
-    return max(own, key=lambda size: size.or_else(0))
+    largest_size = common_broker_value(cluster, _MESSAGE_MAX_BYTES)
+    if not largest_size.is_known:
+        return largest_size
+    for topic in cluster.declared_topics:
+        size = topic_setting(topic, "max.message.bytes")
+        if size.is_known and size.data > largest_size.data:
+            largest_size = size
+    return largest_size
 
 
-def _size(written: Value[str]) -> Value[int]:
-    if written.is_absent:
+def _size(setting: Value[str]) -> Value[int]:
+    if setting.is_absent:
         reason = phrase("default.of-producers", setting="max.request.size=1048576")
-        return Value(_DEFAULT, written.origins, Provenance.KAFKA, reason)
-    return settings.parse("max.request.size", written, "producer")
+        return Value(_DEFAULT_REQUEST_BYTES, setting.origins, Provenance.KAFKA, reason)
+    return settings.parse("max.request.size", setting, "producer")
 
 
 @fact

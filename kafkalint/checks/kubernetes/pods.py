@@ -28,7 +28,9 @@ _VARIABLE = regex(r"\$[({]?[A-Z][A-Z_]*[)}]?")
 @check
 def variable_references(node: Node) -> Problems:
     """Yield the variables with a reference that Kubernetes does not expand."""
-    for name, reference in node.pod.unresolved if node.pod else ():
+    if node.pod is None:
+        return
+    for name, reference in node.pod.unresolved:
         if not name.startswith(("KAFKA_", "ZOO")):
             continue
         if is_sensitive(name) and not _VARIABLE.fullmatch(reference.data):
@@ -36,8 +38,10 @@ def variable_references(node: Node) -> Problems:
         variable = reference.map(lambda text: text.strip("${}()"))
         if not variable.data.isidentifier():
             code = "shell-expression"
+        elif reference.data.startswith("$("):
+            code = "variable-undefined"
         else:
-            code = "variable-undefined" if reference.data.startswith("$(") else "shell-variable"
+            code = "shell-variable"
         yield Problem(code, reference.origins, name, reference=reference, variable=variable)
 
 

@@ -115,8 +115,12 @@ class _Validator:
     spec: Schema
 
     def validate(
-        self, field: Field, schema: Schema, path: _Path, above: Field
+        self, field: Field, schema: Schema, path: _Path, enclosing: Field
     ) -> Iterator[Problem]:
+        """Yield the violations in a field and below it.
+
+        `enclosing` is the nearest mapping above the field, in which a misplaced key may belong.
+        """
         node = field.node
         if node is None or not field.is_known or _is_unrendered(node) or ANY in schema.types:
             return
@@ -126,13 +130,19 @@ class _Validator:
             return
         if schema.values and _LITERAL.fullmatch(field.word) and field.word not in schema.values:
             yield from self._invalid_value(field, schema, path)
-        for key, child in (*field.entries(), *((ITEMS, item) for item in field.items())):
-            if accepted := _at(schema, (key,)):
-                yield from self.validate(
-                    child, accepted, (*path, key), above if key == ITEMS else field
-                )
+        yield from self._validate_children(field, schema, path, enclosing)
+
+    def _validate_children(
+        self, field: Field, schema: Schema, path: _Path, enclosing: Field
+    ) -> Iterator[Problem]:
+        children = list(field.entries())
+        children += [(ITEMS, item) for item in field.items()]
+        for key, child in children:
+            if child_schema := _at(schema, (key,)):
+                child_enclosing = enclosing if key == ITEMS else field
+                yield from self.validate(child, child_schema, (*path, key), child_enclosing)
             elif child.is_known and _LITERAL.fullmatch(key) and not placeholder(key):
-                yield self._invalid_field(child, schema, (*path, key), above)
+                yield self._invalid_field(child, schema, (*path, key), enclosing)
 
     def _invalid_value(self, field: Field, schema: Schema, path: _Path) -> Iterator[Problem]:
         item = f"{_dotted(path)}={field.word}"
@@ -148,14 +158,16 @@ class _Validator:
                 may_be_new=not (similar or schema.has_fixed_values),
             )
 
-    def _invalid_field(self, field: Field, parent: Schema, path: _Path, above: Field) -> Problem:
+    def _invalid_field(
+        self, field: Field, parent: Schema, path: _Path, enclosing: Field
+    ) -> Problem:
         item = _dotted(path)
         origins = [field.place]
         if problem := self._of_other_version(field, path, item):
             return problem
         if similar := _similar(path[-1], parent.fields):
             return Problem("field-misspelt", origins, item, similar=similar)
-        if target := self._correct_path(parent, path, above):
+        if target := self._correct_path(parent, path, enclosing):
             return Problem("field-misplaced", origins, item, target=target)
         return Problem("field-unknown", origins, item, may_be_new=True)
 
@@ -175,13 +187,15 @@ class _Validator:
             return Problem("field-removed", [field.place], item, replacement=replacement)
         return None
 
-    def _correct_path(self, parent: Schema, path: _Path, above: Field) -> str:
-        *here, key = path
+    def _correct_path(self, parent: Schema, path: _Path, enclosing: Field) -> str:
+        *parent_path, key = path
         if "." in key:  # Only Kafka settings have dots.
-            return _dotted((*here, "config", key)) if "config" in parent.fields else ""
-        owners = [[*here, name] for name in parent.fields] + [[*here, "template", "pod"]]
-        if above.get(key).is_absent:
-            owners.insert(0, here[: -2 if here[-1:] == [ITEMS] else -1])
+            return _dotted((*parent_path, "config", key)) if "config" in parent.fields else ""
+        owners = [[*parent_path, name] for name in parent.fields] + [
+            [*parent_path, "template", "pod"]
+        ]
+        if enclosing.get(key).is_absent:
+            owners.insert(0, parent_path[: -2 if parent_path[-1:] == [ITEMS] else -1])
         for owner in owners:
             schema = _at(self.spec, owner)
             target = _dotted((*owner, key))

@@ -140,7 +140,8 @@ def _roles(cluster: DescribedKafka) -> Problems:
             yield Problem("controller-with-zookeeper", pool.roles.origins, pool.name)
     if not is_complete:
         return
-    for role in ("broker",) if uses_zookeeper else ("broker", "controller"):
+    required_roles = ("broker",) if uses_zookeeper else ("broker", "controller")
+    for role in required_roles:
         counts = [_nodes_with_role(pool, role) for pool in cluster.pools]
         if all(count.or_else(None) == 0 for count in counts):
             yield Problem("role-without-nodes", all_origins(counts), role)
@@ -256,41 +257,42 @@ def _missing_tls(listener: StrimziListener, name: str) -> Problems:
         yield Problem("listener-needs-tls", origins, name, options=tuple(options))
 
 
-def _unsupported_options(configuration: Field, name: str, kind: str) -> Problems:
+def _unsupported_options(configuration: Field, name: str, listener_type: str) -> Problems:
     parents = [(configuration, strimzi_operator.listener_options())]
     for address in (configuration.get("bootstrap"), *configuration.get("brokers").items()):
         parents.append((address, strimzi_operator.broker_address_options()))
     for parent, allowed in parents:
         for key, field in parent.entries():
-            if key in allowed and kind not in allowed[key] and not field.is_absent:
+            if key in allowed and listener_type not in allowed[key] and not field.is_absent:
                 yield Problem(
                     "listener-option-unsupported",
                     [field.place],
                     f"{name}.{key}",
                     listener=name,
-                    kind=kind,
+                    kind=listener_type,
                     option=key,
                     kinds=tuple(allowed[key]),
                 )
 
 
-def _missing_options(configuration: Field, name: str, kind: str) -> Problems:
-    if kind not in _TYPES_WITH_HOSTS:
+def _missing_options(configuration: Field, name: str, listener_type: str) -> Problems:
+    if listener_type not in _TYPES_WITH_HOSTS:
         return
     required = {"bootstrap.host": configuration.get("bootstrap", "host")}
     if configuration.get("hostTemplate").is_absent:
         required["hostTemplate"] = configuration.get("brokers")
-    if kind == "tlsroute":
+    if listener_type == "tlsroute":
         required["parentRefs"] = configuration.get("parentRefs")
     if missing := tuple(key for key, field in required.items() if field.is_absent):
         origins = [required[key].place for key in missing]
-        yield Problem("listener-option-missing", origins, name, kind=kind, options=missing)
+        yield Problem("listener-option-missing", origins, name, kind=listener_type, options=missing)
 
 
 @check
 def not_ready(resource: DeclaredResource) -> Problems:
     """Yield the operator's reason why a resource is not ready."""
     if isinstance(resource, NotReadyStatus):
-        reason, message = (resource.condition.get(key) for key in ("reason", "message"))
+        reason = resource.condition.get("reason")
+        message = resource.condition.get("message")
         detail = ": ".join(filter(None, (reason.word, " ".join(message.word.split()))))
         yield Problem("not-ready", (reason.place,), detail=detail.rstrip(".") or "NotReady")

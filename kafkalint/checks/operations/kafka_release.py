@@ -40,9 +40,9 @@ def support(cluster: Cluster) -> Problems:
     # A managed service patches the releases that it still supports.
     unpatched = unsupported if cluster.managed else nodes
     bugs = {node: _bugs(node) for node in unpatched if not is_confluent_build(node)}
-    faulty = [node for node in bugs if bugs[node].or_else(())]
-    if faulty:
-        yield _problem("data-loss-bug", faulty, bugs[faulty[0]].need())
+    affected = [node for node in bugs if bugs[node].or_else(())]
+    if affected:
+        yield _problem("data-loss-bug", affected, bugs[affected[0]].need())
     elif unsupported:
         oldest = unsupported[0]
         yield _problem("end-of-support", unsupported, _vulnerabilities(oldest).or_else(()))
@@ -141,22 +141,24 @@ def _bugs(node: Node) -> Value[tuple[Defect, ...]]:
 
 def _applicable_bugs(node: Node) -> tuple[Defect, ...]:
     """Return the known bugs whose preconditions the node's settings meet."""
-    return tuple(
-        fault
-        for fault in known_bugs()
-        if all(effective(node, key).or_else(None) == data for key, data in fault.needs.items())
-    )
+    return tuple(bug for bug in known_bugs() if _meets_preconditions(node, bug))
+
+
+def _meets_preconditions(node: Node, bug: Defect) -> bool:
+    return all(effective(node, key).or_else(None) == data for key, data in bug.needs.items())
 
 
 def _affecting(node: Node, defects: tuple[Defect, ...]) -> Value[tuple[Defect, ...]]:
-    own = release(node)
-    if not own.is_known:
-        return unknown(own.reason or phrase("unknown.version"), *own.origins)
-    answers = [defect.affects(own.data) for defect in defects]
+    node_release = release(node)
+    if not node_release.is_known:
+        return unknown(node_release.reason or phrase("unknown.version"), *node_release.origins)
+    answers = [defect.affects(node_release.data) for defect in defects]
     affecting = tuple(defect for defect, answer in zip(defects, answers, strict=True) if answer)
     if not affecting and None in answers:
-        return unknown(phrase("version.patch-level", version=own.data), *own.origins)
-    return own.map(lambda _: affecting)
+        return unknown(
+            phrase("version.patch-level", version=node_release.data), *node_release.origins
+        )
+    return node_release.map(lambda _: affecting)
 
 
 def _upgraded_image(cluster: Cluster, tag: str) -> Value[str]:

@@ -31,10 +31,10 @@ from kafkalint.model.facts.releases import possible_backport, possible_versions_
 from kafkalint.model.facts.settings import is_set
 from kafkalint.syntax.scalar import whole_number
 
-_ELSEWHERE = frozenset({"controller.quorum.bootstrap.servers"})
+_REPORTED_BY_OTHER_RULES = frozenset({"controller.quorum.bootstrap.servers"})
 """Keys that other rules report if the version does not have them."""
 
-_PLUGIN_ENDS = (
+_PLUGIN_SUFFIXES = (
     *(".class", ".class.name", ".classes", ".assignors"),
     *("metric.reporters", "metrics.reporters", "security.providers"),
 )
@@ -87,26 +87,17 @@ def topic_key(setting: Setting) -> Problems:
 @check
 def missing_in_version(setting: Setting) -> Problems:
     """Yield why the node's version lacks the key. An unknown version is assumed to be recent."""
-    key = setting.name
-    node = setting.node
-    since = kafka_settings.since(key)
-    removed = unknown_keys.removed_in(key)
-    exists = kafka_settings.exists_in_any_version(key) or unknown_keys.predates_data(key)
-    if not (exists and (since or removed)) or _is_exempt(setting):
+    if not _depends_on_version(setting.name) or _is_exempt(setting):
         return
     backport = _possible_backport(setting)
     if backport.is_unknown:
         yield backport.at(version_origins(setting))
         return
-    lacking = [
-        version if kafka_settings.definition(key, version) is None else ""
-        for version in possible_versions_for(node, key)
-        if not since or is_too_new(setting) or is_at_least(version, since)
-    ]
-    if not (version := combine_version_results(lacking, node).at(version_origins(setting)).need()):
+    version = _version_without_key(setting).need()
+    if not version:
         return
     if required := required_version(setting):
-        upgrade = upgrade_to_at_least(node, required)
+        upgrade = upgrade_to_at_least(setting.node, required)
         yield _outdated(
             "too-new",
             setting,
@@ -117,11 +108,30 @@ def missing_in_version(setting: Setting) -> Problems:
             target=upgrade.version,
             operator=upgrade.operator,
         )
-    else:
-        gone = removed if removed and is_at_least(version, removed) else version
-        yield _outdated(
-            "replaced" if _successor_keys(setting) else "removed", setting, version=gone
-        )
+        return
+    removed_in = unknown_keys.removed_in(setting.name)
+    if removed_in and is_at_least(version, removed_in):
+        version = removed_in
+    code = "replaced" if _successor_keys(setting) else "removed"
+    yield _outdated(code, setting, version=version)
+
+
+def _depends_on_version(key: str) -> bool:
+    """Return whether some Kafka version added or removed the key."""
+    exists = kafka_settings.exists_in_any_version(key) or unknown_keys.predates_data(key)
+    return exists and bool(kafka_settings.since(key) or unknown_keys.removed_in(key))
+
+
+def _version_without_key(setting: Setting) -> Value[str]:
+    """Return the node's version if it lacks the key, else ""; unknown if the version decides."""
+    key = setting.name
+    since = kafka_settings.since(key)
+    results = []
+    for version in possible_versions_for(setting.node, key):
+        if not since or is_too_new(setting) or is_at_least(version, since):
+            has_key = kafka_settings.definition(key, version) is not None
+            results.append("" if has_key else version)
+    return combine_version_results(results, setting.node).at(version_origins(setting))
 
 
 def _possible_backport(setting: Setting) -> Value[str]:
@@ -141,7 +151,7 @@ def _is_exempt(setting: Setting) -> bool:
     key = setting.name
     node = setting.node
     return (
-        key in _ELSEWHERE
+        key in _REPORTED_BY_OTHER_RULES
         # Other rules report a node that needs ZooKeeper, and keys that MSK rejects.
         or (key.startswith("zookeeper.") and not is_kraft(node).or_else(False))
         or (platform_of(node.cluster).validates_settings and _is_rejected_by_msk(setting))
@@ -158,7 +168,9 @@ def deprecated_key(setting: Setting) -> Problems:
     removed = unknown_keys.removed_in(setting.name)
     if not since or (removed and is_at_least(possible[0], removed)):
         return
-    verdicts = [since if is_at_least(version, since) else "" for version in possible]
+    verdicts = []
+    for version in possible:
+        verdicts.append(since if is_at_least(version, since) else "")
     if combine_version_results(verdicts, setting.node).at(version_origins(setting)).need():
         code = "superseded" if _successor_keys(setting) else "obsolete"
         yield _outdated(code, setting, since=since, removed=removed)
@@ -220,7 +232,7 @@ def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
 def _reading_plugin(node: Node) -> str:
     """Return why a plug-in, which sees all settings, may read them; "" without plug-ins."""
     for key, value in node.settings.items():
-        if key.endswith(_PLUGIN_ENDS):
+        if key.endswith(_PLUGIN_SUFFIXES):
             for name in map(str.strip, (value.or_else("") or "").split(",")):
                 if "." in name and not name.startswith(_BUILT_IN_PACKAGES):
                     return f"the plug-in {name} ({key}) may read this setting"
@@ -244,11 +256,8 @@ def _similar_key(setting: Setting) -> str:
 @fact
 def guessed_keys(node: Node) -> frozenset[str]:
     """Return up to 100 unknown keys to correct; a file with more is unlikely to be Kafka's."""
-    return frozenset(
-        [setting.key for setting in invalid_settings(node) if is_unknown_key(setting)][
-            :_MAX_SUGGESTIONS
-        ]
-    )
+    keys = [setting.key for setting in invalid_settings(node) if is_unknown_key(setting)]
+    return frozenset(keys[:_MAX_SUGGESTIONS])
 
 
 @fact
@@ -281,8 +290,8 @@ def _replacement(setting: Setting) -> str:
 
 def _successor_keys(setting: Setting) -> list[str]:
     """Return the keys that replace the setting; empty if renaming is not enough."""
-    instead = _replacement(setting)
-    return instead.split(" and ") if _KEYS.fullmatch(instead) else []
+    replacement = _replacement(setting)
+    return replacement.split(" and ") if _KEYS.fullmatch(replacement) else []
 
 
 def _accepts_value(setting: Setting, key: str, text: str) -> bool:
@@ -297,17 +306,23 @@ def _accepts_value(setting: Setting, key: str, text: str) -> bool:
 @fact
 def replacing_value(setting: Setting) -> Value[str]:
     """Convert the value for the replacement key: to its unit, or from a host to a listener."""
-    instead = _replacement(setting)
+    replacement = _replacement(setting)
     text = setting.value
-    if instead.endswith("listeners") and "://" not in text.or_else(""):
-        return _address(setting, instead)
-    ours, theirs = (_MILLISECONDS.get(key.rpartition(".")[2], 1) for key in (setting.name, instead))
-    if ours == theirs:
+    if replacement.endswith("listeners") and "://" not in text.or_else(""):
+        return _address(setting, replacement)
+    old_unit = _milliseconds_per_unit(setting.name)
+    new_unit = _milliseconds_per_unit(replacement)
+    if old_unit == new_unit:
         return text
     number = whole_number(text.need().strip())
     if number is None or number < 0:
         return absent(setting.anchor)
-    return text.map(lambda _: str(number * ours // theirs))
+    return text.map(lambda _: str(number * old_unit // new_unit))
+
+
+def _milliseconds_per_unit(key: str) -> int:
+    _, _, unit = key.rpartition(".")
+    return _MILLISECONDS.get(unit, 1)
 
 
 def _address(setting: Setting, key: str) -> Value[str]:
@@ -317,17 +332,19 @@ def _address(setting: Setting, key: str) -> Value[str]:
 
     Source: KafkaConfig.advertisedListeners and KafkaConfig.listeners of Kafka 2.8.
     """
-    written = setting.node.settings
+    node_settings = setting.node.settings
     newest = possible_versions(setting.node)[-1]
-    if "listeners" in written or kafka_settings.definition(setting.name, newest) is not None:
+    if "listeners" in node_settings or kafka_settings.definition(setting.name, newest) is not None:
         return absent(setting.anchor)
-    start = "advertised." if key.startswith("advertised.") else ""
-    hosts = [f"{start}host.name", "host.name"]
+    prefix = "advertised." if key.startswith("advertised.") else ""
+    host_keys = [f"{prefix}host.name", "host.name"]
     if not setting.name.endswith(("port", "host.name")):
-        hosts = [setting.name]  # a misspelled one
-    host = next((written[name].need() for name in hosts if name in written), "")
-    ports = (written[name].need() for name in (f"{start}port", "port") if name in written)
-    if start and not host:
+        host_keys = [setting.name]  # a misspelled one
+    host = next((node_settings[name].need() for name in host_keys if name in node_settings), "")
+    ports = (
+        node_settings[name].need() for name in (f"{prefix}port", "port") if name in node_settings
+    )
+    if prefix and not host:
         return absent(setting.anchor)
     return known(f"PLAINTEXT://{host.strip()}:{next(ports, '9092').strip()}", setting.anchor)
 
@@ -354,8 +371,8 @@ def variable_of(setting: Setting) -> Variable | None:
 
 @once
 def _variables_by_key(node: Node) -> dict[str, Variable]:
-    written = node.container.variables if node.container else ()
-    return {variable.key: variable for variable in written}
+    variables = node.container.variables if node.container else ()
+    return {variable.key: variable for variable in variables}
 
 
 @fact

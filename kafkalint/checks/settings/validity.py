@@ -45,7 +45,7 @@ _NO_COMMA = regex(r"(?<=\w)(?:;|[ \t])(?=[A-Za-z0-9.-]{1,253}:\d)")
 
 _OVERRIDES = "max.connections.per.ip.overrides"
 _LEVELS = ("INFO", "DEBUG", "TRACE")
-_ENTRY = regex(r"\s*[0-9a-zA-Z\-%._:]*\s*:\s*[+-]?\d+\s*")
+_OVERRIDE_ENTRY = regex(r"\s*[0-9a-zA-Z\-%._:]*\s*:\s*[+-]?\d+\s*")
 
 
 @subject("invalid-setting")
@@ -57,13 +57,15 @@ def all_invalid_settings(cluster: Cluster) -> Iterable[Setting]:
 @fact
 def invalid_settings(node: Node) -> tuple[Setting, ...]:
     """Return the node's explicit settings that may be invalid, deprecated or ignored."""
+    if node.software != "kafka":
+        return ()
     suspects = []
-    for key, value in node.settings.items() if node.software == "kafka" else ():
+    for key, value in node.settings.items():
         if _is_written(key, value, node):
-            fits = _is_valid(key, value.or_else(None), possible_versions_for(node, key))
-            place = value.origins[0] if value.origins else node.anchor
-            setting = Setting(key, place, node=node, value=value)
-            if not fits or (_may_conflict(key) and not conflict(setting).is_absent):
+            is_valid = _is_valid(key, value.or_else(None), possible_versions_for(node, key))
+            location = value.origins[0] if value.origins else node.anchor
+            setting = Setting(key, location, node=node, value=value)
+            if not is_valid or (_may_conflict(key) and not conflict(setting).is_absent):
                 suspects.append(setting)
     return tuple(suspects)
 
@@ -86,18 +88,18 @@ def _is_valid(key: str, text: str | None, possible: tuple[str, ...]) -> bool:
     deprecated = unknown_keys.deprecated_in(key)
     if deprecated and is_at_least(possible[-1], deprecated):
         return False
-    is_literal = text is not None and placeholder(text) is None
-    changed = {possible[0], *kafka_settings.history(key)}
-    return all(
-        kafka_settings.definition(key, version) is not None
-        and not (
-            validation.rejection_of(key, text or "", version)
-            if is_literal
-            else validation.is_restricted(key, version)
-        )
-        for version in possible
-        if version in changed
-    )
+    # The other versions have the same definition as their predecessor.
+    distinct = {possible[0], *kafka_settings.history(key)}
+    return all(_accepts(version, key, text) for version in possible if version in distinct)
+
+
+def _accepts(version: str, key: str, text: str | None) -> bool:
+    """Return whether a version has the key and accepts `text`, or any value if that is unknown."""
+    if kafka_settings.definition(key, version) is None:
+        return False
+    if text is None or placeholder(text) is not None:
+        return not validation.is_restricted(key, version)
+    return not validation.rejection_of(key, text, version)
 
 
 def is_only_topic_key(key: str) -> bool:
@@ -145,8 +147,10 @@ def is_of_minor_importance(setting: Setting) -> bool:
         return False
     if is_too_new(setting) or unknown_keys.predates_data(name):
         return True
-    gone = kafka_settings.removed_in(name)
-    definition = kafka_settings.definition(name, versions.before(gone) if gone else versions.NEWEST)
+    removed_in = kafka_settings.removed_in(name)
+    definition = kafka_settings.definition(
+        name, versions.before(removed_in) if removed_in else versions.NEWEST
+    )
     return definition is not None and definition.importance != "high"
 
 
@@ -223,7 +227,7 @@ def _check_cleaner_buffer(_: Node, buffer: int, threads: int) -> Conflict | None
 
 
 def _check_overrides(_: Node, text: str | None) -> Conflict | None:
-    is_valid = all(map(_ENTRY.fullmatch, (text or ":0").split(",")))
+    is_valid = all(map(_OVERRIDE_ENTRY.fullmatch, (text or ":0").split(",")))
     return None if is_valid else Conflict("not-allowed", _OVERRIDES, text, ("HOST:NUMBER",))
 
 
@@ -255,15 +259,17 @@ def _record_version(release: str) -> int:
     return (numbers >= (0, 10)) + (numbers >= (0, 11))
 
 
-def _check_cordoned(node: Node, wanted: tuple[str, ...] | None) -> Conflict | None:
+def _check_cordoned(node: Node, cordoned: tuple[str, ...] | None) -> Conflict | None:
     """Check that cordoned.log.dirs (Kafka 4.3) is `*` or a subset of log.dirs."""
-    if not wanted:
+    if not cordoned:
         return None
-    own = effective(node, "log.dirs" if "log.dirs" in node.settings else "log.dir").or_else(wanted)
-    if wanted == ("*",) or all(entry in own for entry in wanted):
+    log_dirs = effective(node, "log.dirs" if "log.dirs" in node.settings else "log.dir").or_else(
+        cordoned
+    )
+    if cordoned == ("*",) or all(entry in log_dirs for entry in cordoned):
         return None
-    directories = (own,) if isinstance(own, str) else own
-    return Conflict("not-allowed", "cordoned.log.dirs", wanted, ("*", *directories))
+    directories = (log_dirs,) if isinstance(log_dirs, str) else log_dirs
+    return Conflict("not-allowed", "cordoned.log.dirs", cordoned, ("*", *directories))
 
 
 def _check_authorizer(_: Node, name: str | None) -> Conflict | None:
@@ -304,16 +310,21 @@ _CONSTRAINTS = (
     _Constraint(("authorizer.class.name",), _check_authorizer, at_start=True),
 )
 
-_BY_KEY = {
-    key: [check for check in _CONSTRAINTS if key in check.keys]
-    for c in _CONSTRAINTS
-    for key in c.keys
-}
+
+def _index_constraints() -> dict[str, list[_Constraint]]:
+    by_key: dict[str, list[_Constraint]] = {}
+    for constraint in _CONSTRAINTS:
+        for key in constraint.keys:
+            by_key.setdefault(key, []).append(constraint)
+    return by_key
+
+
+_CONSTRAINTS_BY_KEY = _index_constraints()
 
 
 def _may_conflict(key: str) -> bool:
     """Return whether Kafka checks the key in combination with others."""
-    return key in _BY_KEY
+    return key in _CONSTRAINTS_BY_KEY
 
 
 @once
@@ -324,23 +335,34 @@ def conflict(setting: Setting) -> Value[Conflict]:
     incomplete file leaves out are assumed to fit.
     """
     node = setting.node
-    unclear = None
-    if node.defaults is not None:  # a running node started with these values
+    if node.defaults is not None:  # A running node started with these values.
         return absent(*setting.value.origins)
-    for keys, validate, at_start in _BY_KEY.get(setting.name, ()):
-        written = [key for key in keys if is_set(node, key)]
-        if not written or written[0] != setting.name or not _has_all(node, keys):
+    first_unknown = None
+    for constraint in _CONSTRAINTS_BY_KEY.get(setting.name, ()):
+        explicit_keys = [key for key in constraint.keys if is_set(node, key)]
+        if explicit_keys[:1] != [setting.name] or not _has_all(node, constraint.keys):
             continue
-        values = [effective(node, key) for key in keys]
-        if any(value.is_unknown for value in values):
-            hidden = (effective(node, key) for key in keys if key in node.settings)
-            unclear = unclear or next((value for value in hidden if value.is_unknown), None)
-        elif (not at_start or is_broker(node).or_else(False)) and (
-            problem := validate(node, *(value.data for value in values))
-        ):
-            origins = all_origins(node.settings[key] for key in written)
-            return known(problem, *dict.fromkeys((setting.anchor, *origins)))
-    return unclear or absent(*setting.value.origins)
+        violation = _violation(constraint, node)
+        if violation.is_known:
+            origins = all_origins(node.settings[key] for key in explicit_keys)
+            return known(violation.data, *dict.fromkeys((setting.anchor, *origins)))
+        if violation.is_unknown and first_unknown is None:
+            first_unknown = violation
+    return first_unknown or absent(*setting.value.origins)
+
+
+def _violation(constraint: _Constraint, node: Node) -> Value[Conflict]:
+    """Return the conflict between the node's values; unknown if a value that it sets is unknown."""
+    values = {key: effective(node, key) for key in constraint.keys}
+    for key, value in values.items():
+        if value.is_unknown and key in node.settings:
+            return value.propagate()
+    if any(value.is_unknown for value in values.values()):
+        return absent()
+    if constraint.at_start and not is_broker(node).is_true:
+        return absent()
+    result = constraint.validate(node, *(value.get() for value in values.values()))
+    return absent() if result is None else known(result)
 
 
 def _has_all(node: Node, keys: tuple[str, ...]) -> bool:

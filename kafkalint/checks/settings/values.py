@@ -54,7 +54,7 @@ _UNITS = {
 _MECHANISMS = "sasl.enabled.mechanisms"
 _MILLISECONDS = {"ms": 1, "minutes": 60_000, "hours": 3_600_000}
 
-_KEY = "config.providers"
+_PROVIDERS_KEY = "config.providers"
 _MANUAL_KEYS = (INTER_BROKER, "zookeeper.connect", "principal.builder.class", "super.users")
 """Keys that, like authorizer and SASL keys, are unsafe to copy between brokers."""
 _REFERENCE = regex(r"\$\{([a-z][\w-]*):(?![-=?+])([^{}:]*)(:[^{}]+)?\}")
@@ -72,10 +72,12 @@ def invalid_value(setting: Setting) -> Problems:
     """Yield why Kafka rejects the value. An unknown version is assumed to have the setting."""
     key = setting.name
     value = setting.value
-    open_part = placeholder(value.or_else(""))
-    if not value.is_known or open_part:
-        if any(validation.is_restricted(key, one) for one in possible_versions(setting.node)):
-            part = phrase("part.of-value") if value.sensitive else open_part
+    unresolved = placeholder(value.or_else(""))
+    if not value.is_known or unresolved:
+        if any(
+            validation.is_restricted(key, version) for version in possible_versions(setting.node)
+        ):
+            part = phrase("part.of-value") if value.sensitive else unresolved
             yield unknown(
                 value.reason or phrase("unknown.no-value", name=part or key), *value.origins
             )
@@ -101,9 +103,7 @@ def _literal_value(setting: Setting, text: str) -> Problems:
         version for version in possible if not since or is_at_least(version, since)
     ] or possible
     rejections = [validation.rejection_of(key, text, version) for version in recent]
-    verdict = combine_version_results(
-        [rejection.code if rejection else "" for rejection in rejections], setting.node
-    )
+    verdict = combine_version_results(list(map(_rejection_code, rejections)), setting.node)
     if verdict.is_unknown:
         yield verdict.at(version_origins(setting))
     elif rejection := rejections[-1]:
@@ -119,6 +119,10 @@ def _literal_value(setting: Setting, text: str) -> Problems:
         yield conflicting
 
 
+def _rejection_code(rejection: validation.Rejection | None) -> str:
+    return rejection.code if rejection else ""
+
+
 def _rejected(setting: Setting, rejection: validation.Rejection, intended: str) -> Problem:
     text = quotable(" ".join(str(setting.value.data).split()) or '""', "…")
     return Problem(
@@ -132,7 +136,7 @@ def _rejected(setting: Setting, rejection: validation.Rejection, intended: str) 
 
 
 def _is_read(setting: Setting) -> bool:
-    """Whether Kafka reads it: a listener's own key only if the node has that listener."""
+    """Return whether Kafka reads the key. It ignores those for a listener that the node lacks."""
     if not setting.name.startswith("listener.name."):
         return True
     name, _, rest = setting.name.removeprefix("listener.name.").partition(".")
@@ -165,9 +169,8 @@ def outranked_settings(node: Node) -> Problems:
         if old is None:
             continue
         is_secret = old.sensitive or new.sensitive
-        first, last = (
-            Value(one.data or '""', one.origins, sensitive=is_secret) for one in (old, new)
-        )
+        first = Value(old.data or '""', old.origins, sensitive=is_secret)
+        last = Value(new.data or '""', new.origins, sensitive=is_secret)
         yield Problem("set-twice", all_origins((old, new)), key, value=first, winner=last)
     yield from _unused_mechanisms(node)
     if node.defaults is None:  # a running node reports every unit
@@ -209,28 +212,31 @@ def undefined_provider(reference: ConfigReference) -> Problems:
     owner = reference.owner
     name = reference.name
     origins = all_origins(reference.values.values())
-    for key, code in ((_KEY, "not-listed"), (f"{_KEY}.{name}.class", "class-missing")):
+    for key, code in (
+        (_PROVIDERS_KEY, "not-listed"),
+        (f"{_PROVIDERS_KEY}.{name}.class", "class-missing"),
+    ):
         value = owner.settings.get(key)
         if value is None:
-            if reason := _hidden(owner):
+            if reason := _unknown_settings_reason(owner):
                 raise Undecided(phrase("unknown.not-set-here", key=key, reason=reason), *origins)
             yield Problem(code, origins, name)
             return
         if placeholder(value.need()):
             raise Undecided(phrase("unknown.no-value", name=key), *value.origins)
-        if key == _KEY and name not in _listed_providers(owner):
+        if key == _PROVIDERS_KEY and name not in _listed_providers(owner):
             yield Problem(code, (*origins, *value.origins), name)
             return
 
 
-def _hidden(owner: Node | RelatedService) -> Reason:
-    """Why the process may have settings that are not here."""
+def _unknown_settings_reason(owner: Node | RelatedService) -> Reason:
+    """Return why the process may have settings that the files do not show."""
     container = owner.container
     partial = owner.partial if isinstance(owner, Node) else NO_REASON
     if partial or container is None:
         return partial
-    is_strange = container.image is None or not container.image.family or container.is_built
-    return container.partial or (phrase("image.may-set") if is_strange else NO_REASON)
+    is_unknown_image = container.image is None or not container.image.family or container.is_built
+    return container.partial or (phrase("image.may-set") if is_unknown_image else NO_REASON)
 
 
 @fact
@@ -240,19 +246,28 @@ def common_value(config_mismatch: ConfigMismatch) -> Value[str]:
     For unclean leader election, which can lose records, the value is always "false".
     """
     key = config_mismatch.name
-    sides = config_mismatch.sides
     if key == "unclean.leader.election.enable":
         return known("false", config_mismatch.anchor)
     if key in _MANUAL_KEYS or key.startswith(("sasl.", "authorizer.", "allow.")):
         return absent(config_mismatch.anchor)
-    written = [text for text, nodes in sides if is_set(nodes[0], key)]
-    fewer, more = sides[-2:]
-    is_decided = len(more[1]) > len(fewer[1])
-    text = more[0] if is_decided else written[0] if len(written) == 1 else ""
-    copies = effective(more[1][0], "default.replication.factor").or_else(3)
-    if not text or (key == "min.insync.replicas" and int(text) >= copies):
-        return absent(config_mismatch.anchor)  # as many as there are copies would stop all writes
+    text = _prevailing_text(config_mismatch)
+    if not text:
+        return absent(config_mismatch.anchor)
+    _, largest_group = config_mismatch.sides[-1]
+    replicas = effective(largest_group[0], "default.replication.factor").or_else(3)
+    if key == "min.insync.replicas" and int(text) >= replicas:
+        return absent(config_mismatch.anchor)  # It would leave no spare replica for writes.
     return known(text, config_mismatch.anchor)
+
+
+def _prevailing_text(mismatch: ConfigMismatch) -> str:
+    """Return the value of most brokers, or else the only explicit value, or else ""."""
+    most_common, largest_group = mismatch.sides[-1]
+    _, second_group = mismatch.sides[-2]
+    if len(largest_group) > len(second_group):
+        return most_common
+    explicit = [text for text, nodes in mismatch.sides if is_set(nodes[0], mismatch.name)]
+    return explicit[0] if len(explicit) == 1 else ""
 
 
 class ConfigReference(Entity):
@@ -288,20 +303,20 @@ def config_references(cluster: Cluster) -> Iterable[ConfigReference]:
 def _references(owner: Node | RelatedService) -> Iterator[ConfigReference]:
     by_provider: dict[str, dict[str, Value[str]]] = {}
     for key, value in owner.settings.items():
-        if value.is_known and "${" in value.data and not key.startswith(_KEY):
+        if value.is_known and "${" in value.data and not key.startswith(_PROVIDERS_KEY):
             for name, path, rest in _REFERENCE.findall(value.data):
-                is_defined = f"{_KEY}.{name}.class" in owner.settings
+                is_defined = f"{_PROVIDERS_KEY}.{name}.class" in owner.settings
                 is_clear = rest and ("/" in path or is_sensitive(key))
                 if name in _BUILT_IN_PROVIDERS or is_defined or is_clear:
                     by_provider.setdefault(name, {})[key] = value
     for name, values in by_provider.items():
-        place = next(iter(all_origins(values.values())), owner.anchor)
-        yield ConfigReference(name, place, owner=owner, values=values)
+        location = next(iter(all_origins(values.values())), owner.anchor)
+        yield ConfigReference(name, location, owner=owner, values=values)
 
 
 def _listed_providers(owner: Node | RelatedService) -> list[str]:
     """Return the names in config.providers."""
-    names = (owner.settings.get(_KEY, absent()).or_else("") or "").split(",")
+    names = (owner.settings.get(_PROVIDERS_KEY, absent()).or_else("") or "").split(",")
     return [name.strip() for name in names if name.strip()]
 
 
@@ -310,11 +325,13 @@ def provider_class(config_reference: ConfigReference) -> str:
     """Return Kafka's class for a provider of this name; "" if it is set, or Kafka has none."""
     owner = config_reference.owner
     name = config_reference.name
-    if name not in _BUILT_IN_PROVIDERS or f"{_KEY}.{name}.class" in owner.settings:
+    if name not in _BUILT_IN_PROVIDERS or f"{_PROVIDERS_KEY}.{name}.class" in owner.settings:
         return ""
-    short, since = _BUILT_IN_PROVIDERS[name]
-    is_there = not isinstance(owner, Node) or versions.at_least(owner.version, since).or_else(True)
-    return f"{_PACKAGE}.{short}" if is_there else ""
+    class_name, since = _BUILT_IN_PROVIDERS[name]
+    is_available = not isinstance(owner, Node) or versions.at_least(owner.version, since).or_else(
+        True
+    )
+    return f"{_PACKAGE}.{class_name}" if is_available else ""
 
 
 @fact
@@ -327,7 +344,7 @@ def needed_providers(config_reference: ConfigReference) -> str:
     usable = [
         reference.name
         for reference in _references(owner)
-        if provider_class(reference) or f"{_KEY}.{reference.name}.class" in owner.settings
+        if provider_class(reference) or f"{_PROVIDERS_KEY}.{reference.name}.class" in owner.settings
     ]
     wanted = dict.fromkeys([*_listed_providers(owner), *usable])
     return ",".join(wanted) if config_reference.name in usable else ""
