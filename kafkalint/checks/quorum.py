@@ -218,7 +218,7 @@ def _configured_id(node: Node) -> Value[int]:
 
 def _missing_id(node: Node) -> Problems:
     own_id = _configured_id(node)
-    has_default_id = own_id.data == UNSET_ID and not is_set(node, "node.id")
+    has_default_id = own_id.or_else(None) == UNSET_ID and not is_set(node, "node.id")
     lacks_id = own_id.is_absent or has_default_id
     if not lacks_id or node.partial:
         return
@@ -313,7 +313,7 @@ def _voter_address_problems(
 
 def _address_problems(node: Node, voter: Voter) -> Iterator[Problem]:
     """Yield the problems of the address that `node` has for a voter, the root cause first."""
-    if voter.id == _configured_id(node).data and is_controller(node).is_true:
+    if voter.id == _configured_id(node).or_else(None) and is_controller(node).is_true:
         yield from _port_mismatch(node, voter)
     yield from _differing_address(node, str(voter.id))
     if node.cluster.platform == "compose":

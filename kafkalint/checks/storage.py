@@ -154,7 +154,7 @@ def ownership(directory: Directory) -> Problems:
         return
 
     if node.pod is not None:
-        if mount.kind == "volume" and mount.source.is_known and not mount.file_server.data:
+        if mount.kind == "volume" and mount.source.is_known and not mount.file_server.or_else(None):
             yield Problem("fs-group-missing", [mount.origin], user=user)
     elif mount.kind == "bind":
         if _is_plain_host_path(mount.source.or_else("")):

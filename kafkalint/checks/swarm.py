@@ -27,7 +27,8 @@ def _has_one_replica_per_host(node: Node) -> bool:
     container = node.container
     if container is None or node.cluster.platform != "swarm":
         return False
-    return container.max_replicas_per_node.or_else(0) == 1 or container.deploy_mode.data == "global"
+    is_global = container.deploy_mode.or_else("") == "global"
+    return is_global or container.max_replicas_per_node.or_else(0) == 1
 
 
 @check
@@ -35,7 +36,7 @@ def unpinned_volume(node: Node) -> Problems:
     """Yield a problem if Swarm can move a task away from its local volumes."""
     container = node.container
     pinned = is_pinned(node)
-    if container is None or container.deploy_mode.data == "global" or pinned.or_else(False):
+    if container is None or container.deploy_mode.or_else("") == "global" or pinned.is_true:
         return
     local = [mount for mount in _data_mounts(node) if is_local(mount).need()]
     if local:

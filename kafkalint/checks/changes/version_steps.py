@@ -312,7 +312,7 @@ def _has_static_quorum(node: Node) -> bool | None:
     if release.chart.newest < (32,) or "controller.quorum.voters" in node.settings:
         return True
     version = release.values.get("kraftVersion").text()
-    if version.data == "0" and not release.chart.ignores("kraftVersion"):
+    if version.or_else("") == "0" and not release.chart.ignores("kraftVersion"):
         return True
     return None if version.is_unknown or node.partial or node.cluster.gaps.unread else False
 

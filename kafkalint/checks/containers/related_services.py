@@ -67,7 +67,7 @@ def _stock_image(service: RelatedService) -> tuple[str, str]:
         return "", ""
     name = container.image.repository.rpartition("/")[2]
     tag = container.image.tag
-    return name, "" if tag.is_unknown else tag.data or "latest"
+    return name, "" if tag.is_unknown else tag.get() or "latest"
 
 
 def _rest_port(service: RelatedService) -> Problems:

@@ -84,7 +84,7 @@ def replacement(node: Node) -> Problems:
     if count.or_else(1) > 1:
         yield Problem("no-stable-identity", all_origins((pod.workload, count)), kind=pod.workload)
         return
-    if pod.update.data == "Recreate":
+    if pod.update.or_else("") == "Recreate":
         return
     for mount in map(mount_of, directories(node)):
         if mount is not None and mount.kind == "volume":
