@@ -23,7 +23,7 @@ from kafkalint.model.facts.availability.racks import (
     is_on_one_machine,
     zone_count,
 )
-from kafkalint.model.facts.availability.running_losses import losses
+from kafkalint.model.facts.availability.running_losses import DomainKind, losses
 from kafkalint.model.facts.durability import two_zones_suffice
 from kafkalint.model.facts.health.partition_state import is_placed, partitions_sharing_racks
 from kafkalint.model.facts.nodes import brokers, described_process_count, has_one_broker
@@ -81,7 +81,7 @@ def _has_unused_rack(topic: Topic) -> bool:
 
 
 def _unconfirmed_survival(
-    cluster: Cluster, kind: str, survives: Callable[[Topic], Value[bool]]
+    cluster: Cluster, kind: DomainKind, survives: Callable[[Topic], Value[bool]]
 ) -> Problems:
     """Yield an unknown if the layout survives such a loss, but the current replicas may not."""
     if not _has_partitions_at_risk(cluster, kind):
@@ -90,7 +90,7 @@ def _unconfirmed_survival(
         yield unknown(phrase("unknown.spare-replicas"), cluster.anchor)
 
 
-def _has_partitions_at_risk(cluster: Cluster, kind: str) -> bool:
+def _has_partitions_at_risk(cluster: Cluster, kind: DomainKind) -> bool:
     for loss in losses(cluster):
         if loss.kind == kind and (loss.offline or loss.refusing or loss.uncounted):
             return True
