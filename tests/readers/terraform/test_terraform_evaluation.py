@@ -53,6 +53,7 @@ locals {
         ("element([1, var.size], 2)", 1),
         ("concat([1], [2], [3])[2]", 3),
         ("one([7])", 7),
+        ('length(distinct([{ n = "a${var.size}" }, { n = "b${var.size}" }]))', 2),
         ("slice([var.size, 1, 2], 1, 3)", [1, 2]),
         ("values(local.partly)[0]", 1),
         ("flatten([[1], [2, [3]]])", [1, 2, 3]),

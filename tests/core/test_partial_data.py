@@ -1,0 +1,26 @@
+"""What is known of an unknown value never passes for its data."""
+
+from kafkalint.core.values import Origin, known, unknown
+
+ORIGIN = Origin("main.tf")
+TEXT = "min.insync.replicas=2\ndefault.replication.factor=${var.replicas}\n"
+PARTLY_KNOWN = unknown("var.replicas has no value", ORIGIN).with_known_part(TEXT)
+
+
+def test_partial_data_leaves_a_value_unknown() -> None:
+    assert PARTLY_KNOWN.is_unknown
+    assert PARTLY_KNOWN.or_else(None) is None
+    assert PARTLY_KNOWN.partial == PARTLY_KNOWN.known_part == TEXT
+
+
+def test_known_part_of_a_known_value_is_its_data() -> None:
+    value = known("3", ORIGIN).with_known_part("2")
+
+    assert value.data == value.known_part == "2"
+    assert value.partial is None
+
+
+def test_copies_keep_the_partial_data() -> None:
+    copy = PARTLY_KNOWN.at((Origin("variables.tf"),)).as_secret().as_public()
+
+    assert copy.partial == TEXT
