@@ -93,7 +93,7 @@ def moves_in_place(cluster: Cluster) -> tuple[ListenerMigration, ...]:
         if names[old.name] == old.name and _needs_new_name(old):
             names[old.name] = next(name for name in _names(old) if name not in names.values())
         port = _port(old)
-        has_sasl = old.protocol.data == "SASL_PLAINTEXT"
+        has_sasl = old.protocol.or_else(None) == "SASL_PLAINTEXT"
         result.append(ListenerMigration(old, port, names[old.name], port, None, has_sasl))
     return tuple(result)
 
@@ -216,6 +216,6 @@ def _existing_successor(old: Listener) -> Listener | None:
         candidates += [
             listener
             for listener in secure
-            if listener.is_client.data and listener.advertised_host.data == host
+            if listener.is_client.data and listener.advertised_host.or_else(None) == host
         ]
     return next(iter(candidates), None)

@@ -298,8 +298,8 @@ class NodePlan:
                 listener.name, _host(listener), listener.advertised_port.map(str).or_else("<port>")
             )
             for listener in listeners(self.node)
-            if (listener.advertised_host.data, listener.advertised_port.data)
-            != (listener.host.data, listener.port.data)
+            if (listener.advertised_host.or_else(None), listener.advertised_port.or_else(None))
+            != (listener.host.or_else(None), listener.port.or_else(None))
         )
 
     def _with_successors(self, points: tuple[Endpoint, ...]) -> list[str]:

@@ -119,9 +119,9 @@ class NodeTarget(NodePlan):
         stores: dict[str, tuple[str, ...]] = {}
         for move in (*self.moves, *remote):
             is_internal = move.is_controller or move.old.is_inter_broker.data
-            has_keystore = self._has_keystore() or move.old.protocol.data == "SSL"
+            has_keystore = self._has_keystore() or move.old.protocol.or_else(None) == "SSL"
             # Only of a new certificate is it known that nodes trust it, and what its subject is.
-            is_proven = move.old.protocol.data == "SSL" and move.protocol != "SSL"
+            is_proven = move.old.protocol.or_else(None) == "SSL" and move.protocol != "SSL"
             if not has_keystore or (is_internal and not is_proven):
                 stores[move.name] = STORES
             elif move.protocol == "SSL" and not has_truststore(move.old):

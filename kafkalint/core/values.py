@@ -315,9 +315,9 @@ def known(
     return Value(data, origins, provenance, as_reason(reason))
 
 
-def absent(*origins: Origin) -> Value[Never]:
+def absent(*origins: Origin, reason: Reason = NO_REASON) -> Value[Never]:
     """Return a value that is not set and has no default, located at its closest parent."""
-    return Value(_NO_DATA, origins, Provenance.ABSENT)
+    return Value(_NO_DATA, origins, Provenance.ABSENT, reason)
 
 
 def unknown(reason: Reason | str, *origins: Origin) -> Value[Never]:

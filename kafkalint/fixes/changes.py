@@ -203,7 +203,7 @@ def _needs_override(topic: Topic, entry: Entry) -> bool:
 
 def _has_min_isr(topic: Topic, entry: Entry) -> bool:
     """Return whether the entry asks for the min ISR that a topic already has or inherits."""
-    return entry.key == "min.insync.replicas" and str(topics.min_isr(topic).data) == entry.new
+    return entry.key == "min.insync.replicas" and str(topics.min_isr(topic).known_part) == entry.new
 
 
 def _alert_change(signal: str, cluster: Cluster) -> Iterator[Change]:

@@ -168,7 +168,7 @@ class Node(Part):
     def _discard_oversized_settings(self) -> None:
         replacements: dict[str, Value[str]] = {}
         for key, value in self.settings.items():
-            if value.sensitive or type(value.data) is not str:
+            if value.sensitive or type(value.known_part) is not str:
                 continue
             if len(value.data) > MAX_VALUE_LENGTH:
                 reason = f"longer than {MAX_VALUE_LENGTH:,} characters"

@@ -126,7 +126,7 @@ class Transition(Entity):
             revision = "".join(arguments.get("configuration_info.revision", absent()).or_else(()))
             if cluster.managed is None or not revision.isdecimal():
                 return False
-            pins.add((cluster.managed.configuration_name.data, revision))
+            pins.add((cluster.managed.configuration_name.known_part, revision))
         return len(pins) == 1
 
     def former_location(self, removed: Entity) -> Origin:
@@ -169,7 +169,7 @@ def _members(item: Any) -> Mapping[Any, object] | None:
         case Reason():
             return None
         case Value():
-            return {item.provenance: item.reason if item.is_unknown else item.data}
+            return {item.provenance: item.reason if item.is_unknown else item.known_part}
         case tree_node.Scalar():
             return {item.tag: item.text}
         case tree_node.Mapping():

@@ -401,7 +401,9 @@ def environment_title(report: Report, clusters: Sequence[Cluster]) -> str:
 
 def _public_listeners(cluster: Cluster) -> list[str]:
     public = (
-        listener for listener in all_listeners(cluster) if exposure(listener).data == "public"
+        listener
+        for listener in all_listeners(cluster)
+        if exposure(listener).or_else(None) == "public"
     )
     return list(dict.fromkeys(listener.name for listener in public))
 

@@ -72,7 +72,7 @@ def cluster(
     ],
 )
 def test_a_host_is_compared_letter_by_letter(host: str | None, works: bool | None) -> None:
-    assert authorization.host_works(cluster(acl(host=host)).acls[0]).data is works
+    assert authorization.host_works(cluster(acl(host=host)).acls[0]).or_else(None) is works
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ class TestTopics:
         [topic] = cluster(
             *entries, unknown_nodes_reason=unknown_nodes_reason, unnamed=unnamed
         ).declared_topics
-        found: bool | None = is_named_by_acl(topic).data
+        found: bool | None = is_named_by_acl(topic).or_else(None)
         return found
 
     def test_topic_with_unknown_name_may_match_any_allow_acl(self) -> None:
@@ -147,7 +147,7 @@ class TestPrincipals:
     ) -> bool | None:
         found = cluster(*entries, unknown_nodes_reason=unknown_nodes_reason)
         [principal] = [each for each in principals(found) if each.name == "User:app"]
-        result: bool | None = reads_groups(principal).data
+        result: bool | None = reads_groups(principal).or_else(None)
         return result
 
     def test_wildcard_is_not_a_principal(self) -> None:

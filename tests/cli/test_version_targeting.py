@@ -244,11 +244,14 @@ class TestAgreement:
             having = [v for v in supported if settings.definition(key, v, scope) is not None]
             said = [settings.default(key, Value(v), scope) for v in having]
             agreed: Value[Any] = settings.default(key, nobody, scope)
-            if len({(value.is_absent, value.data) for value in said}) > 1:
+            if len({(value.is_absent, value.or_else(None)) for value in said}) > 1:
                 disputed += 1
                 assert agreed.is_unknown, key
             elif said:
-                assert (agreed.is_absent, agreed.data) == (said[0].is_absent, said[0].data), key
+                assert (agreed.is_absent, agreed.or_else(None)) == (
+                    said[0].is_absent,
+                    said[0].or_else(None),
+                ), key
         assert disputed > (0 if scope == "topic" else 3)
 
     def test_a_version_beyond_the_newest_that_is_known(self, directory: Path) -> None:

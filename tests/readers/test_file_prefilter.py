@@ -75,7 +75,11 @@ def everything_claimed() -> Iterator[None]:
 
 def told(cluster: Cluster) -> tuple[Any, ...]:
     nodes = [
-        (node.name, node.software, {key: value.data for key, value in node.settings.items()})
+        (
+            node.name,
+            node.software,
+            {key: value.or_else(None) for key, value in node.settings.items()},
+        )
         for node in cluster.nodes
     ]
     return (

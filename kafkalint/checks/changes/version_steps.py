@@ -166,7 +166,9 @@ def _image(node: Node) -> Iterator[tuple[Artifact, Version]]:
 
 
 def _has_kafka_tag(node: Node) -> bool:
-    return any(versions.minor(tag.text.data) == node.version.data for _, tag in _image(node))
+    return any(
+        versions.minor(tag.text.data) == node.version.or_else(None) for _, tag in _image(node)
+    )
 
 
 def _is_unsupported(cluster: Cluster) -> bool:

@@ -110,7 +110,7 @@ def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Proble
     required = _LISTENER_AUTHENTICATION.get(kind.word)
     offered = [listener.authentication for listener in cluster.listeners]
     if required and not any(
-        value.is_unknown or value.data in (required, "custom") for value in offered
+        value.is_unknown or value.or_else(None) in (required, "custom") for value in offered
     ):
         yield Problem("authentication-not-offered", [kind.place], kind=required)
     if acls.is_known and cluster.kafka.get("authorization").is_absent:

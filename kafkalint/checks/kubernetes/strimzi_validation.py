@@ -158,7 +158,8 @@ def _storage(owner: str, storage: Field) -> Problems:
         missing["volumes"].append(storage)
     for volume in volumes(storage):
         kind = volume.get("type").text()
-        for key, is_required in (("id", is_jbod), ("size", kind.data == "persistent-claim")):
+        is_claim = kind.or_else("") == "persistent-claim"
+        for key, is_required in (("id", is_jbod), ("size", is_claim)):
             if is_required and volume.get(key).is_absent:
                 missing[key].append(volume)
     for key, fields in missing.items():

@@ -453,14 +453,14 @@ def _not_advertised(node: Node) -> Problems:
         for endpoint in endpoints(advertised.data)
         if endpoint.name not in controllers.data
     ]
-    if chosen.data in names:
+    if chosen.or_else(None) in names:
         return
     if unresolved_entry(advertised.data) or any(map(placeholder, names)):
         yield unknown(phrase("unknown.no-value", name="part of the listeners"), *advertised.origins)
     elif names and chosen.is_default:
         yield Problem("name-missing", advertised.origins, name=chosen.data, key=key)
     elif names:
-        yield Problem("not-advertised", chosen.origins, name=chosen.data, key=key)
+        yield Problem("not-advertised", chosen.origins, name=chosen.or_else(None), key=key)
 
 
 def _other_protocol(node: Node) -> Problems:

@@ -277,12 +277,12 @@ def _node_of_subject(subject: str, cluster: Cluster) -> Node | None:
     return None
 
 
-def _node_settings(cluster: Cluster) -> dict[str, set[str]]:
+def _node_settings(cluster: Cluster) -> dict[str, set[str | None]]:
     """Return the values that each setting has on any node."""
-    settings: dict[str, set[str]] = {}
+    settings: dict[str, set[str | None]] = {}
     for node in cluster.nodes:
         for key, value in node.settings.items():
-            settings.setdefault(key, set()).add(value.data)
+            settings.setdefault(key, set()).add(value.known_part)
     return settings
 
 

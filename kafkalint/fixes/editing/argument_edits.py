@@ -60,7 +60,7 @@ def possible_edits(
                 if location.content.startswith(change.old):
                     yield (location.replacement(change.new, 0, len(change.old)),)
             continue
-        yield from _replace_value(change.key, change.new, str(value.data), locations)
+        yield from _replace_value(change.key, change.new, str(value.known_part), locations)
         if not _is_in_reusable_module(value):
             added.append(_add_argument(change.key, change.new, locations))
     yield from chain.from_iterable(added)

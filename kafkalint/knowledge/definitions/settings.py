@@ -252,7 +252,7 @@ def _agreed_default(key: str, scope: str) -> Value[Any]:
         value = _typed_default(definition(key, version, scope), scope, "Kafka")
         if version == having[0]:
             agreed = value
-        if (value.is_absent, value.data) != (agreed.is_absent, agreed.data):
+        if (value.is_absent, value.known_part) != (agreed.is_absent, agreed.known_part):
             change = phrase(
                 "version.default-changed", before=versions.before(version), after=version
             )

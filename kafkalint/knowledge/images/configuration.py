@@ -305,4 +305,4 @@ def _anywhere(address: str) -> str:
 
 def conceal(key: str, value: Value[str]) -> Value[str]:
     """Return the value, marked as sensitive if it is a secret."""
-    return value.as_secret() if not value.sensitive and is_secret(key, value.data) else value
+    return value.as_secret() if not value.sensitive and is_secret(key, value.known_part) else value

@@ -85,7 +85,7 @@ def _check_heap_sizes(draft: ImageConfiguration) -> None:
 def _check_removed_options(draft: ImageConfiguration) -> None:
     versions = {_NEEDS_JAVA_17: 17, **draft.family.java}
     java = max(
-        (major for kafka, major in versions.items() if draft.at_least(kafka).data), default=0
+        (major for kafka, major in versions.items() if draft.at_least(kafka).is_true), default=0
     )
     texts = [(str(value.or_else("")), value) for value in draft.jvm_options]
     if any("-XX:+IgnoreUnrecognizedVMOptions" in text for text, _ in texts):
@@ -115,7 +115,9 @@ def start_script_options(environment: Mapping[str, Value[str] | None]) -> Iterat
 
     The script disables the authentication and TLS of JMX if KAFKA_JMX_OPTS is empty.
     """
-    variables = {name: value for name, value in environment.items() if value and value.data != ""}
+    variables = {
+        name: value for name, value in environment.items() if value and value.or_else(None) != ""
+    }
     defaults = "" if "KAFKA_JMX_OPTS" in variables else f" {_OPEN}"
     with_port = [x for x in variables.values() if "jmxremote.port=" in x.or_else("")]
     for name in _VARIABLES:

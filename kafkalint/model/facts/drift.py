@@ -435,7 +435,7 @@ def merge_cluster_wide(differences: Iterable[Difference]) -> Iterator[Difference
     """Merge the per-broker differences that come from one cluster-wide setting."""
     groups: dict[object, list[Difference]] = {}
     for entry in differences:
-        identity = (entry.key, entry.how, entry.written.data, entry.running.data)
+        identity = (entry.key, entry.how, entry.written.known_part, entry.running.known_part)
         is_cluster_wide = entry.target == _ALL_BROKERS_TARGET
         groups.setdefault(identity if is_cluster_wide else id(entry), []).append(entry)
     for first, *others in groups.values():

@@ -149,7 +149,7 @@ def _mirror_flows(cluster: Cluster) -> Iterator[AuxiliaryTopic]:
     for service in cluster.related_services:
         for source, target in service.flows:
             flow = f"{source}->{target}"
-            copies_nothing = service.settings.get(f"{flow}.topics", absent()).data == ""
+            copies_nothing = service.settings.get(f"{flow}.topics", absent()).or_else(None) == ""
             servers = service.settings.get(f"{target}.bootstrap.servers", absent())
             if not copies_nothing and reaches(servers, cluster):
                 yield _flow_topic(cluster, service, flow)

@@ -123,7 +123,7 @@ def has_truststore(listener: Listener) -> bool:
     """Return whether the listener may have a truststore."""
     for key in ("ssl.truststore.location", "ssl.truststore.certificates"):
         store = effective_for(listener, key)
-        if store.is_unknown or store.data:
+        if store.is_unknown or store.or_else(None):
             return True
     return False
 

@@ -49,7 +49,7 @@ def roles(node: Node) -> Value[tuple[NodeRole, ...]]:
     configured: Value[tuple[str, ...]] = effective(node, "process.roles")
     if configured.is_unknown:
         return _implied_roles(node) or configured.propagate()
-    if not configured.data:
+    if not configured.or_else(None):
         return known(("broker",), *_zookeeper_connect(node).origins)
     return configured.map(_parse_roles)
 

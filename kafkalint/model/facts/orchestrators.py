@@ -30,7 +30,7 @@ def spans_machines(cluster: Cluster) -> bool:
     for node in cluster.nodes:
         if node.container is not None:
             first = first_hosts.setdefault(node.anchor.path, node.host)
-            if (first.data, first.origins) != (node.host.data, node.host.origins):
+            if (first.or_else(None), first.origins) != (node.host.or_else(None), node.host.origins):
                 return True
     return False
 

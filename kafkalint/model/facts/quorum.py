@@ -107,7 +107,7 @@ def _kraft_quorum(cluster: Cluster) -> Quorum | None:
     nodes = (*controllers(cluster), *brokers(cluster))
     for node in nodes:
         voters = effective(node, VOTERS_KEY)
-        if voters.is_unknown or voters.data:
+        if voters.is_unknown or voters.or_else(None):
             return _static_quorum(cluster, node, voters)
     for node in nodes:
         bootstrap_servers = effective(node, BOOTSTRAP_SERVERS_KEY)
@@ -347,4 +347,4 @@ def serves_only_its_node(listener: Listener) -> bool:
     if described_brokers(cluster) != 1 or listener.node not in brokers(cluster):
         return False
     cluster_quorum = quorum(cluster)
-    return cluster_quorum is not None and cluster_quorum.size.data == 1
+    return cluster_quorum is not None and cluster_quorum.size.or_else(None) == 1

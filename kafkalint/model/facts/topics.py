@@ -109,7 +109,7 @@ def _uses_transactions(cluster: Cluster) -> bool:
             return True
     for service in cluster.related_services:
         for key, value in service.settings.items():
-            if key.endswith(_TRANSACTION_KEYS) or str(value.data).startswith("exactly_once"):
+            if key.endswith(_TRANSACTION_KEYS) or str(value.known_part).startswith("exactly_once"):
                 return True
     return False
 
@@ -145,10 +145,10 @@ def broker_variants(topic: Topic) -> tuple[Topic, ...]:
 def _differing_views(cluster: Cluster) -> tuple[Cluster, ...]:
     """Return a view of the cluster for each distinct set of topic defaults, if it has several."""
     keys = kafka_settings.topic_default_keys().union(_CREATION_KEYS, *INTERNAL.values())
-    brokers_by_defaults: dict[frozenset[tuple[str, str]], Node] = {}
+    brokers_by_defaults: dict[frozenset[tuple[str, str | None]], Node] = {}
     for broker in serving_brokers(cluster):
         written_keys = keys & broker.settings.keys()
-        defaults = frozenset((key, broker.settings[key].data) for key in written_keys)
+        defaults = frozenset((key, broker.settings[key].known_part) for key in written_keys)
         brokers_by_defaults.setdefault(defaults, broker)
     if len(brokers_by_defaults) < 2:
         return ()
@@ -368,7 +368,7 @@ def controller_value(cluster: Cluster, key: str, on_brokers: Value[T], since: st
     if not nodes or not on_brokers.is_known or is_set_for_all_brokers(on_brokers):
         return on_brokers
     values = [effective(node, key) for node in nodes]
-    distinct = {value.data for value in values}
+    distinct = {value.known_part for value in values}
     if distinct == {on_brokers.data}:
         return on_brokers
 

@@ -188,7 +188,7 @@ def _role_listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[List
     for name, purpose in _PURPOSES.items():
         if name == "external" and not shown.or_else(False):
             continue
-        if name == "controller" and is_kraft.data is False:
+        if name == "controller" and is_kraft.is_false:
             continue
         path = f"listeners.{name}"
         yield ListenerSpec(
@@ -227,7 +227,7 @@ def _role_settings(
         "sasl.enabled.mechanisms": "sasl.enabledMechanisms",
         "sasl.mechanism.inter.broker.protocol": "sasl.interBrokerMechanism",
     }
-    if is_kraft.data is not False:
+    if not is_kraft.is_false:
         settings["process.roles"] = roles
         settings["controller.listener.names"] = values.text("listeners.controller.name")
         mechanisms["sasl.mechanism.controller.protocol"] = "sasl.controllerMechanism"

@@ -203,7 +203,7 @@ class ChartValues(NamedTuple):
             size = default_size.map(lambda quantity: in_bytes(quantity) or 0)
         claim = volume.get("existingClaim").text()
         claim = claim if claim.or_else("") else absent(claim.origins[0])
-        if kept_by.data == "pod" or not claim.is_absent:
+        if kept_by.or_else(None) == "pod" or not claim.is_absent:
             size = absent(origin)  # It only applies to the claims that the chart creates.
         return DirectorySpec(path, origin, kept_by, size, storage_class, claim=claim)
 

@@ -64,8 +64,10 @@ def clients(kafka: KubernetesObject | None, resources: StrimziIndex) -> list[Kaf
 def _target(spec: Field) -> Field:
     """Return the cluster of the MirrorMaker 2 workers: `target`, or v1beta2's `connectCluster`."""
     clusters = _by_alias(spec)
-    aliases = [mirror.get("targetCluster").text().data for mirror in spec.get("mirrors").items()]
-    for alias in (spec.get("connectCluster").text().data, *aliases):
+    aliases = [
+        mirror.get("targetCluster").text().or_else(None) for mirror in spec.get("mirrors").items()
+    ]
+    for alias in (spec.get("connectCluster").text().or_else(None), *aliases):
         if alias in clusters:
             return clusters[alias]
     return spec.get("target")
@@ -98,7 +100,8 @@ def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]
         for other in clients[:number]:
             apart = distance(client.resource, other.resource) > 1
             names = {peer.resource.name for peer in (client, other)}
-            if apart or len(names) < 2 or not group.data or _group(other).data != group.data:
+            group_id = group.or_else("")
+            if apart or len(names) < 2 or not group_id or _group(other).or_else("") != group_id:
                 continue
             peers = {**service.group_peers, other.resource.name: group}
             service = replace(service, group_peers=peers)

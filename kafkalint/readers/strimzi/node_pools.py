@@ -362,7 +362,8 @@ def _read_listeners(listeners: Field) -> list[StrimziListener]:
 
 def _is_external(listener: StrimziListener) -> Value[bool]:
     """Return whether it is reachable from outside, and not only from private networks."""
-    if listener.kind.data == "loadbalancer" and _is_private(listener.field.get("configuration")):
+    is_load_balancer = listener.kind.or_else("") == "loadbalancer"
+    if is_load_balancer and _is_private(listener.field.get("configuration")):
         return known(False, *listener.kind.origins)
     return listener.kind.map(lambda kind: kind not in _INTERNAL)
 
@@ -456,7 +457,7 @@ def _listener_settings(listeners: list[StrimziListener]) -> Iterator[tuple[str, 
         prefix = f"listener.name.{listener.identifier.lower()}."
         kind = listener.authentication
         origin = kind.origins[0]
-        client_auth = supplied("required" if kind.data == "tls" else "none", origin, "")
+        client_auth = supplied("required" if kind.or_else(None) == "tls" else "none", origin, "")
         if kind.is_absent:
             client_auth = supplied("none", origin, defaults_to("Strimzi", "ssl.client.auth=none"))
         yield f"{prefix}ssl.client.auth", kind if kind.is_unknown else client_auth

@@ -87,7 +87,8 @@ class TestWurstmeister:
     def test_topics(self, run: Run) -> None:
         applied = run(self.image, KAFKA_CREATE_TOPICS="orders:6:3, audit:1:1:compact,bare,x:y:1,")
         described = [
-            (topic.name, topic.partitions.data, topic.replicas.data) for topic in applied.topics
+            (topic.name, topic.partitions.data, topic.replicas.or_else(None))
+            for topic in applied.topics
         ]
         assert described == [
             ("orders", 6, 3),

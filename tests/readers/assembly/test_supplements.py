@@ -187,7 +187,7 @@ def test_secret_in_the_file_of_an_unread_node_is_not_in_the_model() -> None:
 
     [cluster] = compare().clusters
 
-    values = [value.data for node in cluster.nodes for value in node.settings.values()]
+    values = [value.or_else(None) for node in cluster.nodes for value in node.settings.values()]
     assert "correct-horse-battery" not in values
 
 

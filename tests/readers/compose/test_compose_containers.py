@@ -105,7 +105,7 @@ class TestImage:
     )
     def test_a_reference_taken_apart(self, broker, written, repository, tag):
         image = broker(image=written).container.image
-        assert (image.repository, image.tag.data) == (repository, tag)
+        assert (image.repository, image.tag.or_else(None)) == (repository, tag)
         assert image.reference.data == written
         assert image.digest == ("sha256:0123abcd" if "@" in written else "")
 

@@ -7,7 +7,8 @@ import pytest
 
 def published(node):
     return [
-        (p.host_ip.data, p.published.data, p.target.data, p.protocol) for p in node.container.ports
+        (p.host_ip.data, p.published.or_else(None), p.target.data, p.protocol)
+        for p in node.container.ports
     ]
 
 
@@ -162,7 +163,7 @@ class TestVolumes:
             configs: {props: {file: ./server.properties}}
             """,
         )
-        found = {m.target.data: (m.kind, m.source.data) for m in node.container.mounts}
+        found = {m.target.data: (m.kind, m.source.or_else(None)) for m in node.container.mounts}
         assert found == {
             "/run/secrets/key": ("secret", "key.pem"),
             "/etc/kafka/secrets/store": ("secret", None),

@@ -80,7 +80,7 @@ def derive_listeners(draft: ImageConfiguration) -> None:
     roles = draft.settings.get("process.roles", absent())
     if roles.is_unknown:
         draft.set_unknown("listeners", roles.reason, *roles.origins)
-    elif advertised is not None and roles.data != "controller":
+    elif advertised is not None and roles.or_else(None) != "controller":
         draft.settings["listeners"] = _everywhere(draft, advertised)
 
 
@@ -126,7 +126,7 @@ def _needs_no_variables(family: Family) -> bool:
 
 
 def _validate_mode(draft: ImageConfiguration, roles: Value[str]) -> None:
-    kraft = bool(roles.data)
+    kraft = bool(roles.or_else(None))
     knows_kraft = draft.at_least("3.4").or_else(True)
     if kraft and knows_kraft:
         if draft.first_set("CLUSTER_ID") is None:

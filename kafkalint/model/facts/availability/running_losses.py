@@ -203,7 +203,7 @@ def enforced_min_isr(topic: Topic) -> int | None:
 @once
 def _distinct_min_isr(cluster: Cluster) -> Iterable[Value[str]]:
     texts = (node.settings.get(_MIN_ISR, absent()) for node in brokers(cluster))
-    return {text.data: text for text in texts}.values()
+    return {text.known_part: text for text in texts}.values()
 
 
 @once

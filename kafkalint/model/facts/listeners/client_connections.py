@@ -126,7 +126,7 @@ def mentions_broker(text: str, cluster: Cluster) -> bool:
         port = whole_number(address.port)
         for broker in brokers(cluster):
             is_listener_port = port is None or any(
-                port in (listener.port.data, listener.advertised_port.data)
+                port in (listener.port.data, listener.advertised_port.or_else(None))
                 for listener in listeners(broker)
             )
             if is_listener_port and is_address_of(address, broker):

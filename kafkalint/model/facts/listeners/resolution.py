@@ -254,7 +254,7 @@ def voter_listener_names(node: Node) -> Value[tuple[str, ...]] | None:
     """Return the listener on the port that controller.quorum.voters has for this node."""
     ports = voter_ports(node)
     bound = _text_value(node, "listeners")
-    if not ports.data or bound is None or not bound.is_known:
+    if not ports.or_else(None) or bound is None or not bound.is_known:
         return None
     names = tuple(point.name for point in endpoints(bound.data) if point.port in ports.data)
     return known(names, *all_origins((bound, ports))) if names else None
@@ -523,7 +523,7 @@ def rejected_wildcards(node: Node) -> list[str]:
     if advertised.is_unknown:
         return []
     names = {*controller_listener_names(node).or_else(())}
-    names -= {point.name for point in endpoints(advertised.data)}
+    names -= {point.name for point in endpoints(advertised.or_else(None))}
     bound = endpoints(listeners_setting(node).or_else(""))
     return [point.name for point in bound if point.name in names and point.host == "0.0.0.0"]
 

@@ -332,7 +332,7 @@ def misplaced_mount(directory: Directory) -> Value[str]:
         target = normalize_path(mount.target.data)
         if kind == "hidden" and mount_of(directory) is mount:
             return known(target, mount.origin)
-        if mount.source.data in _shared_host_directories(node.cluster):
+        if mount.source.or_else(None) in _shared_host_directories(node.cluster):
             continue
         if _is_for_data(mount, target) and not _contains_data_directory(target, node):
             return known(target, mount.origin, *_written_origins(directory))

@@ -62,7 +62,7 @@ def retained_bytes(node: Node) -> Value[int]:
     for replicas, size in shares:
         if not (replicas.is_known and size.is_known):  # one replica may already be too much
             alone = max((share.size for share in shares), key=lambda size: size.or_else(0))
-            is_too_large = alone.or_else(0) > (disk_bytes(node).data or alone.data or 0)
+            is_too_large = alone.or_else(0) > (disk_bytes(node).or_else(0) or alone.or_else(0))
             return alone if is_too_large else derive(mul, replicas, size)
         total += replicas.data * size.data
         if len(places) < _MAX_LOCATIONS:

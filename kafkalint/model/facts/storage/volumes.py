@@ -308,7 +308,7 @@ def new_mount(directory: Directory) -> Value[str]:
         or not (is_disk and _keeps_volumes(node))
     ):
         return absent(node.anchor)
-    if not path or is_temporary_path(path) or not has_one_copy(node).data:
+    if not path or is_temporary_path(path) or not has_one_copy(node).is_true:
         return absent(node.anchor)
     enclosing = [volume for volume in container.volumes_from_image if is_within(path, volume)]
     return known(_dedicated_volume(node, max(enclosing, key=len, default=path)), node.anchor)

@@ -284,7 +284,7 @@ def _authentication(listener: ListenerSpec, kind: str) -> Iterator[tuple[str, Va
 
 def _separation(spec: Field, resource: KubernetesObject) -> Value[Separation]:
     one_per_node = spec.get("oneReplicaPerNode").boolean()
-    if one_per_node.is_unknown or one_per_node.data:
+    if one_per_node.is_unknown or one_per_node.or_else(None):
         return one_per_node.map(lambda _: "required")
     return node_parts.separation(spec.get("podTemplate"), _pod_labels(resource))
 

@@ -373,7 +373,7 @@ def _owner(spec: Field, pod: Pod) -> Value[str]:
     container_user = spec.get("securityContext", "runAsUser").text()
     group = pod_context.get("fsGroup").text()
     user = pod_context.get("runAsUser").text() if container_user.is_absent else container_user
-    if user.is_unknown or user.data == "0":
+    if user.is_unknown or user.or_else(None) == "0":
         return user
     if not group.is_absent:
         return group

@@ -7,7 +7,7 @@ from itertools import product
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
+from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model import Port
 from kafkalint.model.addresses import find_addresses
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
@@ -96,7 +96,7 @@ def service_ports(
             continue
         elif pod.namespace and (other := resources.named("Service", host, "")):
             reason = phrase("unknown.other-namespace", namespace=other.namespace)
-            by_host[host] = Value((), (root(other).place,), Provenance.ABSENT, reason)
+            by_host[host] = absent(root(other).place, reason=reason)
         elif expects_service:
             by_host[host] = absent(pod.workload.resource.root.origin)
     return by_host

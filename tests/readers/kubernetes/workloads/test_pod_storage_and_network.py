@@ -77,7 +77,7 @@ def test_node_ports_publish_a_broker(
 
     (cluster,) = check({"kafka.yaml": manifest}).clusters
 
-    assert any(port.port.host_ip.data == "" for port in all_ports(cluster)) is is_exposed
+    assert any(port.port.host_ip.or_else(None) == "" for port in all_ports(cluster)) is is_exposed
 
 
 @pytest.mark.parametrize(

@@ -485,7 +485,7 @@ def test_a_template_that_gives_a_kraft_node_no_id_is_completed_elsewhere(read):
 def test_version_that_the_role_installs(read, template, version, found):
     template += "num.partitions={{ partitions }}\n"
     files = {ROLE: CERTAIN + template, DEFAULTS: f"kafka_version: {version}\n"}
-    assert only_node(read(files)).version.data == found
+    assert only_node(read(files)).version.or_else(None) == found
 
 
 def test_joined_texts_are_measured_before_they_are_made(read):
