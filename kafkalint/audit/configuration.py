@@ -118,16 +118,16 @@ class Configuration(Record):
     def suppressions(self) -> Sequence[Entry]:
         """The entries of `suppress`."""
         entries = []
-        for index, written in enumerate(self.values.suppress):
+        for index, raw_entry in enumerate(self.values.suppress):
             where = ("suppress", index)
             files = None
-            if "files" in written:
-                files = self._patterns((*where, "files"), written["files"])
-            reason = written["reason"]
-            if "until" in written:
-                reason += f" until {written['until']}"
-            subject = written.get("subject", "*")
-            entries.append(Entry(self._line(where), written["rule"], subject, files, reason))
+            if "files" in raw_entry:
+                files = self._patterns((*where, "files"), raw_entry["files"])
+            reason = raw_entry["reason"]
+            if "until" in raw_entry:
+                reason += f" until {raw_entry['until']}"
+            subject = raw_entry.get("subject", "*")
+            entries.append(Entry(self._line(where), raw_entry["rule"], subject, files, reason))
         return entries
 
     @cached_property
@@ -476,11 +476,11 @@ class Configuration(Record):
             path_location = where
         self._validate_entry(name, entry)
 
-        written = entry.get("path", [])
-        is_list = isinstance(written, list)
-        if isinstance(written, str):
-            written = [written]
-        paths = {self._resolve(path_location, text): text for text in written}
+        raw_paths = entry.get("path", [])
+        is_list = isinstance(raw_paths, list)
+        if isinstance(raw_paths, str):
+            raw_paths = [raw_paths]
+        paths = {self._resolve(path_location, text): text for text in raw_paths}
         patterns = self._wildcard_patterns(path_location, paths)
         return Declaration(
             name=name,
@@ -512,11 +512,11 @@ class Configuration(Record):
     ) -> dict[str, PathPatterns]:
         """Compile the paths that have wildcards and are not the literal name of a file."""
         patterns = {}
-        for path, written in written_by_path.items():
-            if _WILDCARDS.isdisjoint(written) or disk.exists(path):
+        for path, raw_path in written_by_path.items():
+            if _WILDCARDS.isdisjoint(raw_path) or disk.exists(path):
                 continue
             try:
-                patterns[path] = PathPatterns([written.removeprefix("./")], self.directory)
+                patterns[path] = PathPatterns([raw_path.removeprefix("./")], self.directory)
             except UsageError as problem:
                 raise self.error(where, problem.message) from None
         return patterns
@@ -530,11 +530,11 @@ class Configuration(Record):
                 raise self.error((*where, index), problem.message) from None
         return PathPatterns(lines, self.directory)
 
-    def _resolve(self, where: checked_yaml.Path, written: str) -> str:
+    def _resolve(self, where: checked_yaml.Path, raw_path: str) -> str:
         """Resolve a configured path, rejecting paths outside the repository."""
-        path = local_paths.normalize(local_paths.join(self.directory, written))
+        path = local_paths.normalize(local_paths.join(self.directory, raw_path))
         if Boundary([self.directory]).objection(path):
-            raise self.error(where, f"'{written}' is outside the repository")
+            raise self.error(where, f"'{raw_path}' is outside the repository")
         return local_paths.relative(path)
 
     def _resolve_all(self, where: checked_yaml.Path, paths: Sequence[str]) -> tuple[str, ...]:

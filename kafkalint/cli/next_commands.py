@@ -39,7 +39,7 @@ class Run:
     @property
     def failures(self) -> list[Finding]:
         """The findings that fail it, one for each cluster."""
-        findings = (own for shared in self.report.active for own in shared.per_cluster())
+        findings = (member for shared in self.report.active for member in shared.per_cluster())
         return list(filter(self.fails, findings))
 
     @property
@@ -132,7 +132,7 @@ def _narrowed(run: Run, cluster: Cluster) -> Invocation | None:
 
 def _is_at(cluster: Cluster, path: str) -> bool:
     own_paths = {cluster.entry_point, cluster.unit.path if cluster.unit else cluster.path}
-    return any(PurePosixPath(own).is_relative_to(path) for own in own_paths)
+    return any(PurePosixPath(own_path).is_relative_to(path) for own_path in own_paths)
 
 
 def _toward_ready(run: Run, cluster: Cluster, findings: Sequence[Finding]) -> NextCommand:

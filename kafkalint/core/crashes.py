@@ -56,15 +56,15 @@ def notice(error: BaseException, part: str, path: str = "", line: int = 0) -> No
 
 def _frame(error: BaseException) -> str:
     """Return the innermost "module.py:line" of kafkalint in the traceback."""
-    place = "an unknown place"
+    location = "an unknown place"
     trace = error.__traceback__
     while trace is not None:
         path = paths.with_slashes(trace.tb_frame.f_code.co_filename)
         if path.startswith(_PACKAGE) and path != _MODULE:  # this module only re-raises
             name = path.removeprefix(_PACKAGE)
-            place = f"{name}:{trace.tb_lineno}"
+            location = f"{name}:{trace.tb_lineno}"
         trace = trace.tb_next
-    return place
+    return location
 
 
 @contextmanager

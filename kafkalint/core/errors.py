@@ -48,8 +48,8 @@ class KafkalintError(Exception):
         self.remedy = remedy
 
     def __str__(self) -> str:
-        place = ":".join(str(part) for part in (self.path, self.line, self.column) if part)
-        text = f"{visible_name(place)}: {self.message}" if place else self.message
+        location = ":".join(str(part) for part in (self.path, self.line, self.column) if part)
+        text = f"{visible_name(location)}: {self.message}" if location else self.message
         return visible(f"{text}\n  {self.remedy}" if self.remedy else text, keep="\n\t")
 
 

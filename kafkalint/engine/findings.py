@@ -550,7 +550,7 @@ class Report(Record):
 
     @cached_property
     def _with_serious_findings(self) -> set[int]:
-        findings = (own for shared in self.active for own in shared.per_cluster())
+        findings = (member for shared in self.active for member in shared.per_cluster())
         return {id(finding.cluster) for finding in findings if finding.alarm >= Severity.HIGH}
 
     @cached_property

@@ -54,13 +54,13 @@ class Text:
         while start >= 0:
             end = start + len(first)
             for part in others:
-                place = self._compared.find(part, end, end + _GAP + len(part))
-                end = place + len(part) if place >= 0 else -1
+                offset = self._compared.find(part, end, end + _GAP + len(part))
+                end = offset + len(part) if offset >= 0 else -1
                 if end < 0:
                     break
-            place = self._place(start)
-            if end >= 0 and self._begins_word(place):
-                return place
+            offset = self._place(start)
+            if end >= 0 and self._begins_word(offset):
+                return offset
             start = self._compared.find(first, start + 1)
         return -1
 
@@ -68,12 +68,12 @@ class Text:
         piece = bisect_right(self._starts, start) - 1
         return self._places[piece] + start - self._starts[piece]
 
-    def _begins_word(self, place: int) -> bool:
+    def _begins_word(self, offset: int) -> bool:
         """Return whether a word starts at an offset, also within CamelCase."""
         around = f" {self._text} "
-        before = around[place]
-        letter = around[place + 1]
-        after = around[place + 2]
+        before = around[offset]
+        letter = around[offset + 1]
+        after = around[offset + 2]
         return not (before.isalnum() and letter.isalnum()) or (
             letter.isupper() and (before.islower() or after.islower())
         )
@@ -113,7 +113,7 @@ class KnownError(NamedTuple):
     def place_in(self, text: Text) -> int:
         """Return the offset of the first of its phrases in a text, or -1."""
         return min(
-            (place for phrase in self.phrases if (place := text.find(phrase)) >= 0), default=-1
+            (offset for phrase in self.phrases if (offset := text.find(phrase)) >= 0), default=-1
         )
 
 
@@ -161,8 +161,8 @@ def _find(lines: Iterable[str]) -> dict[KnownError, str]:
     text = Text(joined)
     matches: dict[KnownError, str] = {}
     for error in load():
-        if (place := error.place_in(text)) >= 0:
-            line = joined[joined.rfind("\n", 0, place) + 1 :].partition("\n")[0]
+        if (offset := error.place_in(text)) >= 0:
+            line = joined[joined.rfind("\n", 0, offset) + 1 :].partition("\n")[0]
             if line not in matches.values():  # the special error explains it, not the general one
                 matches[error._replace(causes=_causes(error, text))] = line
     return matches

@@ -16,14 +16,14 @@ def sort_key(finding: Finding) -> tuple[object, ...]:
 
     In a running cluster, cluster-wide findings come first.
     """
-    place = finding.locations[0]
+    origin = finding.locations[0]
     kind = finding.rule.kind
-    breadth = 0 if place.path or kind not in _BROADEST else _BROADEST.index(kind) - 2
+    breadth = 0 if origin.path or kind not in _BROADEST else _BROADEST.index(kind) - 2
     return (
         *priority(finding),
         finding.is_default,
-        place.path,
-        place.line,
+        origin.path,
+        origin.line,
         breadth,
         finding.rule.id,
     )

@@ -156,8 +156,8 @@ def _needs_overrides(node: Node, keys: Sequence[str]) -> bool:
     """Return whether the command line outranks other sources of the keys, or is the only one."""
     if not node.command_line_keys.isdisjoint(keys):
         return True
-    written = {key for key, value in node.settings.items() if not value.is_default}
-    return bool(node.command_line_keys) and written <= node.command_line_keys
+    explicit_keys = {key for key, value in node.settings.items() if not value.is_default}
+    return bool(node.command_line_keys) and explicit_keys <= node.command_line_keys
 
 
 def _bitnami_field(chart: charts.Chart) -> tuple[Sequence[str], str]:

@@ -174,10 +174,10 @@ class Suppressions:
         """Return the comments of a file, each with the reason why it is invalid, or ""."""
         if path not in self._files:
             text = self._text_of(path) or ""
-            written = _parse_comments(text) if "kafkalint:" in text else []
+            comments = _parse_comments(text) if "kafkalint:" in text else []
             self._files[path] = [
                 (comment, _misplacement(comment, path, text) or invalid_reason(comment.reason))
-                for comment in written
+                for comment in comments
             ]
         return self._files[path]
 

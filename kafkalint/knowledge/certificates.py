@@ -43,14 +43,17 @@ def load(
     """
     result = {}
     for key, value in settings.items():
-        if not value.is_known or (of_broker and not key.endswith((*_FILE_KEYS, *_INLINE_KEYS))):
+        is_kafka_key = key.endswith((*_FILE_KEYS, *_INLINE_KEYS))
+        if not value.is_known or (of_broker and not is_kafka_key):
             continue
         is_file = not key.endswith(_INLINE_KEYS) and value.data.endswith(_PEM)
         file = read(value.data) if is_file else None
         chain = _parse(file.content if file is not None else value.data)
-        if ends := [certificate.expiry for certificate in chain]:
-            end = max(ends) if _CA_KEY.search(key) else min(ends)
-            result[key] = Value(replace(chain[0], expiry=end), all_origins([value]))
+        if not chain:
+            continue
+        expiries = [certificate.expiry for certificate in chain]
+        expiry = max(expiries) if _CA_KEY.search(key) else min(expiries)
+        result[key] = Value(replace(chain[0], expiry=expiry), all_origins([value]))
     return result
 
 
@@ -58,9 +61,9 @@ def load(
 def _parse(text: str) -> tuple[PemCertificate, ...]:
     if "-----BEGIN CERTIFICATE-----" not in text:
         return ()
-    from cryptography import x509  # only where there is a certificate
+    from cryptography import x509  # deferred, because it is slow to import
 
-    def excluded(certificate: x509.Certificate) -> frozenset[str]:
+    def excluded_purposes(certificate: x509.Certificate) -> frozenset[str]:
         for extension in certificate.extensions:
             if isinstance(extension.value, x509.ExtendedKeyUsage):
                 allowed = {oid.dotted_string for oid in extension.value}
@@ -70,7 +73,9 @@ def _parse(text: str) -> tuple[PemCertificate, ...]:
 
     try:
         return tuple(
-            PemCertificate(certificate.not_valid_after_utc.timestamp(), excluded(certificate))
+            PemCertificate(
+                certificate.not_valid_after_utc.timestamp(), excluded_purposes(certificate)
+            )
             for certificate in x509.load_pem_x509_certificates(text.encode())
         )
     except (ValueError, x509.DuplicateExtension, x509.UnsupportedGeneralNameType):

@@ -65,9 +65,9 @@ class Resource(NamedTuple):
         return [wildcard, self, *(Resource(self.type, self.name[:end], "prefixed") for end in ends)]
 
 
-def may_match(own: str, other: str, *wildcards: str) -> bool:
-    """Return whether `own` is `other` or a wildcard, or either is unknown ("")."""
-    return not other or own in ("", other, *wildcards)
+def may_match(text: str, other: str, *wildcards: str) -> bool:
+    """Return whether `text` is `other` or a wildcard, or either is unknown ("")."""
+    return not other or text in ("", other, *wildcards)
 
 
 class AclEntry(NamedTuple):
@@ -106,9 +106,11 @@ class AclEntry(NamedTuple):
         yield may_match(self.host, other.host, "*") or (
             ranges and is_in_range(other.host, self.host)
         )
-        own, theirs = (Resource("", x.resource_name, x.pattern) for x in (self, other))
+        resource, theirs = (
+            Resource("", entry.resource_name, entry.pattern) for entry in (self, other)
+        )
         yield may_match(self.resource_type, other.resource_type, "any") and (
-            own.covers(theirs) or all(map(may_match, own, theirs))
+            resource.covers(theirs) or all(map(may_match, resource, theirs))
         )
 
 

@@ -73,7 +73,9 @@ def _everywhere(data: Any, secrets: list[str]) -> Any:
     if isinstance(data, str):
         return _without(data, secrets)
     if isinstance(data, Plain):
-        return replace(data, **{name: _everywhere(x, secrets) for name, x in asdict(data).items()})
+        return replace(
+            data, **{name: _everywhere(member, secrets) for name, member in asdict(data).items()}
+        )
     if isinstance(data, dict):
         return dict(_everywhere(tuple(data.items()), secrets))
     return tuple(_everywhere(item, secrets) for item in data) if isinstance(data, tuple) else data

@@ -82,8 +82,8 @@ def _effect_group(
     if any(others != clusters for others in by_outcome.values()):
         clusters = set()
         outcomes = [
-            say("change.outcome-in", outcome=outcome, names=listed(sorted(own)))
-            for outcome, own in by_outcome.items()
+            say("change.outcome-in", outcome=outcome, names=listed(sorted(outcome_effects)))
+            for outcome, outcome_effects in by_outcome.items()
         ]
     first = changes[0]
     has_several = len(outcomes) > 1
@@ -129,7 +129,10 @@ def remarks(report: Report) -> list[Finding]:
 
 def _listed(report: Report) -> list[Finding]:
     """Return the effects, and the other findings that a trailer accepts."""
-    return [*report.changes, *(x for x in report.findings if x.is_accepted and not x.effect)]
+    return [
+        *report.changes,
+        *(finding for finding in report.findings if finding.is_accepted and not finding.effect),
+    ]
 
 
 def _assumption(change: Finding) -> str:
@@ -175,12 +178,18 @@ def acceptance_steps(
     texts = say("accept.with-trailer"), say("accept.with-empty-commit")
     for text, command in zip(texts, alternatives, strict=False):
         yield text, command.split("\n")
-    suppressions = [*dict.fromkeys(x.suppression_entry for x in findings if x.suppression_entry)]
+    suppressions = [
+        *dict.fromkeys(
+            finding.suppression_entry for finding in findings if finding.suppression_entry
+        )
+    ]
     if suppressions and report.affected is None:
         yield say("accept.with-suppression"), suppressions
     if covered := _covered_by_effects(findings):
         yield say("accept.same-lines", rules=", ".join(covered)), []
-    if alternatives and (rules := listed(x.rule.id for x in findings if x.must_be_fixed)):
+    if alternatives and (
+        rules := listed(finding.rule.id for finding in findings if finding.must_be_fixed)
+    ):
         yield say("accept.must-fix", rules=rules), []
 
 

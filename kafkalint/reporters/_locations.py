@@ -138,7 +138,9 @@ def excerpt(lines: SourceLines, finding: Finding) -> Excerpt | None:
     if not text[:start].strip() and text.endswith((":", "{")):
         return _split(text, start, start)
     names = {listener.name for listener in finding.entities("listener")}
-    items = [x for x in _LISTENER_ITEM.finditer(text, start, end) if x[1].upper() in names]
+    items = [
+        match for match in _LISTENER_ITEM.finditer(text, start, end) if match[1].upper() in names
+    ]
     return _split(text, *((items[0].start(), items[-1].end()) if items else (start, end)))
 
 

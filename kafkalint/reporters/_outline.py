@@ -220,10 +220,10 @@ def _sections(by_title: Mapping[str, Sequence[Finding]]) -> tuple[Section, ...]:
 
 def _entries_under(requirement: Requirement, violations: Iterable[Finding]) -> tuple[Entry, ...]:
     """Return the worst entry first, and equals in the order of the requirement's rules."""
-    own = [finding for finding in violations if finding.requirements[0] == requirement.id]
+    listed_here = [finding for finding in violations if finding.requirements[0] == requirement.id]
     positions = {rule: position for position, rule in enumerate(requirement.rules)}
-    own.sort(key=lambda finding: positions.get(finding.rule.id, len(positions)))
-    return tuple(sorted(entries(own), key=lambda entry: worst_first(entry.lead)))
+    listed_here.sort(key=lambda finding: positions.get(finding.rule.id, len(positions)))
+    return tuple(sorted(entries(listed_here), key=lambda entry: worst_first(entry.lead)))
 
 
 def _rows_of_cluster(
@@ -232,21 +232,21 @@ def _rows_of_cluster(
     has_shared_commands = False
     for row in _readiness.rows(report, cluster):
         requirement = row.requirement
-        own = _entries_under(requirement, violations)
+        row_entries = _entries_under(requirement, violations)
         if row.status is not Status.NOT_MET:
             hint = row.brief_hint if has_shared_commands and row.brief_hint else row.hint
             has_shared_commands |= bool(row.hint)
-            yield ChecklistRow(requirement, row.status, own, (row.evidence,), hint)
+            yield ChecklistRow(requirement, row.status, row_entries, (row.evidence,), hint)
             continue
         remarks = []
-        if not own:
+        if not row_entries:
             cause = _cause_elsewhere(report, cluster, requirement)
             remark = say("checklist.follows", cause=cause) if cause else row.evidence
             exemption = _exemption(report, cluster, requirement)
             remarks.append(f"{remark} ({exemption})" if exemption else remark)
         if _has_layout_of_guide(report, cluster, requirement):
             remarks.append(_how_to_follow_guide(report))
-        yield ChecklistRow(requirement, row.status, own, tuple(remarks))
+        yield ChecklistRow(requirement, row.status, row_entries, tuple(remarks))
 
 
 def _rows_of_matrix(
@@ -256,8 +256,8 @@ def _rows_of_matrix(
     production = _readiness.production_clusters(report)
     unknown = _unknown_rows(report, names)
     for requirement in _readiness.all_requirements():
-        own = _entries_under(requirement, violations)
-        with_entry = {cluster for entry in own for cluster in entry.clusters}
+        row_entries = _entries_under(requirement, violations)
+        with_entry = {cluster for entry in row_entries for cluster in entry.clusters}
         by_remark: dict[str, list[str]] = {}
         for cluster in production:
             if cluster not in with_entry and (remark := _remark(report, cluster, requirement)):
@@ -270,8 +270,8 @@ def _rows_of_matrix(
         ]
         if following_guide:
             remarks.append(f"{_cluster_list(following_guide)}: {_how_to_follow_guide(report)}")
-        if own or remarks:
-            yield ChecklistRow(requirement, Status.NOT_MET, own, tuple(remarks))
+        if row_entries or remarks:
+            yield ChecklistRow(requirement, Status.NOT_MET, row_entries, tuple(remarks))
         elif requirement.id in unknown:
             yield unknown[requirement.id]
 
@@ -496,8 +496,8 @@ def _cluster_conclusion(report: Report, cluster: Cluster) -> Conclusion:
 def _serious_findings(report: Report, cluster: Cluster, met: int) -> str:
     """Return why a cluster is not ready although no requirement is violated."""
     active = [finding for finding in report.active if cluster in finding.clusters]
-    own = [finding.for_cluster(cluster) for finding in active]
-    serious = [finding for finding in own if finding.alarm >= Severity.HIGH]
+    of_cluster = [finding.for_cluster(cluster) for finding in active]
+    serious = [finding for finding in of_cluster if finding.alarm >= Severity.HIGH]
     words = {finding.severity.word for finding in serious}
     severity = words.pop() if len(words) == 1 else say("conclusion.high-or-critical")
     findings = say("conclusion.serious-findings", count=len(serious), severity=severity)

@@ -184,7 +184,11 @@ def tally(report: Report, cluster: Cluster) -> str:
 
 def production_clusters(report: Report) -> list[Cluster]:
     """Return the clusters for which the requirements are required, the worst first."""
-    return [x for x in worst_first(report) if x.is_kafka and report.environment_of(x).is_production]
+    return [
+        cluster
+        for cluster in worst_first(report)
+        if cluster.is_kafka and report.environment_of(cluster).is_production
+    ]
 
 
 def worst_first(report: Report) -> Sequence[Cluster]:

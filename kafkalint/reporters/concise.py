@@ -15,7 +15,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     lines = [_line(report, finding, finding.severity.word) for finding in report.active]
     if report.is_fleet:
         named = zip(report.active, lines, strict=True)
-        lines = [f"{visible_name(x.cluster.label)} · {line}" for x, line in named]
+        lines = [f"{visible_name(finding.cluster.label)} · {line}" for finding, line in named]
     lines += [_line(report, change, "note") for change in _changes.remarks(report)]
     stream.write("".join([f"{report.hide(line)}\n" for line in lines]))
 
@@ -23,10 +23,10 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 def _line(report: Report, finding: Finding, level: str) -> str:
     """Format a finding, using its logical location if it has no file."""
     origin = finding.locations[0]
-    place = visible_name(origin.path or origin.logical)
+    location = visible_name(origin.path or origin.logical)
     if origin.path:
         line, column = (origin.span.line, origin.span.column) if origin.span else (1, 1)
-        place = address(origin) or f"{place}:{line}:{column}"
+        location = address(origin) or f"{location}:{line}:{column}"
     advice = _changes.brief_acceptance(report, finding)
     message = visible(" ".join([*finding.message.split(), *advice]))
-    return f"{place}: {level} {finding.rule.id} {message}"
+    return f"{location}: {level} {finding.rule.id} {message}"

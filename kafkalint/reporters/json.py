@@ -38,12 +38,20 @@ def as_dict(report: Report) -> dict[str, Any]:
         "version": VERSION,
         "tool": {"name": "kafkalint", "version": __version__},
         "clusters": _clusters(report),
-        **({"unread_clusters": [x._asdict() for x in report.unread]} if report.unread else {}),
+        **(
+            {"unread_clusters": [cluster._asdict() for cluster in report.unread]}
+            if report.unread
+            else {}
+        ),
         "findings": [_finding(finding) for finding in report.findings],
         "undecided": [_undecided(undecided) for undecided in report.undecided],
         "changes": [change_as_dict(change, report) for change in report.changes],
         **acceptance_as_dict(report),
-        **({} if report.affected is None else {"affected": [x.id for x in report.affected]}),
+        **(
+            {}
+            if report.affected is None
+            else {"affected": [cluster.id for cluster in report.affected]}
+        ),
         "notices": [_notice(notice) for notice in report.notices_and_hints],
     }
 

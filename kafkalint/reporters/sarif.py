@@ -217,11 +217,11 @@ def _notifications(
         yield _notification("results-cut", text, "warning")
     for notice in report.notices_and_hints:
         level = "error" if _is_failure(notice) else "note"
-        place = notice.path and places.location(
+        location = notice.path and places.location(
             Origin(notice.path, Span(notice.line, 1, notice.line, 1) if notice.line else None)
         )
         text = f"{notice.path}: {notice.message}" if notice.path else notice.message
-        yield _notification(notice.kind, text, level, locations=[place] if place else None)
+        yield _notification(notice.kind, text, level, locations=[location] if location else None)
     for undecided in report.undecided[:MOST_RESULTS]:
         yield _not_decided(undecided, rules, places)
     if len(report.undecided) > MOST_RESULTS:

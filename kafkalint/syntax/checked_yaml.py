@@ -202,19 +202,19 @@ def _position(node: Node | None, where: Path, offset: int) -> tuple[int, int]:
     """Return the 1-based line and column of an offset in the value at `where`, or its parent."""
     if node is None:
         return 1, 1
-    place = node.span
+    span = node.span
     for step in where:
         if isinstance(node, tree_node.Mapping) and str(step) in node:
             entry = node.entries[str(step)]
             node = entry.value
-            place = entry.key.span
+            span = entry.key.span
         elif isinstance(node, Sequence) and isinstance(step, int) and step < len(node):
             node = node.items[step]
-            place = node.span
+            span = node.span
         else:
-            return place[:2]
+            return span[:2]
     if offset < 0 or not isinstance(node, Scalar):
-        return place[:2]
+        return span[:2]
     text = node.embedded_text()  # positions are approximate in folded or escaped scalars
     before = node.text[:offset].split("\n")
     return text.span(len(before), len(before[-1]) + 1, len(before), len(before[-1]) + 1)[:2]

@@ -170,9 +170,9 @@ class _Reader:
         """Return the words of an instruction without its flags."""
         return [word for word in self._words(rest) if not word.text.startswith("--")]
 
-    def _property(self, name: str, value: str, start: int, place: _Word) -> Property:
-        whole = self.lines.origin(start, place.end)
-        return Property(name, value, whole, self.lines.origin(place.start, place.end))
+    def _property(self, name: str, value: str, start: int, word: _Word) -> Property:
+        whole = self.lines.origin(start, word.end)
+        return Property(name, value, whole, self.lines.origin(word.start, word.end))
 
     def expand(self, word: str, variables: Mapping[str, str]) -> str:
         """Remove quotes and escapes from a word and substitute known variables.
@@ -261,9 +261,9 @@ class _Reader:
             ]
         # One instruction does not see its own variables.
         values = [self.expand(value.text, stage.variables) for _, _, value in pairs]
-        for (name, start, place), value in zip(pairs, values, strict=True):
+        for (name, start, word), value in zip(pairs, values, strict=True):
             stage.variables[name] = value
-            stage.environment.append(self._property(name, value, start, place))
+            stage.environment.append(self._property(name, value, start, word))
 
     def _copy(self, stage: Dockerfile, rest: _Word) -> None:
         """Record copies from the build context, skipping `--from` and heredocs."""
@@ -284,6 +284,6 @@ class _Reader:
 
 def _trimmed_word(text: str, start: int) -> _Word:
     """Return the word without surrounding whitespace and filler, with adjusted offsets."""
-    written = text.strip(_BLANK)
+    trimmed = text.strip(_BLANK)
     start += len(text) - len(text.lstrip(_BLANK))
-    return _Word(written, start, start + len(written))
+    return _Word(trimmed, start, start + len(trimmed))

@@ -184,7 +184,7 @@ def split_list(text: str) -> list[str]:
     if "{" not in text:
         return text.split(",")
     commas = [match.start() for match in _COMMA.finditer(text) if match[1]]
-    starts = [0, *(place + 1 for place in commas)]
+    starts = [0, *(comma + 1 for comma in commas)]
     return [text[a:b] for a, b in zip(starts, [*commas, len(text)], strict=True)]
 
 
@@ -192,10 +192,10 @@ def partition(text: str, separator: str) -> tuple[str, str, str]:
     """Partition text at the first separator outside braces."""
     if "{" not in text:
         return text.partition(separator)
-    place = _BRACED.sub(lambda match: "\0" * len(match[0]), text).find(separator)
-    if place < 0:
+    offset = _BRACED.sub(lambda match: "\0" * len(match[0]), text).find(separator)
+    if offset < 0:
         return text, "", ""
-    return text[:place], separator, text[place + len(separator) :]
+    return text[:offset], separator, text[offset + len(separator) :]
 
 
 def mask(text: str) -> str:

@@ -43,13 +43,13 @@ class Marks:
 
     def mark(self, kind: Kind, origin: Origin) -> str:
         """Return the mark character for an origin. Raises BudgetExceeded if none is left."""
-        place = _Place(kind, origin)
-        if place not in self._marks:
+        location = _Place(kind, origin)
+        if location not in self._marks:
             if len(self._places) == _MAX_MARKS:
                 raise BudgetExceeded("is put together from too many places")
-            self._marks[place] = chr(_FIRST + len(self._places))
-            self._places.append(place)
-        return self._marks[place]
+            self._marks[location] = chr(_FIRST + len(self._places))
+            self._places.append(location)
+        return self._marks[location]
 
     def read(self, marked: str) -> tuple[str, SourceMap]:
         """Split rendered text into plain text and its source map."""

@@ -222,20 +222,20 @@ class _Search:
             self._read(shown, is_named=True)
             self.named_files.setdefault(visible(shown))
 
-    def take(self, path: str, written: bytes, named: bool = True) -> bool:
+    def take(self, path: str, raw_content: bytes, named: bool = True) -> bool:
         """Keep a file if a reader claims it, and return whether it was kept.
 
         A name with invisible characters is rejected, because it could pass for another file's.
         """
-        content = as_utf8(written)
+        content = as_utf8(raw_content)
         if len(content) > MAX_BYTES:
-            written = content  # a large plan would not fit in memory in both encodings
+            raw_content = content  # a large plan would not fit in memory in both encodings
         sources = self.claims(path, content)
         if sources and visible(path) != path:
             self._notify("unreadable", path, _RENAME)
             return False
         if sources:
-            self.claimed[path] = ClaimedFile(path, written, content, sources, named)
+            self.claimed[path] = ClaimedFile(path, raw_content, content, sources, named)
             self.skipped.pop(path, None)
         else:
             self.skipped.setdefault(path, _UNCLAIMED)
@@ -267,13 +267,13 @@ class _Search:
         if self.excluded.ignores(path) or path in self.named_files:
             return
         try:
-            content = as_utf8(written := self.boundary.content(path))
+            content = as_utf8(raw_content := self.boundary.content(path))
         except (InputError, OSError):
             return
         if is_binary(content):
             return
         if sources is None or sources.intersection(self.claims(path, content)):
-            self.take(path, written, named=False)
+            self.take(path, raw_content, named=False)
 
     def add_context(self, paths: Iterable[str]) -> None:
         """Add the claimed files at `paths` as context."""
@@ -294,17 +294,19 @@ class _Search:
         """Forget links to files that were found under their own names."""
         if not self.links:
             return
-        own = {*map(self._identity, self.claimed.keys() - set(self.links))}
+        identities = {*map(self._identity, self.claimed.keys() - set(self.links))}
         # A link whose path does not say what it is for adds nothing to a file for production.
-        own |= {
-            (real, "", directory) for real, purpose, directory in own if purpose == "production"
+        identities |= {
+            (real, "", directory)
+            for real, purpose, directory in identities
+            if purpose == "production"
         }
         for path in self.links:
             identity = self._identity(path)
-            if identity in own:
+            if identity in identities:
                 del self.claimed[path]
                 self.skipped[path] = "links to a file that is read under another name"
-            own.add(identity)
+            identities.add(identity)
 
     def _identity(self, path: str) -> tuple[str, str, str]:
         """Return a key that is equal for a file and the links that deploy it identically."""

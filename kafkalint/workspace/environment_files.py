@@ -109,8 +109,8 @@ def candidate_files(directory: str, listed: _List, directories: _List) -> Iterat
     """Yield the files in `directory` and in its usual subdirectories for per-environment values."""
     present = {"", *(posixpath.basename(path).lower() for path in directories(directory))}
     for group in (group for group in _DIRECTORIES if group in present):
-        for own in ("", *PRODUCTION_NAMES):
-            within = posixpath.join(directory, group, own).rstrip("/")
+        for environment in ("", *PRODUCTION_NAMES):
+            within = posixpath.join(directory, group, environment).rstrip("/")
             paths = listed(within)
             if within == directory or not any(path.endswith(_OWNERS) for path in paths):
                 yield from paths

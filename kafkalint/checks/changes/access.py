@@ -64,18 +64,17 @@ def _without_new_references(
 def last_revocations(removal: Transition) -> Problems:
     """Yield a problem if all users and ACLs of a cluster that is defined elsewhere are removed."""
     base = removal.base
-    kept = {
-        part.name
-        for other in removal.others
-        if other.name == base.name or other.path == base.path
-        for part in (*other.acls, *other.resources)
-    }
-    removed = [
-        part
-        for part in (*_strimzi_users(base).values(), *_entries(base, "allow").values())
-        if part.name not in kept and not (isinstance(part, Acl) and is_released(removal, part))
-    ]
-    if removed and not (base.nodes or base.declared_topics or base.managed):
+    if base.nodes or base.declared_topics or base.managed:
+        return
+    remaining_names: set[str] = set()
+    for other in removal.others:
+        if other.name == base.name or other.path == base.path:
+            remaining_names.update(part.name for part in (*other.acls, *other.resources))
+
+    users = _strimzi_users(base).values()
+    acls = [acl for acl in _entries(base, "allow").values() if not is_released(removal, acl)]
+    removed = [part for part in (*users, *acls) if part.name not in remaining_names]
+    if removed:
         yield Problem("all-removed", map(removal.former_location, removed))
 
 
@@ -184,7 +183,8 @@ def _super_users(old: Node, new: Node) -> Problems:
         is_unused = user == authorization.ANONYMOUS and all(
             requires_authentication(listener).or_else(False) for listener in listeners(old)
         )
-        if ":" in user and len(authorization.split_principals(user)) == 1 and not is_unused:
+        is_one_principal = ":" in user and len(authorization.split_principals(user)) == 1
+        if is_one_principal and not is_unused:
             has_acls = any(acl.principal.or_else(user) == user for acl in new.cluster.acls)
             yield Problem(
                 "super-user-removed", after.origins, user, is_proven=not (is_open or has_acls)
@@ -222,14 +222,17 @@ def _authentication(user: StrimziResource) -> Value[str]:
 def _strimzi_changes(transition: Transition) -> Iterator[Problem]:
     before = _strimzi_users(transition.base)
     after = _strimzi_users(transition.head)
+    added_names = after.keys() - before.keys()
     for name, user in before.items():
         old = _authentication(user)
         if not old.is_known:
             continue
         if name in after:
-            if (new := _authentication(after[name])).is_absent or differs(old, new):
+            new = _authentication(after[name])
+            if new.is_absent or differs(old, new):
                 yield Problem("authentication-changed", new.origins, name, before=old)
-        elif not any(map(placeholder, (name, *after.keys() - before.keys()))):
+        # An unresolved name may be the same as one of the other revision.
+        elif not any(map(placeholder, (name, *added_names))):
             yield Problem("user-removed", [transition.former_location(user)], name)
 
 
@@ -259,12 +262,10 @@ def _has_plain_clients(cluster: Cluster) -> bool:
 def _credentials(transition: Transition) -> Problems:
     base = transition.base.managed
     head = transition.head.managed
-    if (
-        base is None
-        or head is None
-        or head.unknown_credentials_reason not in (NO_REASON, base.unknown_credentials_reason)
-    ):
+    if base is None or head is None:
         return
+    if head.unknown_credentials_reason not in (NO_REASON, base.unknown_credentials_reason):
+        return  # A credential that seems to be removed may be among the newly unknown ones.
     names = {credential.name for credential in base.credentials}
     added = [new for new in head.credentials if new.name not in names and new.kind != "inline"]
     removed = names - {credential.name for credential in head.credentials}
@@ -379,6 +380,7 @@ def _denials(transition: Transition) -> Problems:
             continue
         if authorization.is_super_user(transition.head, new.principal).or_else(False):
             continue
+        # An unknown field of an entry is "", so `all` holds for a fully known entry.
         is_proven = all(new) and any(all(old) and old.overlaps(new, ranges) for old in allowed)
         if is_proven or base.gaps.unknown_acls_reason:
             yield Problem("deny-added", [acl.anchor], acl.name, is_proven=is_proven)

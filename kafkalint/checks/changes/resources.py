@@ -75,7 +75,8 @@ def _cluster_replacement(transition: Transition) -> Problem | None:
     old = transition.base.provisioned or new
     causes = [update for update in _replacing_updates(transition) if not update.is_possible]
     is_readdressed = _is_readdressed(transition, old, new)
-    is_replaced = new.address in new.stack.replaced if new.stack.prior else bool(causes)
+    has_plan = bool(new.stack.prior)
+    is_replaced = new.address in new.stack.replaced if has_plan else bool(causes)
     if not is_readdressed and not is_replaced:
         return _possible_cluster_replacement(transition, new)
 
@@ -165,8 +166,9 @@ def _replaces_configuration(transition: Transition) -> bool:
     resource = transition.head.provisioned
     if not (old and new and resource) or resource.module or resource.stack.tool != "terraform":
         return False
-    versions = {managed.configuration_versions.or_else((UNRESOLVED,)) for managed in (old, new)}
-    is_changed = len(versions) > 1 and not any(UNRESOLVED in items for items in versions)
+    old_versions = old.configuration_versions.or_else((UNRESOLVED,))
+    new_versions = new.configuration_versions.or_else((UNRESOLVED,))
+    is_changed = old_versions != new_versions and UNRESOLVED not in (*old_versions, *new_versions)
     name = new.configuration_name
     return is_changed and name.is_known and name.data == old.configuration_name.known_part
 

@@ -81,11 +81,11 @@ def _matches_labels(selector: Field, resource: MonitoringResource) -> Value[bool
         return unknown(selector.reason)
     if not selector.is_filled:
         return known(True)
-    written = resource.metadata.get("labels")
-    if written.is_open:
+    resource_labels = resource.metadata.get("labels")
+    if resource_labels.is_open:
         return unknown(phrase("monitoring.labels-templated", kind=resource.kind))
     labels = dict.fromkeys(_INSTALLER_LABELS, FROM_RELEASE)
-    for key, value in written.texts().items():
+    for key, value in resource_labels.texts().items():
         labels[key] = value.or_else(FROM_RELEASE).replace(RELEASE_NAME, FROM_RELEASE)
     return selects(selector, labels)
 
@@ -94,9 +94,9 @@ def _matches_namespace(
     selector: Field, server: MonitoringResource, resource: MonitoringResource
 ) -> Value[bool]:
     namespace = resource.metadata.get("namespace").word
-    own = server.metadata.get("namespace").word
-    if selector.is_absent and own and namespace not in ("", own):
-        return unknown(phrase("monitoring.one-namespace", name=own))
+    server_namespace = server.metadata.get("namespace").word
+    if selector.is_absent and server_namespace and namespace not in ("", server_namespace):
+        return unknown(phrase("monitoring.one-namespace", name=server_namespace))
     if not selector.is_filled:
         return known(True)
     keys = {key for key, _ in selector.get("matchLabels").entries()}

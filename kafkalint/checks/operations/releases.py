@@ -30,9 +30,9 @@ _MOVED = {
 def unfinished_upgrade(node: Node) -> Problems:
     """Yield a problem if inter.broker.protocol.version is older than the broker's release."""
     spoken = effective(node, _KEY)
-    own = versions.parts(node.version.or_else(""))
+    node_version = versions.parts(node.version.or_else(""))
     old = versions.parts(str(spoken.or_else("")))
-    if own is None or old is None or not is_set(node, _KEY) or old >= own:
+    if node_version is None or old is None or not is_set(node, _KEY) or old >= node_version:
         return
     yield Problem("protocol-outdated", all_origins([spoken, node.version]), protocol=spoken)
 

@@ -143,11 +143,11 @@ def topic_hazards(topic: Topic) -> dict[str, Hazard]:
     is_compacted = "compact" in cleanup_policy(topic).or_else(("compact",))
     return {
         key: hazard
-        for key, written in topic.settings.items()
+        for key, raw_value in topic.settings.items()
         for broker_key in kafka_settings.synonyms(key)
         if is_compacted or not broker_key.startswith("log.cleaner.")
         for hazard in reversed(_hazards().get(broker_key, ()))  # the first of a key is the worst
         if hazard.holds_for(
-            kafka_settings.parse(key, written, "topic").or_else(hazard.least), topic
+            kafka_settings.parse(key, raw_value, "topic").or_else(hazard.least), topic
         )
     }

@@ -201,8 +201,8 @@ def _allowed(ranges: tuple[str, ...], is_valid: Callable[[Any], bool], *keys: st
     """Build a check that the first of `keys` with a value satisfies `is_valid`."""
 
     def validate(_: Node, *values: Any) -> Conflict | None:
-        written = (pair for pair in zip(keys, values, strict=True) if pair[1] is not None)
-        key, number = next(written, (keys[-1], 1))
+        set_pairs = (pair for pair in zip(keys, values, strict=True) if pair[1] is not None)
+        key, number = next(set_pairs, (keys[-1], 1))
         return None if is_valid(number) else Conflict("out-of-range", key, number, ranges)
 
     return _Constraint(keys, validate)

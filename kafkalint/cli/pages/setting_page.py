@@ -295,10 +295,10 @@ def _history(aspect: Aspect, wanted: str, paint: Paint) -> Iterator[str]:
 
 
 def _images(defaults: list[ImageDefault], version: str, paint: Paint) -> Iterator[str]:
-    written = _image_default_table(defaults, version, paint)
+    default_table = _image_default_table(defaults, version, paint)
     yield from paint.titled("Image variables that set it", _variables_by_image(defaults, paint))
-    yield from paint.titled("Defaults set by images", written)
-    if defaults and not written:
+    yield from paint.titled("Defaults set by images", default_table)
+    if defaults and not default_table:
         whose = "Kafka's" if version else "ZooKeeper's"
         yield ""
         yield from paint.wrap(f"No image changes it: {whose} default applies.", 0)

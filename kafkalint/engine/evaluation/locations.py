@@ -32,9 +32,9 @@ def locations_of(
         the offending value passes.
     """
     # A value and a chain can have the same position, but only the former has a logical location.
-    written = {origin[:2]: origin.plain for origin in reversed(origins)}
+    by_position = {origin[:2]: origin.plain for origin in reversed(origins)}
     primary = _primary(origins[0], cluster, is_in_repository)
-    locations = [written.get(primary[:2], primary)]
+    locations = [by_position.get(primary[:2], primary)]
     for origin in origins:
         lines = {(origin.path, origin.line)}
         for location in origin.chain:
@@ -43,7 +43,7 @@ def locations_of(
                 locations.append(location)
             elif line not in lines:
                 lines.add(line)
-                locations.append(written.get(location[:2], location))
+                locations.append(by_position.get(location[:2], location))
     return tuple(dict.fromkeys(locations))
 
 

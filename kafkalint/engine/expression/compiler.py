@@ -1,8 +1,7 @@
-"""A tree to Python closures: each node gets its `run`.
+"""Compilation of a syntax tree to Python closures, one `run` for each node.
 
-Closures give plain data for what is known and only carry a `Value` around where something
-is absent or unknown. Origins are not collected here: `evidence` finds them for the few
-results that are shown.
+A closure returns plain data if its result is known, and a `Value` only if it is absent or unknown.
+Origins are not collected here: `Expression.evidence` finds them for the few results that are shown.
 """
 
 from __future__ import annotations
@@ -19,12 +18,12 @@ from kafkalint.engine.expression.operations import not_known, plain
 from kafkalint.engine.expression.tree import ExpressionError, suggest_name
 
 BUDGET = 200_000
-"""Elements that the comprehensions of one evaluation may look at."""
+"""The number of elements that the macros of one evaluation may visit."""
 
 _ABSENT = Provenance.ABSENT
 _UNKNOWN = Provenance.UNKNOWN
 _SEQUENCES = (tuple, list, frozenset, set)
-_TOO_MUCH = unknown(f"more than {BUDGET} evaluation steps")
+_BUDGET_EXCEEDED = unknown(f"more than {BUDGET} evaluation steps")
 
 
 def compile_tree(tree: syntax.Tree) -> syntax.Run:
@@ -55,14 +54,16 @@ def _select(tree: syntax.Select) -> syntax.Run:
     """Compile a field access. Calls are inlined because it is the most frequent node."""
     getters: dict[type, field_access.Getter] = {}
     target = compile_tree(tree.target)
+    # A field of a variable, such as `topic.name`, skips the closure of its target.
     name = tree.target.name if isinstance(tree.target, syntax.Name) else ""
 
     def raw(environment: syntax.Environment) -> Any:
         owner = environment.get(name) if name else target(environment)
         read = getters.get(type(owner))
-        return meet(environment) if read is None else read(owner)
+        return read_uncached(environment) if read is None else read(owner)
 
-    def meet(environment: syntax.Environment) -> Any:
+    def read_uncached(environment: syntax.Environment) -> Any:
+        """Read the field of an owner whose class has no cached getter yet."""
         owner = target(environment)
         if owner is None or type(owner) is Value:
             return operations.ABSENT if operations.missing(owner) else owner
@@ -74,7 +75,7 @@ def _select(tree: syntax.Select) -> syntax.Run:
     def run(environment: syntax.Environment) -> Any:
         owner = environment.get(name)
         read = getters.get(type(owner))
-        value = meet(environment) if read is None else read(owner)
+        value = read_uncached(environment) if read is None else read(owner)
         if type(value) is Value:
             provenance = value.provenance
             if provenance is not _ABSENT and provenance is not _UNKNOWN:
@@ -98,18 +99,18 @@ def _index(tree: syntax.Index) -> syntax.Run:
 
     def raw(environment: syntax.Environment) -> Any:
         owner = target(environment)
-        at = key(environment)
+        index = key(environment)
         kind = type(owner)
-        if kind is dict and type(at) is not Value:
-            return owner.get(at, operations.ABSENT)
-        if kind in _SEQUENCES or kind is dict or type(at) is Value:
-            return operations.element(owner, at)
+        if kind is dict and type(index) is not Value:
+            return owner.get(index, operations.ABSENT)
+        if kind in _SEQUENCES or kind is dict or type(index) is Value:
+            return operations.element(owner, index)
         if operations.missing(owner):
             return operations.ABSENT
         if kind is Value:
             return owner
-        value = field_access.setting(owner, at) if type(at) is str else None
-        return operations.mismatch("[]", owner, at) if value is None else value
+        value = field_access.setting(owner, index) if type(index) is str else None
+        return operations.mismatch("[]", owner, index) if value is None else value
 
     tree.raw = raw
     return lambda environment: plain(raw(environment))
@@ -161,6 +162,7 @@ def _call(tree: syntax.Call) -> syntax.Run:
             return _raw_call(tree, function.run)
         run = function.run
     arguments = [compile_tree(argument) for argument in tree.arguments]
+    # The common numbers of arguments get closures of their own, which build no list.
     if len(arguments) == 1:
         only = arguments[0]
         return lambda environment: run(only(environment))
@@ -178,13 +180,15 @@ def _function(tree: syntax.Call) -> Function:
     table = METHODS if tree.method else FUNCTIONS
     function = table.get(tree.function)
     if function is None:
-        what = "method" if tree.method else "function"
+        category = "method" if tree.method else "function"
         raise ExpressionError(
-            f"unknown {what} '{tree.function}'; available: {', '.join(sorted(table))}",
+            f"unknown {category} '{tree.function}'; available: {', '.join(sorted(table))}",
             tree.start,
             tree.start + len(tree.function),
         )
-    wanted, actual = (len(items) - tree.method for items in (function.parameters, tree.arguments))
+    receivers = 1 if tree.method else 0  # Users do not count it as an argument.
+    wanted = len(function.parameters) - receivers
+    actual = len(tree.arguments) - receivers
     if actual != wanted:
         noun = "argument" if wanted == 1 else "arguments"
         message = f"'{tree.function}' takes {wanted} {noun}, not {actual}"
@@ -229,15 +233,15 @@ def elements(items: Any, environment: syntax.Environment) -> Any:
         items = tuple(items)
     elif type(items) not in _SEQUENCES:
         return not_known(items) if type(items) is Value else operations.mismatch("all", items)
-    left = environment["#"]
-    left[0] -= len(items) + 1
-    return items if left[0] > 0 else _TOO_MUCH
+    budget = environment["#"]  # a list, so that the copies of the environment share it
+    budget[0] -= len(items) + 1
+    return items if budget[0] > 0 else _BUDGET_EXCEEDED
 
 
 _RESULT: dict[str, Callable[[list[Any]], Any]] = {
-    "all": lambda kept: True,
-    "exists": lambda kept: False,
-    "exists_one": lambda kept: len(kept) == 1,
+    "all": lambda collected: True,
+    "exists": lambda collected: False,
+    "exists_one": lambda collected: len(collected) == 1,
     "filter": tuple,
     "map": tuple,
 }
@@ -251,14 +255,15 @@ def _macro(tree: syntax.Macro) -> syntax.Run:
     variable = tree.variable
     result = _RESULT[tree.kind]
     is_map = tree.kind == "map"
-    decisive = {"all": False, "exists": True}.get(tree.kind, tree)
+    # The result of the body that ends the loop. For other macros, no result is this object.
+    decisive = {"all": False, "exists": True}.get(tree.kind, object())
 
     def run(environment: syntax.Environment) -> Any:
         items = elements(target(environment), environment)
         if type(items) is Value:
             return items
         inner = environment.copy()
-        kept: list[Any] = []
+        collected: list[Any] = []
         undecided: Any = None
         for item in items:
             inner[variable] = item
@@ -266,12 +271,12 @@ def _macro(tree: syntax.Macro) -> syntax.Run:
             if value is decisive:
                 return decisive
             if is_map:
-                kept.append(value)
+                collected.append(value)
             elif value is True:
-                kept.append(item)
+                collected.append(item)
             elif value is not False and undecided is None:
                 undecided = _not_bool(tree.kind, value)
-        return result(kept) if undecided is None else undecided
+        return result(collected) if undecided is None else undecided
 
     return run
 

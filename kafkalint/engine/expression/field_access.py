@@ -36,7 +36,9 @@ def getter(kind: type, field: str) -> Getter | None:
 
 
 def _groups(kind: type) -> dict[str, type]:
-    return {name: type(x) for name, x in vars(kind).items() if isinstance(x, FieldGroup)}
+    return {
+        name: type(member) for name, member in vars(kind).items() if isinstance(member, FieldGroup)
+    }
 
 
 @cache

@@ -260,34 +260,34 @@ def _tokenize(text: str) -> list[Token]:
     return result
 
 
-def _token(kind: str, written: str, start: int, end: int) -> Token:
+def _token(kind: str, text: str, start: int, end: int) -> Token:
     if kind == "symbol":
-        return Token(written, written, start, end)
+        return Token(text, text, start, end)
     if kind == "name":
-        if written in _WORDS:
-            return Token("literal", _WORDS[written], start, end)
-        if written in RESERVED:
-            if written == "in":
-                return Token("in", written, start, end)
-            raise ExpressionError(f"'{written}' is a reserved word", start, end)
-        return Token("name", written, start, end)
+        if text in _WORDS:
+            return Token("literal", _WORDS[text], start, end)
+        if text in RESERVED:
+            if text == "in":
+                return Token("in", text, start, end)
+            raise ExpressionError(f"'{text}' is a reserved word", start, end)
+        return Token("name", text, start, end)
     if kind == "int":
-        number = int(written, 0) if written[:2] in ("0x", "0X") else int(written)
+        number = int(text, 0) if text[:2] in ("0x", "0X") else int(text)
         if number > MAX_INT + 1:
             raise ExpressionError("number does not fit into 64 bits", start, end)
         return Token("literal", number, start, end)
     if kind == "double":
-        return Token("literal", float(written), start, end)
+        return Token("literal", float(text), start, end)
     if kind == "string":
-        return Token("literal", _unescape(written, start), start, end)
+        return Token("literal", _unescape(text, start), start, end)
     return Token("end", "", start, end)
 
 
-def _unescape(written: str, start: int) -> str:
-    if written[0] in "rR":
-        return written[2:-1]
-    if "\\" not in written:
-        return written[1:-1]
+def _unescape(quoted: str, start: int) -> str:
+    if quoted[0] in "rR":
+        return quoted[2:-1]
+    if "\\" not in quoted:
+        return quoted[1:-1]
 
     def replace(match: re.Match[str]) -> str:
         plain, *numbers, wrong = match.groups()
@@ -301,7 +301,7 @@ def _unescape(written: str, start: int) -> str:
         begin = start + 1 + match.start()
         raise ExpressionError(f"unknown escape '\\{wrong or ''}'", begin, begin + 2)
 
-    return _ESCAPE.sub(replace, written[1:-1])
+    return _ESCAPE.sub(replace, quoted[1:-1])
 
 
 def _stray(text: str, position: int) -> ExpressionError:

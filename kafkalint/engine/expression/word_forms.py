@@ -22,7 +22,7 @@ WORD_FORMS = regex(
 
 @dataclass(frozen=True, slots=True)
 class ShownValue:
-    """What a placeholder shows.
+    """The value of a placeholder as text.
 
     Attributes:
         items: Its only text, or the elements of its list.
@@ -34,7 +34,7 @@ class ShownValue:
 
     @property
     def is_several(self) -> bool:
-        """Whether it stands for more than one thing."""
+        """Whether it takes the plural."""
         return is_plural(self.items) or any(item.startswith(ALL_BROKERS) for item in self.items)
 
 

@@ -256,8 +256,8 @@ class FixTemplate:
         text = self._template(field if field.text else field["text"])
         if not _shows_assignment(text):
             return ShortLine(text, when=when)
-        own = tuple(self._patterns(field.__getitem__))
-        return ShortLine(text, own or self.entries, bool(own), when)
+        line_patterns = tuple(self._patterns(field.__getitem__))
+        return ShortLine(text, line_patterns or self.entries, bool(line_patterns), when)
 
     def _patterns(self, field_of: Callable[[str], Field]) -> Iterator[_Pattern]:
         for target in CHANGES:

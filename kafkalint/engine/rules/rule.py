@@ -217,13 +217,13 @@ class Rule:
         if language != "en":
             body = rule_file.translated(body, self.prose.get(language))
             root = (language,)
-        own = {} if code == self.id else body["problems"][code]
+        overrides = {} if code == self.id else body["problems"][code]
         if word := self.configured_severity(code):
-            own = {**own, "severity": word, "escalate": []}
+            overrides = {**overrides, "severity": word, "escalate": []}
         return ProblemType(
             code,
             language,
-            Field(own, self.error, (*root, "problems", code), is_lenient),
+            Field(overrides, self.error, (*root, "problems", code), is_lenient),
             Field(body, self.error, root, is_lenient),
         )
 

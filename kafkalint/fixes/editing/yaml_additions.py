@@ -13,30 +13,32 @@ from kafkalint.fixes.editing.written_entry import TextRange
 from kafkalint.fixes.editing.yaml_edits import Node
 
 
-def additions(place: TextRange, key: str, values: Mapping[str, object]) -> Iterator[CandidateEdit]:
-    """Yield the edit that adds `values` to the mapping around `place` that has `key`, if any."""
-    mapping = _enclosing_mapping(place, key)
-    if mapping is not None and (edit := tuple(_add_missing(place.text, mapping, values))):
+def additions(
+    text_range: TextRange, key: str, values: Mapping[str, object]
+) -> Iterator[CandidateEdit]:
+    """Yield the edit that adds `values` to the mapping around a range that has `key`, if any."""
+    mapping = _enclosing_mapping(text_range, key)
+    if mapping is not None and (edit := tuple(_add_missing(text_range.text, mapping, values))):
         yield edit
 
 
-def enclosing_key(place: TextRange, key: str) -> TextRange | None:
-    """Return the range of `key` in the innermost block mapping around `place` that has it."""
-    mapping = _enclosing_mapping(place, key)
+def enclosing_key(text_range: TextRange, key: str) -> TextRange | None:
+    """Return the range of `key` in the innermost block mapping around `text_range` that has it."""
+    mapping = _enclosing_mapping(text_range, key)
     if mapping is None or mapping.style != "block":
         return None
-    return TextRange(place.text, mapping.keys[key].start, mapping.keys[key].end)
+    return TextRange(text_range.text, mapping.keys[key].start, mapping.keys[key].end)
 
 
-def _enclosing_mapping(place: TextRange, key: str) -> Node | None:
-    """Return the innermost mapping that has `key` and contains `place` or is named there."""
+def _enclosing_mapping(text_range: TextRange, key: str) -> Node | None:
+    """Return the innermost mapping that has `key` and contains `text_range` or is named there."""
     try:
-        roots = yaml_edits.parse(place.text.content)
+        roots = yaml_edits.parse(text_range.text.content)
     except yaml.YAMLError:
         return None
     innermost = None
     spans = [(root.start, root) for root in roots]
-    while around := [node for start, node in spans if start <= place.start < node.end]:
+    while around := [node for start, node in spans if start <= text_range.start < node.end]:
         node = around[0]
         if key in node.keys:
             innermost = node

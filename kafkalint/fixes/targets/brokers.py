@@ -169,7 +169,9 @@ def _write_security(cluster: Cluster, draft: Draft) -> None:
     if "<current-super-users>" in users:
         raise EditError("super.users has no value in these files")
     authorizer["super.users"] = ";".join(user for user in users if not blank_to_fill_in(user))
-    write_settings(draft, {node: _settings(draft, x, authorizer) for node, x in targets.items()})
+    write_settings(
+        draft, {node: _settings(draft, target, authorizer) for node, target in targets.items()}
+    )
     _provide_files(cluster, plan, draft)
     if any(map(blank_to_fill_in, users)):
         draft.ask(_instruction("principals"))

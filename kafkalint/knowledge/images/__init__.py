@@ -45,10 +45,10 @@ def property_of(family: Family, variable: str, version: Value[str] | None = None
     A variable that the image itself reads (KAFKA_JMX_PORT) may still come out as a key that
     means nothing ("jmx.port"); such names are in `family.own`.
     """
-    own = getattr(_behaviour(family), "property_of", None)
-    if own is None:
+    converter = getattr(_behaviour(family), "property_of", None)
+    if converter is None:
         return family.keys.get(variable)
-    key: str | None = own(family, variable, version or unknown("no version"))
+    key: str | None = converter(family, variable, version or unknown("no version"))
     return key
 
 

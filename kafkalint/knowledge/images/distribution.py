@@ -28,11 +28,11 @@ def _file(name: str) -> dict[str, Entry]:
     return files.get(name) or files[f"kraft/{name}"]  # the directory went away in Kafka 4.0
 
 
-def is_sample(written: Mapping[str, str]) -> bool:
+def is_sample(settings: Mapping[str, str]) -> bool:
     """Return whether the settings equal a sample file of any Kafka release."""
-    names = [name for name, entries in _files().items() if entries.keys() >= written.keys()]
+    names = [name for name, entries in _files().items() if entries.keys() >= settings.keys()]
     return any(
-        _without_defaults(written, version) == _sample(name, version)
+        _without_defaults(settings, version) == _sample(name, version)
         for name in names
         for version in versions.known_from(versions.OLDEST)
     )

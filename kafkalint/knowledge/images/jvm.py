@@ -119,7 +119,7 @@ def start_script_options(environment: Mapping[str, Value[str] | None]) -> Iterat
         name: value for name, value in environment.items() if value and value.or_else(None) != ""
     }
     defaults = "" if "KAFKA_JMX_OPTS" in variables else f" {_OPEN}"
-    with_port = [x for x in variables.values() if "jmxremote.port=" in x.or_else("")]
+    with_port = [option for option in variables.values() if "jmxremote.port=" in option.or_else("")]
     for name in _VARIABLES:
         if name in variables:
             yield variables[name]

@@ -123,13 +123,13 @@ def _pins(node: Node) -> list[Value[str]]:
     """Return the constraints by a label that no other node uses, and those by a machine."""
     others = [other for other in node.cluster.nodes if other.software == node.software]
     common = Counter(_SPACE.sub("", label.data) for other in others for label in _labels(other))
-    own = [label for label in _labels(node) if common[_SPACE.sub("", label.data)] == 1]
-    own += [
+    unique_labels = [label for label in _labels(node) if common[_SPACE.sub("", label.data)] == 1]
+    unique_labels += [
         constraint
         for constraint in _constraints(node)
         if constraint.is_known and _MACHINE.match(constraint.data)
     ]
-    return own
+    return unique_labels
 
 
 @fact

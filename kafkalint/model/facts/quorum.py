@@ -70,8 +70,8 @@ def _build_quorum(
     anchor: Origin | None = None,
 ) -> Quorum:
     name = "the ZooKeeper ensemble" if kind == "zookeeper" else "the controller quorum"
-    place = anchor or next(iter(size.origins), cluster.anchor)
-    return Quorum(name, place, cluster=cluster, kind=kind, size=size, voters=tuple(voters))
+    origin = anchor or next(iter(size.origins), cluster.anchor)
+    return Quorum(name, origin, cluster=cluster, kind=kind, size=size, voters=tuple(voters))
 
 
 def _running_quorum(cluster: Cluster, running: Running) -> Quorum:
@@ -262,15 +262,15 @@ def node_id(node: Node) -> Value[str]:
 
 
 def _zookeeper_id(node: Node) -> Value[str]:
-    written = node.cluster.metadata.get(f"myid@{node.name}") or node.settings.get("myid")
-    if written is None:
+    myid = node.cluster.metadata.get(f"myid@{node.name}") or node.settings.get("myid")
+    if myid is None:
         return absent(node.anchor)
-    if written.is_default and node.partial:
-        return unknown(not_set_here("myid", node.partial), *written.origins)
-    unresolved = placeholder(written.or_else(""))
+    if myid.is_default and node.partial:
+        return unknown(not_set_here("myid", node.partial), *myid.origins)
+    unresolved = placeholder(myid.or_else(""))
     if unresolved:
-        return unknown(no_value(unresolved), *written.origins)
-    return written
+        return unknown(no_value(unresolved), *myid.origins)
+    return myid
 
 
 @fact

@@ -46,11 +46,11 @@ def effective(node: Node, key: str, scope: str = "broker") -> Value[Any]:
 
 
 def _resolve(node: Node, key: str, scope: str) -> Value[Any]:
-    written = node.settings.get(key)
-    if written is None and key in SYNONYMS and node.software == "kafka":
-        written = node.settings.get(SYNONYMS[key])
-    if written is not None:
-        return kafka_settings.parse(key, written, scope)
+    raw_value = node.settings.get(key)
+    if raw_value is None and key in SYNONYMS and node.software == "kafka":
+        raw_value = node.settings.get(SYNONYMS[key])
+    if raw_value is not None:
+        return kafka_settings.parse(key, raw_value, scope)
     if node.defaults is not None and key in node.defaults:
         return kafka_settings.parse(key, node.defaults[key], scope)
     if node.partial and (node.open_keys is None or key in node.open_keys):
@@ -99,14 +99,14 @@ def effective_for(listener: Listener, key: str, mechanism: str = "") -> Value[An
     `listener.name.<name>.<mechanism>.<key>`, so nothing stands in for it (ChannelBuilders).
     """
     node = listener.node
-    own = f"{listener.prefix}{mechanism.lower()}{mechanism and '.'}{key}"
+    prefixed_key = f"{listener.prefix}{mechanism.lower()}{mechanism and '.'}{key}"
     if mechanism:
-        is_open = own in node.settings or node.partial
-        return effective(node, own) if is_open else absent(listener.anchor)
-    may_be_set = node.partial and node.open_keys is not None and own in node.open_keys
+        is_open = prefixed_key in node.settings or node.partial
+        return effective(node, prefixed_key) if is_open else absent(listener.anchor)
+    may_be_set = node.partial and node.open_keys is not None and prefixed_key in node.open_keys
     if may_be_set and listener.name == "?":
         return unknown(node.partial, node.anchor)
-    return effective(node, own if own in node.settings or may_be_set else key)
+    return effective(node, prefixed_key if prefixed_key in node.settings or may_be_set else key)
 
 
 def setting_text(node: Node, key: str) -> str:
@@ -146,7 +146,11 @@ def variable_of(node: Node, key: str) -> str:
 
 def has_mounted_config(node: Node) -> bool:
     """Return whether a mounted file sets the container's listeners, overriding its variables."""
-    written = node.settings.get("listeners")
-    if node.container is None or written is None or written.provenance is not Provenance.EXPLICIT:
+    listeners = node.settings.get("listeners")
+    if (
+        node.container is None
+        or listeners is None
+        or listeners.provenance is not Provenance.EXPLICIT
+    ):
         return False
     return all(variable.key != "listeners" for variable in node.container.variables)

@@ -50,10 +50,10 @@ def has_jwt_handler(listener: Listener) -> bool:
 
 def oauth_setting(listener: Listener, key: str) -> Value[object]:
     """Return a setting of the handler, which prefers the mechanism's key to the listener's."""
-    own: Value[object] = effective_for(listener, key, "OAUTHBEARER")
-    if own.is_absent or own.provenance is Provenance.KAFKA:
+    listener_value: Value[object] = effective_for(listener, key, "OAUTHBEARER")
+    if listener_value.is_absent or listener_value.provenance is Provenance.KAFKA:
         return effective_for(listener, key)
-    return own
+    return listener_value
 
 
 def is_given(listener: Listener, key: str) -> bool:

@@ -304,9 +304,9 @@ def topic_setting(topic: Topic, key: TextKey) -> Value[str]: ...
 def topic_setting(topic: Topic, key: str) -> Value[Any]: ...
 def topic_setting(topic: Topic, key: str) -> Value[Any]:
     """Return a topic setting's value, from the topic, the brokers' synonyms or the default."""
-    written = topic.settings.get(key)
-    if written is not None:
-        return kafka_settings.parse(key, written, "topic")
+    raw_value = topic.settings.get(key)
+    if raw_value is not None:
+        return kafka_settings.parse(key, raw_value, "topic")
     if topic.partial:
         if topic.cluster.running:
             return unknown(topic.partial, topic.anchor)

@@ -307,8 +307,8 @@ class ClusterReader:
 
     def _keys(self, provisioned: dict[str, Any]) -> dict[str, str]:
         """Return the manager of the disk encryption key: the API also reports AWS's default key."""
-        held = (provisioned.get("EncryptionInfo") or {}).get("EncryptionAtRest") or {}
-        key = held.get("DataVolumeKMSKeyId")
+        at_rest = (provisioned.get("EncryptionInfo") or {}).get("EncryptionAtRest") or {}
+        key = at_rest.get("DataVolumeKMSKeyId")
         if not key:
             return {}
         lost = "the key that encrypts its disks is unknown"
@@ -368,12 +368,12 @@ class ClusterReader:
             self._try(lambda arn=arn: self.region.fetch("secret", SecretId=arn), lost)  # type: ignore[misc]
             for arn in listed
         ]
-        held = [
+        secret_resources = [
             api.secret(secret, self._place(secret, "Name"))
             for secret in described
             if secret is not None
         ]
-        return [api.scram_secrets(self.arn, listed, _logical_origin(self.name)), *held]
+        return [api.scram_secrets(self.arn, listed, _logical_origin(self.name)), *secret_resources]
 
     def _policy(self) -> Iterable[Resource]:
         try:

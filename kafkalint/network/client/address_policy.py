@@ -84,7 +84,7 @@ def _ips(address: Address, seconds: float) -> frozenset[IP]:
         places = resolve(address, seconds)
     except UnresolvedError:
         return frozenset()
-    return frozenset(_unmapped(place[4][0]) for place in places)
+    return frozenset(_unmapped(address_info[4][0]) for address_info in places)
 
 
 def _unmapped(text: str) -> IP:

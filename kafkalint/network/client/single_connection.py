@@ -108,13 +108,13 @@ def open_socket(address: Address, seconds: float) -> socket.socket:
 def _connect(address: Address, seconds: float) -> socket.socket:
     deadline = time.monotonic() + seconds
     last: OSError = TimeoutError("no answer")
-    for family, kind, protocol, _, place in resolve(address, seconds):
+    for family, kind, protocol, _, socket_address in resolve(address, seconds):
         if (left := deadline - time.monotonic()) <= 0:
             break
         connection = socket.socket(family, kind, protocol)
         connection.settimeout(left)
         try:
-            connection.connect(place)
+            connection.connect(socket_address)
         except OSError as problem:
             connection.close()
             last = problem

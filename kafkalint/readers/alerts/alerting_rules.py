@@ -134,7 +134,8 @@ def _observers(
     is_template = file.chart is None and _TEMPLATE_LINE.search(file.text.content) is not None
     release = file.release or file.unit
     omission_reason = NO_REASON
-    if any("apiVersion" in node and "kind" in node for node in nodes[:1]):
+    is_manifest = bool(nodes) and "apiVersion" in nodes[0] and "kind" in nodes[0]
+    if is_manifest:
         omission_reason = operator_resources.omission_reason(file, workspace)
     owners: dict[int, MonitoringResource] = {}
     for node in nodes:
@@ -191,12 +192,8 @@ def _routed(alerts: Sequence[Alert], routes: Sequence[_Routes]) -> Iterator[Aler
             route.silent_receivers(alert.labels) for route in routes if route.system == alert.system
         ]
         if silent_by_tree and all(silent_by_tree) and alert.actions.is_absent:
-            alert = replace(
-                alert,
-                actions=known(
-                    (), *(origin for receivers in silent_by_tree for origin in receivers)
-                ),
-            )
+            origins = [origin for receivers in silent_by_tree for origin in receivers]
+            alert = replace(alert, actions=known((), *origins))
         yield alert
 
 
@@ -264,10 +261,11 @@ def _rules(node: tree_node.Mapping) -> Iterator[_Rule]:
     if name is None or queries is None or "condition" not in node:
         return
     conditions = [condition for query in queries if (condition := _condition(query))]
+    last_condition = conditions[-1] if conditions else absent()
     for query_node in queries:
         expression = query_node.scalar("model", "expr")
         if expression is not None:
-            yield _Rule("grafana", name, expression, node, (conditions or [absent()])[-1])
+            yield _Rule("grafana", name, expression, node, last_condition)
 
 
 def _condition(query: Node) -> Value[tuple[str, float]] | None:
@@ -387,7 +385,7 @@ def _receivers(route: Node, labels: Mapping[str, str], inherited: str) -> Iterat
     """Yield the receivers that may get an alert with at least these labels."""
     receiver = route.word("receiver") or inherited
     for child in route.sequence("routes") or ():
-        verdicts = {_matches(*matcher, labels) for matcher in _matchers(child)}
+        verdicts = {_matches(matcher, labels) for matcher in _matchers(child)}
         if False in verdicts:
             continue
         yield from _receivers(child, labels, receiver)
@@ -396,26 +394,43 @@ def _receivers(route: Node, labels: Mapping[str, str], inherited: str) -> Iterat
     yield receiver
 
 
-def _matchers(route: Node) -> Iterator[tuple[str, str, str]]:
-    """Yield each matcher's label, operator and value; "?" marks an unparsed matcher."""
+class _Matcher(NamedTuple):
+    """A condition of a route on one label."""
+
+    label: str
+    operator: str
+    value: str
+
+
+_UNPARSED = _Matcher("", "?", "")
+
+
+def _matchers(route: Node) -> Iterator[_Matcher]:
+    """Yield the matchers of a route, in all three notations of Alertmanager and Grafana."""
     for key, operator in (("match", "="), ("match_re", "=~")):
         for entry in route.mapping(key) or ():
-            yield entry.key.text, operator, _text(entry.value)
-    for matcher in route.sequence("matchers") or ():
-        match = _MATCHER.match(_text(matcher))
-        yield (match[1], match[2], match[3] or match[4] or "") if match else ("", "?", "")
-    for matcher in route.sequence("object_matchers") or ():
-        parts = [_text(part) for part in matcher] if isinstance(matcher, tree_node.Sequence) else []
-        yield (parts[0], parts[1], parts[2]) if len(parts) == 3 else ("", "?", "")
+            yield _Matcher(entry.key.text, operator, _text(entry.value))
+    for node in route.sequence("matchers") or ():
+        if match := _MATCHER.match(_text(node)):
+            label, operator, quoted, unquoted = match.groups()
+            yield _Matcher(label, operator, quoted or unquoted or "")
+        else:
+            yield _UNPARSED
+    for node in route.sequence("object_matchers") or ():
+        if isinstance(node, tree_node.Sequence) and len(node) == len(_Matcher._fields):
+            yield _Matcher(*map(_text, node))
+        else:
+            yield _UNPARSED
 
 
 def _text(node: Node) -> str:
     return node.text if isinstance(node, Scalar) else ""
 
 
-def _matches(name: str, operator: str, value: str, labels: Mapping[str, str]) -> bool | None:
+def _matches(matcher: _Matcher, labels: Mapping[str, str]) -> bool | None:
     """Evaluate a matcher, or return None if it may depend on the labels of a series."""
-    actual = labels.get(name)
+    label, operator, value = matcher
+    actual = labels.get(label)
     if actual is None or operator == "?":
         return None
     if operator in ("=", "!="):

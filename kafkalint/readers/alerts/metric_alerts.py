@@ -24,8 +24,8 @@ _CLUSTER_LABELS = frozenset(
 """Labels that all brokers of a cluster share: an aggregation by these alone is one over brokers."""
 
 
-def by_metric(alert: Alert, place: Callable[[str], Origin] | None = None) -> Iterator[Alert]:
-    """Yield a copy of the alert for each metric in its expression, located by `place` if given."""
+def by_metric(alert: Alert, locate: Callable[[str], Origin] | None = None) -> Iterator[Alert]:
+    """Yield a copy of the alert for each metric in its expression, located by `locate` if given."""
     whole = alert.expression.origins[0]
     text = partial_text(alert.expression)
     try:
@@ -39,7 +39,7 @@ def by_metric(alert: Alert, place: Callable[[str], Origin] | None = None) -> Ite
         yield replace(alert, metric=hidden, comparison=hidden, threshold=hidden)
         return
     for term in terms:
-        origin = place(term.metric) if place else whole
+        origin = locate(term.metric) if locate else whole
         condition = alert.condition
         if condition.is_known and not (term.comparison or term.is_combined):
             comparison, threshold = condition.data
@@ -91,20 +91,20 @@ def _text(part: str, query: Value[str], origin: Origin) -> Value[str]:
     return unknown(reason, origin).with_known_part(part)
 
 
-def _threshold(term: Term, place: Origin) -> Value[float]:
+def _threshold(term: Term, origin: Origin) -> Value[float]:
     if term.threshold == promql.FILLED_IN:
-        return unknown(phrase("monitoring.threshold-templated"), place)
-    return absent(place) if term.threshold is None else known(term.threshold, place)
+        return unknown(phrase("monitoring.threshold-templated"), origin)
+    return absent(origin) if term.threshold is None else known(term.threshold, origin)
 
 
-def _statistic(term: Term, place: Origin) -> Value[str]:
+def _statistic(term: Term, origin: Origin) -> Value[str]:
     """Return the aggregation across brokers; absent if brokers are compared individually."""
     names = [name for name in term.functions if name in STATISTICS]
     if not names:
-        return absent(place)
+        return absent(origin)
     is_over_brokers = (
         not _BROKER_LABELS.isdisjoint(term.without)
         if term.without is not None
         else _CLUSTER_LABELS.issuperset(term.by or ())
     )
-    return known(STATISTICS[names[0]], place) if is_over_brokers else absent(place)
+    return known(STATISTICS[names[0]], origin) if is_over_brokers else absent(origin)

@@ -321,7 +321,9 @@ class _Server(Host):
             )
             if text.lower() == "none":
                 continue
-            names = [_MECHANISMS.get(x.strip().lower(), x.strip()) for x in text.split(",")]
+            names = [
+                _MECHANISMS.get(entry.strip().lower(), entry.strip()) for entry in text.split(",")
+            ]
             enabled += names
             values = {f"{prefix}sasl.enabled.mechanisms": names, "sasl.enabled.mechanisms": enabled}
             if listener is internal:

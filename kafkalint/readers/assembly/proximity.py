@@ -64,12 +64,12 @@ class Proximity:
         A stack, release or overlay with a cluster counts only for that cluster. Any other counts
         for the clusters of its environment, except those of the same chart.
         """
-        own = [cluster for cluster in self._clusters if is_in_unit(observer, cluster)]
+        in_unit = [cluster for cluster in self._clusters if is_in_unit(observer, cluster)]
         is_loose = observer.release is None and not _stack_path(observer)
-        if self._is_for_all(observer) and (is_loose or not own):
+        if self._is_for_all(observer) and (is_loose or not in_unit):
             return candidates
-        if own:
-            return [cluster for cluster in own if cluster in candidates] or own
+        if in_unit:
+            return [cluster for cluster in in_unit if cluster in candidates] or in_unit
         if is_loose:
             return candidates
         return _in_environment(observer, candidates)

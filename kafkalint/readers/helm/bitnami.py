@@ -307,7 +307,7 @@ def legacy_nodes(values: ChartValues) -> Iterator[Node]:
     variables = _legacy_variables(values)
     config = values.properties("config")
     paths = {**values.chart.settings, _VOTERS: "controller.quorum.voters"}
-    written = {key for path, key in paths.items() if values.written(path)}
+    explicit_keys = {key for path, key in paths.items() if values.written(path)}
     names_listeners = (
         {"listeners", "listener.security.protocol.map"} & {*variables, *config}
         or values.field("listeners").items()
@@ -328,7 +328,7 @@ def legacy_nodes(values: ChartValues) -> Iterator[Node]:
             "extraEnvVarsSecret",
             *_computed_settings(values, ""),
         ),
-        supplied=_LEGACY_SUPPLIED - written - variables.keys() - config.keys(),
+        supplied=_LEGACY_SUPPLIED - explicit_keys - variables.keys() - config.keys(),
         settings_anchor=values.place,
     )
 
@@ -399,11 +399,11 @@ def _legacy_listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[Li
 def _legacy_listener(
     values: ChartValues, name: str, purpose: ListenerPurpose, path: str
 ) -> ListenerSpec:
-    place = values.field(path).place
+    origin = values.field(path).place
     protocol = values.text(path).map(lambda text: _LEGACY_PROTOCOLS.get(text, text.upper()))
     if values.flag("auth.enabled").or_else(True):  # of charts before 11, with other values
-        protocol = unknown(phrase("chart.old-authentication"), place)
-    return ListenerSpec(name, purpose, protocol, known(_LEGACY_PORTS[name], place), place)
+        protocol = unknown(phrase("chart.old-authentication"), origin)
+    return ListenerSpec(name, purpose, protocol, known(_LEGACY_PORTS[name], origin), origin)
 
 
 # All chart versions.
@@ -543,10 +543,10 @@ def _version(values: ChartValues, run: Image) -> Value[str]:
 def _memory_limit(values: ChartValues, role: str) -> Value[int]:
     """Return the configured memory limit, or the preset's if no resources are set."""
     resources = values.field(f"{role}resources")
-    written = resources.get("limits", "memory").quantity()
+    memory_limit = resources.get("limits", "memory").quantity()
     preset = values.text(f"{role}resourcesPreset")
-    if not written.is_absent or resources.is_open or resources.is_filled or preset.is_absent:
-        return written
+    if not memory_limit.is_absent or resources.is_open or resources.is_filled or preset.is_absent:
+        return memory_limit
     if preset.is_known and preset.data == "none":
         return absent(*preset.origins)
     if preset.is_known and preset.data not in _MEBIBYTES:
@@ -557,10 +557,10 @@ def _memory_limit(values: ChartValues, role: str) -> Value[int]:
 def _secrets(values: ChartValues, variables: dict[str, str]) -> Iterator[Variable]:
     for path, name in variables.items():
         field = values.field(path)
-        written = [item.text() for item in field.items() or [field]]
-        if all(text.is_known and text.data for text in written):
-            text = ",".join(part.data for part in written)
-            yield Variable(name, Value(text, all_origins(written), sensitive=True))
+        raw_values = [item.text() for item in field.items() or [field]]
+        if all(text.is_known and text.data for text in raw_values):
+            text = ",".join(part.data for part in raw_values)
+            yield Variable(name, Value(text, all_origins(raw_values), sensitive=True))
 
 
 def _ports(values: ChartValues, role: str, listeners: Sequence[ListenerSpec]) -> Iterator[Port]:

@@ -105,8 +105,8 @@ def _nodes(values: ChartValues) -> Iterator[Node]:
     if values.ensemble is None or values.flag("zookeeper.enabled").or_else(True):
         yield from _zookeeper_nodes(values, *ensemble)
     else:  # the same chart as the bundled one, so its defaults apply
-        own = values.ensemble.node
-        root = values.ensemble._replace(node=own and nested(["zookeeper"], own))
+        ensemble_node = values.ensemble.node
+        root = values.ensemble._replace(node=ensemble_node and nested(["zookeeper"], ensemble_node))
         yield _zookeeper_node(values._replace(root=root), *ensemble)
 
 

@@ -80,7 +80,7 @@ def _by_alias(spec: Field) -> dict[str, Field]:
 def related_service(client: KafkaClient) -> RelatedService:
     """Build the service for a client resource, including its connector settings."""
     resource = client.resource
-    place = root(resource).place
+    origin = root(resource).place
     mirrors = root(resource).get("spec", "mirrors").items()
     settings = client.target.get("config").texts()
     for mirror in mirrors:
@@ -89,7 +89,7 @@ def related_service(client: KafkaClient) -> RelatedService:
     if resource.kind == "KafkaMirrorMaker2":
         settings |= _flows(client.target, mirrors, settings, _by_alias(root(resource).get("spec")))
     name = f"{resource.kind} {resource.name}"
-    return RelatedService(name, place, role=_ROLES[resource.kind], settings=settings)
+    return RelatedService(name, origin, role=_ROLES[resource.kind], settings=settings)
 
 
 def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]:
@@ -111,11 +111,11 @@ def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]
 def _group(client: KafkaClient) -> Value[str]:
     """Return the group.id of the client's workers, if any."""
     for keys in (("groupId",), ("config", "group.id")):
-        if not (written := client.target.get(*keys).text()).is_absent:
-            return written
+        if not (group_id := client.target.get(*keys).text()).is_absent:
+            return group_id
     has_default = client.resource.version != "v1" and client.resource.kind in _GROUPS
-    place = root(client.resource).get("metadata", "name").place
-    return known(_GROUPS[client.resource.kind], place) if has_default else absent(place)
+    origin = root(client.resource).get("metadata", "name").place
+    return known(_GROUPS[client.resource.kind], origin) if has_default else absent(origin)
 
 
 def _flows(

@@ -114,15 +114,15 @@ def configuration_files(paths: Iterable[str]) -> list[str]:
 
     OpenTofu reads a.tofu in place of an a.tf beside it.
     """
-    held = {posixpath.basename(path): path for path in paths if is_configuration(path)}
-    tofu = {name.replace(".tofu", ".tf") for name in held if ".tofu" in name}
-    return [held[name] for name in sorted(held.keys() - tofu)]
+    by_name = {posixpath.basename(path): path for path in paths if is_configuration(path)}
+    tofu = {name.replace(".tofu", ".tf") for name in by_name if ".tofu" in name}
+    return [by_name[name] for name in sorted(by_name.keys() - tofu)]
 
 
 def variable_files(paths: Iterable[str]) -> list[str]:
     """Return the automatically loaded variable files, in increasing precedence."""
-    held = {posixpath.basename(path): path for path in paths if is_variables(path)}
-    return [held[name] for name in sorted(held, key=lambda name: (".auto." in name, name))]
+    by_name = {posixpath.basename(path): path for path in paths if is_variables(path)}
+    return [by_name[name] for name in sorted(by_name, key=lambda name: (".auto." in name, name))]
 
 
 def read_variables(text: Text) -> Body:
@@ -144,12 +144,16 @@ def read_variables(text: Text) -> Body:
 
 def _expression(node: Node, lines: Lines) -> Expression:
     line, column, end_line, end_column = node.span
-    place = lines, lines.starts[line - 1] + column - 1, lines.starts[end_line - 1] + end_column - 1
+    position = (
+        lines,
+        lines.starts[line - 1] + column - 1,
+        lines.starts[end_line - 1] + end_column - 1,
+    )
     if isinstance(node, Scalar):
-        return Literal(*place, scalar.data(node))
+        return Literal(*position, scalar.data(node))
     if isinstance(node, Mapping):
-        return Object(*place, _elements(node, lines))
-    return List(*place, [_expression(item, lines) for item in getattr(node, "items", ())])
+        return Object(*position, _elements(node, lines))
+    return List(*position, [_expression(item, lines) for item in getattr(node, "items", ())])
 
 
 def _elements(node: Mapping, lines: Lines) -> list[Element]:

@@ -99,15 +99,19 @@ def _field(node: tree_node.Mapping, conditional: frozenset[int]) -> Field:
 
 def _cluster(target: _Target, topics: Sequence[Topic]) -> Cluster:
     paths = sorted({topic.anchor.path for topic in topics})
-    place = "/".join(common_prefix([path.split("/") for path in paths])) or "."
+    directory = "/".join(common_prefix([path.split("/") for path in paths])) or "."
     label = " ".join(filter(None, dict.fromkeys((target.cluster, target.environment))))
     origins = all_origins(value for topic in topics for value in topic.settings.values())
     return Cluster(
         label or f"the cluster of these {target.tool} topics",
         topics[0].anchor,
-        id=f"{place}#{label or target.tool}",
+        id=f"{directory}#{label or target.tool}",
         platform="kafka",
-        unit=Unit(f"{place} ({label})" if label else place, place, environment=target.environment),
+        unit=Unit(
+            f"{directory} ({label})" if label else directory,
+            directory,
+            environment=target.environment,
+        ),
         declared_topics=tuple(topics),
         gaps=Gaps(unknown_nodes_reason=phrase("unknown.brokers-elsewhere")),
         files=tuple(dict.fromkeys((*paths, *(origin.path for origin in origins)))),

@@ -160,10 +160,10 @@ def _zones(cluster: Cluster, findings: Sequence[Finding]) -> dict[str, list[Prin
         for listener in reached_listeners(service):
             users[id(listener)].append(service.name)
     for node in cluster.nodes:
-        place = zone(node)
+        node_zone = zone(node)
         name = (
-            phrase("diagram.zone", name=place.data)
-            if place.is_known
+            phrase("diagram.zone", name=node_zone.data)
+            if node_zone.is_known
             else phrase("diagram.unknown-zone")
         )
         zones.setdefault(name, []).append(_node_data(node, findings, users))

@@ -135,5 +135,5 @@ def _relevant_notices(report: Report) -> Iterator[Notice]:
 
 def _notice(notice: Notice) -> str:
     line = f":{notice.line}" if notice.line else ""
-    place = f"{notice.path}{line}: " if notice.path else ""
-    return f"- {notice.label}: {escaped_notice(place + notice.message)}"
+    location = f"{notice.path}{line}: " if notice.path else ""
+    return f"- {notice.label}: {escaped_notice(location + notice.message)}"

@@ -61,7 +61,9 @@ class Diagnostics:
             return
         solution = finding.solution
         effects = zip(solution.effects, solution.effect_lines(), strict=True)
-        harms = [(x, line) for x, line in effects if x.effect and x.effect.is_harmful]
+        harms = [
+            (change, line) for change, line in effects if change.effect and change.effect.is_harmful
+        ]
         text = self._warning(solution.objection, solution.obstacle)
         if harms and not text:
             harm, line = harms[0]

@@ -164,12 +164,12 @@ class Layout:
     def _each_cluster(self, outline: Outline) -> Iterator[_Block]:
         yield matrix.lines(self._report, outline, self._paint)
         for part in self._report.by_cluster():
-            own = _outline.outline(part, with_low=True)
+            cluster_outline = _outline.outline(part, with_low=True)
             yield [self._paint.rule()]
-            yield from self._cluster(own, part.clusters[0])
+            yield from self._cluster(cluster_outline, part.clusters[0])
             yield from self._on_request(part, is_named=True)
-            if own.conclusion:
-                yield footer.verdict(own.conclusion, self._paint)
+            if cluster_outline.conclusion:
+                yield footer.verdict(cluster_outline.conclusion, self._paint)
         if self._report.clusters:
             yield [self._paint.rule()]
 

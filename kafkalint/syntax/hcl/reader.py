@@ -91,12 +91,13 @@ def _build(text: Text, source: str, shift: int) -> Body:
     lines = Lines(text)
     length = len(text.content)
 
-    def index(place: int) -> int:
-        return min(max(place - shift, 0), length)
+    def index(offset: int) -> int:
+        return min(max(offset - shift, 0), length)
 
     if piled := _DEEP_NESTING.search(source):
-        place = lines.span(*[index(piled.start())] * 2)
-        raise limit_error(text, "nested too deeply", place.line, place.column)
+        start = index(piled.start())
+        span = lines.span(start, start)
+        raise limit_error(text, "nested too deeply", span.line, span.column)
     tree = _parse(text, _for_grammar(source).encode("ascii") + b"\n")
     if tree.root_node.has_error:
         start, what = _first_problem(source, tree)
@@ -156,20 +157,24 @@ def _walk(
     while stack:
         node, siblings, depth = stack.pop()
         kind = inner = node.type
-        held = () if inner in LEAVES else node.children
-        while inner in WRAPPERS and len(held) == 1:
-            node = held[0]
+        child_nodes = () if inner in LEAVES else node.children
+        while inner in WRAPPERS and len(child_nodes) == 1:
+            node = child_nodes[0]
             inner = node.type
             depth += 1
-            held = () if inner in LEAVES else node.children
+            child_nodes = () if inner in LEAVES else node.children
         siblings.append(len(order))
         children: list[int] = []
         order.append((kind, node, inner, children))
-        if held and (depth > MAX_DEPTH or len(order) > MAX_NODES):
-            place = lines.span(*[index(node.start_byte)] * 2)
+        if child_nodes and (depth > MAX_DEPTH or len(order) > MAX_NODES):
+            span = lines.span(*[index(node.start_byte)] * 2)
             what = "nested too deeply" if depth > MAX_DEPTH else "too many values"
-            raise limit_error(lines.text, what, place.line, place.column)
-        stack += [(x, children, depth + 1) for x in reversed(held) if x.type not in SILENT]
+            raise limit_error(lines.text, what, span.line, span.column)
+        stack += [
+            (child, children, depth + 1)
+            for child in reversed(child_nodes)
+            if child.type not in SILENT
+        ]
     return order
 
 

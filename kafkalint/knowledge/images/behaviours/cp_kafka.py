@@ -95,9 +95,9 @@ def identify(draft: ImageConfiguration) -> None:
     """Record the cluster ID with which the image formats a KRaft node's storage."""
     if "process.roles" not in draft.settings:
         return
-    written = draft.first_set(draft.family.cluster_id)
-    if written is not None:
-        draft.metadata["cluster.id"] = written
+    cluster_id = draft.first_set(draft.family.cluster_id)
+    if cluster_id is not None:
+        draft.metadata["cluster.id"] = cluster_id
     elif draft.family.default_cluster_id:
         text = draft.family.default_cluster_id
         reason = phrase("image.fixed-id", image=draft.family.title)

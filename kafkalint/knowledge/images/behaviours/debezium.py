@@ -104,9 +104,9 @@ def _convert_voters(draft: ImageConfiguration) -> None:
 
 
 def _set_cluster_id(draft: ImageConfiguration) -> None:
-    written = draft.first_set("CLUSTER_ID")
+    cluster_id = draft.first_set("CLUSTER_ID")
     reason = phrase("image.fixed-id", image=draft.family.title)
-    draft.metadata["cluster.id"] = written or draft.own(_CLUSTER_ID, reason)
+    draft.metadata["cluster.id"] = cluster_id or draft.own(_CLUSTER_ID, reason)
 
 
 def _listen(draft: ImageConfiguration, role: str) -> None:

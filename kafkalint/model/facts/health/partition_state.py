@@ -108,7 +108,9 @@ def partitions_sharing_racks(topic: Topic) -> Value[tuple[int, ...]]:
         return unknown(unclear.reason, *unclear.origins)
     spreads = zip(topic.placement.data, _spreads(topic), strict=True)
     count = len(rack_names(topic.cluster) - {None})
-    sharing = [part.id for part, x in spreads if x and x.zones < min(x.replicas, count)]
+    sharing = [
+        part.id for part, spread in spreads if spread and spread.zones < min(spread.replicas, count)
+    ]
     names = by_broker.data
     if not sharing and None in rack_names(topic.cluster) and _is_unclear(topic, names):
         return unknown(phrase("placement.rack-of-down-broker"), topic.anchor)

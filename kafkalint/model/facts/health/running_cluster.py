@@ -176,9 +176,9 @@ class BrokerLoad(NamedTuple):
 def broker_load(cluster: Cluster) -> BrokerLoad:
     """Count the replicas and leaders of each broker; empty if no placement is known."""
     topics = [topic.placement.or_else(None) or () for topic in cluster.declared_topics]
-    held = chain.from_iterable(part.replicas for parts in topics for part in parts)
+    replicas = chain.from_iterable(part.replicas for parts in topics for part in parts)
     leaders = Counter(part.leader for parts in topics for part in parts)
-    counts = BrokerLoad(Counter(held), Counter(), Counter(), leaders)
+    counts = BrokerLoad(Counter(replicas), Counter(), Counter(), leaders)
     for parts in topics:
         for part in parts:
             if not part.replicas or part.reassigning:

@@ -67,8 +67,8 @@ def retained_bytes(node: Node) -> Value[int]:
         total += replicas.data * size.data
         if len(places) < _MAX_LOCATIONS:
             places |= dict.fromkeys(size.origins)
-    own = [node.anchor] if node.cluster.running else []
-    return known(total, *own, *[*places][:_MAX_LOCATIONS])
+    node_origins = [node.anchor] if node.cluster.running else []
+    return known(total, *node_origins, *[*places][:_MAX_LOCATIONS])
 
 
 @fact
@@ -106,7 +106,9 @@ def longest_retention(node: Node) -> Value[int]:
         if topic.kind == "internal" or is_limited or not deletes_in_time(topic).or_else(False):
             continue
         if "delete" in cleanup_policy(topic).or_else(()):
-            longest = max(longest, age, key=lambda x: (x.or_else(-1), not x.is_default))
+            longest = max(
+                longest, age, key=lambda duration: (duration.or_else(-1), not duration.is_default)
+            )
     return longest
 
 
@@ -136,9 +138,13 @@ def _shares(cluster: Cluster) -> defaultdict[int, list[_Share]]:
         if (size := _bytes_of_a_replica(topic)).is_absent:
             continue
         if topic.placement.is_known:
-            held = Counter(number for part in topic.placement.data for number in {*part.replicas})
-            by_count = {count: _Share(known(count), size) for count in {*held.values()}}
-            for number, count in held.items():
+            replicas_by_broker = Counter(
+                number for part in topic.placement.data for number in {*part.replicas}
+            )
+            by_count = {
+                count: _Share(known(count), size) for count in {*replicas_by_broker.values()}
+            }
+            for number, count in replicas_by_broker.items():
                 shares[number].append(by_count[count])
         elif (replicas := _equal_share(topic)).or_else(1):
             for number in ids:

@@ -235,8 +235,10 @@ def _may_join(one: Description, other: Description) -> bool:
 
 def _matches(description: Description, candidates: Sequence[Description]) -> list[Description]:
     if description.identified is None:
-        own = description.broker_addresses
-        return [other for other in candidates if share_address(own, other.broker_addresses)]
+        own_addresses = description.broker_addresses
+        return [
+            other for other in candidates if share_address(own_addresses, other.broker_addresses)
+        ]
     managed = {other.identified: other for other in candidates if other.identified}
     matches = matches_in_other_files(description.identified, list(managed))
     return [managed[match] for match in matches]

@@ -88,11 +88,11 @@ def _without_arguments(names: Names, has_configuration: bool) -> Names:
 
 def _properties(cluster: Cluster, names: Names) -> tuple[Settings, Names]:
     """Return the settings in properties that users can set, and that no argument decides."""
-    written, names = statements.properties_of(names)
+    stated_properties, names = statements.properties_of(names)
     service = platform_of(cluster)
     settings = {}
     ignored = []
-    for key, value in written.items():
+    for key, value in stated_properties.items():
         present = effective(cluster.nodes[0], key)
         if key not in service.keys or key in service.fixed:
             reason = phrase("outputs.fixed", platform=service.title)

@@ -89,7 +89,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
 def _dotted(resource: Resource, *path: str) -> Value[Any]:
     """Return a settings block with underscores in its keys replaced by dots."""
     for block in resource.blocks(*path):
-        return block.map(lambda held: {key.replace("_", "."): held[key] for key in held})
+        return block.map(lambda members: {key.replace("_", "."): members[key] for key in members})
     return absent(resource.anchor)
 
 

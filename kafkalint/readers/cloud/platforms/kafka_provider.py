@@ -96,8 +96,10 @@ def _acl(resource: Resource) -> Acl:
 
 def _connector(resource: Resource) -> RelatedService:
     """Convert a connector or worker configuration to a service with its topic settings."""
-    written = read_settings(resource.value(_CONNECTORS[resource.type]), "its settings").settings
-    topics = {key: value for key, value in written.items() if key.endswith(".topic")}
+    connector_settings = read_settings(
+        resource.value(_CONNECTORS[resource.type]), "its settings"
+    ).settings
+    topics = {key: value for key, value in connector_settings.items() if key.endswith(".topic")}
     return RelatedService(resource.address, resource.anchor, settings=topics)
 
 

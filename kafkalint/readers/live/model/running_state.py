@@ -40,9 +40,8 @@ SNAPSHOTS = (".json", ".yaml")
 def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> Reason:
     """Describe why `call` failed for `scope`; NO_REASON if no failure is recorded."""
     for refused in snapshot.refusals:
-        if refused.call == call and (
-            refused.scope in (scope, "cluster") or _is_group_of(refused, scope)
-        ):
+        covers_scope = refused.scope in (scope, "cluster") or _is_group_of(refused, scope)
+        if refused.call == call and covers_scope:
             return joined(" ", (refused.call, refused.outcome))
     return NO_REASON
 
@@ -243,10 +242,12 @@ def _directory_id(member: QuorumMember) -> str:
 def _records_behind(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[int]:
     if member.lag is not None:
         return known(member.lag, anchor)
-    if (quorum := snapshot.quorum) is None or member.log_end_offset < 0:
+    quorum = snapshot.quorum
+    if quorum is None or member.log_end_offset < 0:
         return absent(anchor)
-    end = max(quorum.high_watermark, *(other.log_end_offset for other in (member, *quorum.voters)))
-    return known(end - member.log_end_offset, anchor)
+    end_offsets = [other.log_end_offset for other in (member, *quorum.voters)]
+    newest_offset = max(quorum.high_watermark, *end_offsets)
+    return known(newest_offset - member.log_end_offset, anchor)
 
 
 def is_up(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[bool]:
@@ -281,7 +282,8 @@ def _seconds_since(
 
 def address(member: QuorumMember, snapshot: Snapshot) -> tuple[str, int] | None:
     """Return a voter's address from the quorum, or else from controller.quorum.voters."""
-    for endpoint in member.endpoints:
+    if member.endpoints:
+        endpoint = member.endpoints[0]
         return endpoint.host, endpoint.port
     return listed_voters(snapshot).get(member.id)
 
