@@ -99,9 +99,8 @@ class Template:
             return unknown(reason, declared)
         if parameter_type.startswith("AWS::SSM::Parameter::Value"):
             return unknown(phrase("stack.parameter-store", name=name), declared)
-        if (
-            parameter_type.startswith("List<") or parameter_type == "CommaDelimitedList"
-        ) and value.is_known:
+        is_list = parameter_type.startswith("List<") or parameter_type == "CommaDelimitedList"
+        if is_list and value.is_known:
             return _split_list(value)
         return value
 

@@ -248,9 +248,9 @@ def _directory(node: Node, log_dir: LogDir) -> Directory:
 def _mean_unlisted_size(log_dir: LogDir) -> int | None:
     if log_dir.size is None or log_dir.replicas is None:
         return None
-    return max(0, log_dir.size - sum(log_dir.sizes.values())) // max(
-        1, log_dir.replicas - len(log_dir.sizes)
-    )
+    unlisted_size = log_dir.size - sum(log_dir.sizes.values())
+    unlisted_replicas = log_dir.replicas - len(log_dir.sizes)
+    return max(0, unlisted_size) // max(1, unlisted_replicas)
 
 
 def _size(size: int | None, path: str, node: Node) -> Value[int]:

@@ -98,21 +98,22 @@ def _topic(seen: SeenTopic, snapshot: Snapshot, changes: _PartitionChanges) -> T
     owner = f"topic {seen.name}"
     anchor = logical_origin(owner)
     partitions = tuple([_partition(seen.name, partition, changes) for partition in seen.partitions])
+    if partitions:
+        partition_count = known(len(partitions), anchor)
+        replicas = _replication_factor(owner, partitions)
+        placement = Value(partitions, (anchor,))
+    else:
+        partition_count = replicas = placement = _unknown_partitions(snapshot, owner)
+
     configs = seen.configs
     return Topic(
         seen.name,
         anchor,
-        partitions=known(len(partitions), anchor)
-        if partitions
-        else _unknown_partitions(snapshot, owner),
-        replicas=_replication_factor(owner, partitions)
-        if partitions
-        else _unknown_partitions(snapshot, owner),
+        partitions=partition_count,
+        replicas=replicas,
         settings=live_settings.values(owner, live_settings.topic_overrides(configs or {})),
         kind="internal" if seen.name in INTERNAL else "declared",
-        placement=Value(partitions, (anchor,))
-        if partitions
-        else _unknown_partitions(snapshot, owner),
+        placement=placement,
         defaults=live_settings.Defaults(owner, "Kafka", configs) if configs is not None else None,
         partial=_unread_settings_reason(snapshot, owner) if configs is None else NO_REASON,
     )

@@ -62,10 +62,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             outputs.append(output._replace(named=file.named))
     planned = {(_directory(output), output.named) for output in outputs if output.kind == "plan"}
     for output in outputs:
-        has_plan = (_directory(output), True) in planned or (
-            _directory(output),
-            output.named,
-        ) in planned
+        directory = _directory(output)
+        has_plan = (directory, True) in planned or (directory, output.named) in planned
         if output.kind == "state" and has_plan:
             message = "the plan in the same directory is checked instead"
             reading.notices.append(Notice("skipped", output.stack.files[0], 0, message))

@@ -94,12 +94,8 @@ def _provisioned_cluster(stack: Stack, resource: Resource, is_only_cluster: bool
         client_encryption=access.client_broker,
         configuration=configuration.is_custom,
         is_configured_by_module=bool(configuration.resource and configuration.resource.module),
-        configuration_name=text(configuration.resource.value("name"))
-        if configuration.resource
-        else absent(),
-        configuration_versions=_kafka.comparable(
-            configuration.resource.value("kafka_versions") if configuration.resource else absent()
-        ),
+        configuration_name=text(configuration.argument("name")),
+        configuration_versions=_kafka.comparable(configuration.argument("kafka_versions")),
         configured_settings=None if configuration.partial else configuration.settings,
         pinned_revision=configuration.pinned_revision,
         monitoring_level=broker_settings.or_default(

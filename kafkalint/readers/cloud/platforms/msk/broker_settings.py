@@ -55,6 +55,10 @@ class Configuration(NamedTuple):
     custom_settings: dict[str, Value[str]] = {}  # noqa: RUF012
     pinned_revision: Value[int] = absent()
 
+    def argument(self, name: str) -> Value[object]:
+        """Return an argument of `resource`, or absent if the stack does not define one."""
+        return self.resource.value(name) if self.resource else absent()
+
 
 def read_configuration(
     stack: Stack,
