@@ -117,10 +117,10 @@ class BaseAuditor:
         return self._were_unrelated(commit, old_files)
 
     def _input_files(self, head: Report) -> set[str]:
-        paths = {*head.used_paths, *self._var_files}
+        input_files = {*head.used_paths, *self._var_files}
         for declaration in self._options.configuration.clusters.values():
-            paths.update(declaration.input_files)
-        return paths
+            input_files.update(declaration.input_files)
+        return input_files
 
     def _is_tracked_here(self, path: str) -> bool:
         """Return whether this repository tracks a file. Its diff omits nested repositories."""

@@ -363,13 +363,11 @@ def _ports(
 ) -> Iterator[Port]:
     container_ports: list[Value[int]] = _port_values(targets, origins)
     host_ports: list[Value[int]] = _port_values(published, origins)
-    if len(host_ports) != len(container_ports):
+    if len(host_ports) == 1:
+        host_ports = host_ports * len(container_ports)
+    elif len(host_ports) != len(container_ports):
         chosen_by_docker = unknown("Docker picks a port from the range", *origins)
-        host_ports = (
-            host_ports * len(container_ports)
-            if len(host_ports) == 1
-            else [chosen_by_docker] * len(container_ports)
-        )
+        host_ports = [chosen_by_docker] * len(container_ports)
     for target, host_port in zip(container_ports, host_ports, strict=True):
         yield Port(target, host_port, host_ip, origins[0], protocol, mode, long_syntax)
 

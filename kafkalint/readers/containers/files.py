@@ -223,11 +223,10 @@ def copy_targets(script: str, present: Collection[str]) -> Iterator[str]:
             yield from (posixpath.join(destination, posixpath.basename(path)) for path in names)
             continue
         is_directory = destination.endswith("/") or "." not in posixpath.basename(destination)
-        yield (
-            posixpath.join(destination, name)
-            if is_directory and name != posixpath.basename(destination)
-            else destination
-        )
+        if is_directory and name != posixpath.basename(destination):
+            yield posixpath.join(destination, name)
+        else:
+            yield destination
 
 
 def _search_commands(pattern: re.Pattern[str], script: str) -> Iterator[re.Match[str]]:

@@ -431,9 +431,8 @@ def _uses_family_tags(image: Image | None, family: Family) -> bool:
 
 def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[str]:
     """Return the JAAS file's text: absent if there is none, unknown if it cannot be loaded."""
-    if not (
-        from_options := jaas.logins_from_options(applied.jvm_options, described.files.text)
-    ).is_absent:
+    from_options = jaas.logins_from_options(applied.jvm_options, described.files.text)
+    if not from_options.is_absent:
         return from_options
     for option in applied.jvm_options:
         if option.is_unknown or placeholder(option.data):

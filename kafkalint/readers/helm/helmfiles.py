@@ -240,7 +240,7 @@ class _State:
         self._load_file(self._path, depth)
 
     def has_environment(self) -> bool:
-        """Return whether it applies to the environment: all do, unless it defines its own."""
+        """Return whether the environment is the default or is defined; True if none is defined."""
         declared = self._spec.mapping("environments")
         return declared is None or self._run.environment in (_DEFAULT, *declared.entries)
 

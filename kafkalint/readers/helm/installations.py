@@ -233,9 +233,9 @@ class _Directory:
                 yield from _stacked(command.chart, layers, command.values)
                 pending = {path: text for path, text in pending.items() if path not in paths}
         for text in pending.values():
-            raw_values = (
-                yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
-            )
+            if not self._scripts and not _marks().search(text.plain):
+                continue
+            raw_values = yaml.mapping(text)
             if raw_values is not None:
                 yield from self._standalone(text, raw_values)
 

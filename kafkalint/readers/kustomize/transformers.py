@@ -246,9 +246,8 @@ def set_replicas(build: Build, item: Node, custom_fields: Iterable[FieldSpec]) -
     """Apply an item of `replicas` to workloads and to `custom_fields`."""
     name = item.word("name")
     is_matched = False
-    for index, resource, spec in _fields(
-        build, [FieldSpec("spec/replicas", _SCALED, True), *custom_fields]
-    ):
+    specs = [FieldSpec("spec/replicas", _SCALED, True), *custom_fields]
+    for index, resource, spec in _fields(build, specs):
         if name in dict(resource.names):
             is_matched = True
             build.set(
