@@ -168,9 +168,10 @@ class Node(Part):
     def _discard_oversized_settings(self) -> None:
         replacements: dict[str, Value[str]] = {}
         for key, value in self.settings.items():
-            if value.sensitive or type(value.known_part) is not str:
+            text = value.known_part
+            if value.sensitive or type(text) is not str:
                 continue
-            if len(value.data) > MAX_VALUE_LENGTH:
+            if len(text) > MAX_VALUE_LENGTH:
                 reason = f"longer than {MAX_VALUE_LENGTH:,} characters"
                 replacements[key] = unknown(reason, *value.origins)
         if replacements:
