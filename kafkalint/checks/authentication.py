@@ -312,7 +312,7 @@ def _controller_scram(listener: Listener) -> Problem | None:
     if not listener.is_controller.is_true:
         return None
     used = effective(node, CONTROLLER_MECHANISM)
-    if not _is_built_in_scram(listener, used.or_else("")):
+    if not _is_built_in_scram(listener, str(used.known_part)):
         return None
     # A dynamic quorum can start with one voter, which then passes the credentials on.
     if not is_set(node, "controller.quorum.voters"):
@@ -320,7 +320,7 @@ def _controller_scram(listener: Listener) -> Problem | None:
     voters = quorum(node.cluster)
     if voters is None or voters.size.or_else(1) <= 1:
         return None
-    return Problem("controller-scram", used.origins, mechanism=used.data)
+    return Problem("controller-scram", used.origins, mechanism=used.known_part)
 
 
 def _unsupported_scram(listener: Listener) -> Problem | None:
@@ -335,7 +335,7 @@ def _unsupported_scram(listener: Listener) -> Problem | None:
     is_explicit = not inter_broker.is_default and listener.is_controller.is_false
     needed = enabled.data
     if listener.is_inter_broker.is_true or is_explicit:
-        needed = (inter_broker.or_else(""),)
+        needed = (str(inter_broker.known_part),)
     if not all(_is_built_in_scram(listener, name) for name in needed):
         return None
     origins = inter_broker.origins if enabled.is_default and is_explicit else enabled.origins
@@ -387,7 +387,7 @@ def _is_built_in_scram(listener: Listener, mechanism: str) -> bool:
     """Return whether the mechanism is SCRAM without a custom callback handler."""
     if not mechanism.startswith("SCRAM"):
         return False
-    return not effective_for(listener, HANDLER, mechanism).or_else(None)
+    return not effective_for(listener, HANDLER, mechanism).known_part
 
 
 def _plain_users(listener: Listener) -> Problems:
@@ -485,7 +485,7 @@ def _blocked_key_url(listener: Listener) -> Problems:
     """Yield a problem if the JWKS URL lacks the system property that allows it since Kafka 4.0."""
     node = listener.node
     url = tokens.oauth_setting(listener, tokens.JWKS_URL)
-    if not str(url.or_else("")).startswith("http"):
+    if not str(url.known_part).startswith("http"):
         return
     needs_property = versions.at_least(node.version, "4.0")
     is_blocked = all_of([url.map(bool), needs_property, negate(_has_allowed_urls(node))])

@@ -112,8 +112,9 @@ def _store(listener: Listener, prefix: str) -> _Store:
 def _store_format(listener: Listener, prefix: str) -> Problem | None:
     """Return a problem if the store's type does not fit its file extension or its password."""
     store = _store(listener, prefix)
-    file = store.location.or_else("").rpartition("/")[2]
-    configured = store.type.or_else("").upper()
+    # A partly known path, such as "${directory}/kafka.jks", may still show its extension.
+    _, _, file = (store.location.known_part or "").rpartition("/")
+    configured = (store.type.known_part or "").upper()
     if not file or not configured:
         return None
     extension = file.lower().rpartition(".")[2]
@@ -126,7 +127,7 @@ def _store_format(listener: Listener, prefix: str) -> Problem | None:
         )
     if configured != _PEM:
         return None
-    if store.password.or_else("") or _is_set_by_image(store.password, listener.node):
+    if store.password.known_part or _is_set_by_image(store.password, listener.node):
         return Problem("pem-with-password", store.password.origins, prefix)
     return None
 
@@ -145,7 +146,7 @@ def _is_set_by_image(password: Value[str], node: Node) -> bool:
 def _keystore_password(listener: Listener) -> Problem | None:
     """Return a problem if a keystore that is not in PEM format has no password."""
     store = _store(listener, "ssl.keystore")
-    needs_password = store.location.or_else("") and store.type.or_else(_PEM).upper() != _PEM
+    needs_password = store.location.known_part and store.type.or_else(_PEM).upper() != _PEM
     if not needs_password or not store.password.is_absent:
         return None
     # A file without any password probably gets them when it is installed.

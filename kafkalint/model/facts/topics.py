@@ -98,7 +98,9 @@ def is_used(topic: Topic) -> bool:
 def _enables_share_groups(cluster: Cluster) -> bool:
     for broker in brokers(cluster):
         for key, enabling_word in _SHARE_GROUP_SWITCHES.items():
-            if is_set(broker, key) and enabling_word in str(broker.settings[key].data).lower():
+            if not is_set(broker, key):
+                continue
+            if enabling_word in str(broker.settings[key].known_part).lower():
                 return True
     return False
 
