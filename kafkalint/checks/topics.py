@@ -379,9 +379,8 @@ def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
         if brokers(mirror.source):
             sent = _largest_record(mirror.source)
             request = _size(mirror.largest_request)
-            has_topic_limit = sent.or_else(0) > common_broker_value(
-                mirror.source, _MESSAGE_MAX_BYTES
-            ).or_else(_UNLIMITED_BYTES)
+            broker_limit = common_broker_value(mirror.source, _MESSAGE_MAX_BYTES)
+            has_topic_limit = sent.or_else(0) > broker_limit.or_else(_UNLIMITED_BYTES)
             yield RecordFlow(
                 mirror.name,
                 mirror.anchor,

@@ -466,10 +466,10 @@ def admin_port(node: Node) -> int | None:
     is_official = image is not None and image.family == "zookeeper"
     if node.software != "zookeeper" or not (is_official or _is_complete_host_file(node)):
         return None
-    has_admin_server = image is None or (versions.parts(image.tag.or_else("") or "") or (0, 0)) >= (
-        3,
-        5,
-    )
+    has_admin_server = True
+    if image is not None:
+        version = versions.parts(image.tag.or_else("") or "") or (0, 0)
+        has_admin_server = version >= (3, 5)
     enabled = zookeeper_setting(node, "admin.enableServer", "true").or_else("")
     port = whole_number(zookeeper_setting(node, "admin.serverPort", "8080").or_else(""))
     return port if has_admin_server and enabled == "true" else None

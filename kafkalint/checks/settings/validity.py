@@ -263,9 +263,8 @@ def _check_cordoned(node: Node, cordoned: tuple[str, ...] | None) -> Conflict | 
     """Check that cordoned.log.dirs (Kafka 4.3) is `*` or a subset of log.dirs."""
     if not cordoned:
         return None
-    log_dirs = effective(node, "log.dirs" if "log.dirs" in node.settings else "log.dir").or_else(
-        cordoned
-    )
+    key = "log.dirs" if "log.dirs" in node.settings else "log.dir"
+    log_dirs = effective(node, key).or_else(cordoned)
     if cordoned == ("*",) or all(entry in log_dirs for entry in cordoned):
         return None
     directories = (log_dirs,) if isinstance(log_dirs, str) else log_dirs

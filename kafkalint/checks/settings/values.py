@@ -328,10 +328,9 @@ def provider_class(config_reference: ConfigReference) -> str:
     if name not in _BUILT_IN_PROVIDERS or f"{_PROVIDERS_KEY}.{name}.class" in owner.settings:
         return ""
     class_name, since = _BUILT_IN_PROVIDERS[name]
-    is_available = not isinstance(owner, Node) or versions.at_least(owner.version, since).or_else(
-        True
-    )
-    return f"{_PACKAGE}.{class_name}" if is_available else ""
+    if isinstance(owner, Node) and versions.at_least(owner.version, since).is_false:
+        return ""
+    return f"{_PACKAGE}.{class_name}"
 
 
 @fact
