@@ -236,7 +236,7 @@ class Speller:
         entries = self._entries(present.origins)
         if not any(_is_spelling_of(entry.name, name) for entry in entries.values()):
             return None
-        present_text = str(present.data)
+        present_text = str(present.known_part)
         use = present.origins[0]
         argument = entries.get(use)
         if use.inputs and argument is not None and _is_spelling_of(argument.name, name):

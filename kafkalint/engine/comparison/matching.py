@@ -319,7 +319,7 @@ def _causes(topic: Topic, locations: set[Origin]) -> set[_Cause]:
         causes.add(_Cause(anchor, data=None))
     for value in (topic.partitions, topic.replicas, *topic.settings.values()):
         for origin in locations.intersection(origin.plain for origin in value.origins):
-            causes.add(_Cause(origin, value.data))
+            causes.add(_Cause(origin, value.known_part))
     return causes
 
 
