@@ -47,7 +47,7 @@ def deliver(
     """Write the report in every requested format and return the exit status.
 
     Args:
-        report: The exit_status of the audit.
+        report: The result of the audit.
         args: The formats, their files and the conditions for failing.
         progress: Receives a description of each step.
         sources: The audited files, whose edits are verified first if a format shows them.

@@ -246,7 +246,7 @@ def _is_leftover_of_any(in_base: Iterable[_Identity], new: _Identity, head: Repo
     """Return whether `new` is a module, base or chart that a unit of the base used to deploy."""
     source = new.cluster.source
     if new.cluster.configured.declaration or (new.cluster.unit and source.gitops):
-        return False  # Something says that it is deployed by itself.
+        return False  # The configuration or a GitOps resource deploys it by itself.
     return any(_is_leftover(old, new, head) for old in in_base)
 
 
