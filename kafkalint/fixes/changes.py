@@ -272,7 +272,6 @@ def _setting_change(process: Process, entry: Entry, cluster: Cluster) -> Iterato
         wanted = kafka_settings.parse(key, Value(new))
         present = effective(process, key)
         has_current_key = is_set(process, key) or present.is_default  # not a legacy alias
-
         is_same = present.is_known and wanted.is_known and present.data == wanted.data
         is_needed = (not allowed_keys or key in allowed_keys) and not (has_current_key and is_same)
     if is_needed:

@@ -203,5 +203,4 @@ def _change_key(change: Change) -> _ChangeKey:
     element = ""
     if change.key in LISTS:
         element = change.new or ""
-
     return change.target, change.cluster, change.name, change.key, change.old, element

@@ -457,7 +457,6 @@ class _Text:
                 new = f"{new},"
             else:
                 rest = f",{rest}"
-
             return self._splice(last.end, end, rest, indented([new], self._column(start)))
         lines = self._style.lines(entry, _chosen_quote(last))
         if len(lines) > 1 and self._content.endswith(

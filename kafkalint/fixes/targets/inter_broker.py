@@ -63,7 +63,6 @@ def _shared_listener(members: Sequence[Node]) -> str:
         names_by_broker.append({listener.name for listener in reachable})
     shared_names = set.intersection(*names_by_broker)
     candidates = [listener for listener in usable if listener.name in shared_names]
-
     if not candidates:
         raise EditError("the brokers advertise no listener at which they can reach each other")
     return max(candidates, key=_suitability).name

@@ -266,7 +266,6 @@ def _write_properties(draft: Draft, path: str, values: Values) -> None:
     if added:
         end = len(source.starts) if source.lines()[-1] else len(source.starts) - 1
         replacements.append(source.paragraph(end, added))
-
     draft.replace(replacements)
 
 
