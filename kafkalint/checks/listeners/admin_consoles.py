@@ -31,7 +31,7 @@ _AUTHENTICATION_VARIABLE = regex(
 _CLIENT_VARIABLE = regex(r"\AKAFKA_CLUSTERS_|SASL|BASIC_AUTH_(?:USER_INFO|CREDENTIALS)")
 """Variables for its own connections to Kafka or to other services."""
 _DISABLED = regex(r"(?i)\s*(?:disabled|none|false|no|)\s*\Z")
-_SECURITY_SECTION = regex(r"(?m)^\s*(?:security|login):")
+_SECURITY_SECTION = regex(r"(?m)^[^\S\n]*(?:security|login):")
 """The start of an authentication section in a variable that holds YAML."""
 _CONFIGURATION_FILE = regex(r"\.(?:ya?ml|conf|properties|json|toml|jaas)\Z")
 

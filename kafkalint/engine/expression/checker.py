@@ -27,7 +27,7 @@ from kafkalint.model import Cluster, Entity, facts
 
 TypeKind = Literal["int", "double", "string", "bool", "null", "list", "map", "entity", "any"]
 
-_ORDERED = frozenset({"int", "double"})
+_ORDERED: frozenset[TypeKind] = frozenset({"int", "double"})
 
 
 @dataclass(frozen=True)

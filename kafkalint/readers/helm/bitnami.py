@@ -56,7 +56,7 @@ _USERS = (
     'username="{user}" password="${{password}}" user_{user}="${{password}}";'
 )
 """The chart lists users in the configuration; their passwords are in a Secret."""
-_SASL_USERS = {
+_SASL_USERS: dict[ListenerPurpose, tuple[str, str, str]] = {
     "inter-broker": ("interbroker.user", "inter_broker_user", "interBrokerMechanism"),
     "controller": ("controller.user", "controller_user", "controllerMechanism"),
 }
