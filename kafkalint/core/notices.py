@@ -68,8 +68,8 @@ class Notice(NamedTuple):
 
     @property
     def is_about_edit(self) -> bool:
-        """Whether it reports that a pull request edits something that was not checked."""
-        return bool(self.find(UNCHECKED_EDIT.key))
+        """Whether it reports that a pull request may edit something that was not checked."""
+        return bool(self.find(UNCHECKED_EDIT.key) or self.find("comparison.generated"))
 
     @property
     def message(self) -> str:

@@ -210,6 +210,11 @@ class Finding(NamedTuple):
         return any(map(self.problem.is_possible_on, self.subjects))
 
     @property
+    def is_unchecked_argument(self) -> bool:
+        """Whether it lists the changed arguments of a stack whose effect is unknown."""
+        return self.effect is Effect.UNCHECKED and self.code == "argument-unchecked"
+
+    @property
     def is_harmful(self) -> bool:
         """Whether it has an effect that is harmful and certain."""
         return self.effect is not None and self.effect.is_harmful and not self.is_possible
@@ -617,7 +622,9 @@ class Report(Record):
 
     @property
     def has_unchecked_edits(self) -> bool:
-        """Whether a pull request edits or adds Kafka's files that could not be evaluated."""
+        """Whether a pull request edits files or arguments that could not be evaluated."""
+        if any(change.is_unchecked_argument and not change.suppressed for change in self.changes):
+            return True
         return any(notice.is_about_edit for notice in self.notices)
 
     @property

@@ -68,6 +68,8 @@ class Reviewer:
                 notice for notice in notices if notice not in self.report.notices
             )
             return Solution(objection=phrase("objection.crashed"))
+        # An edit changes only arguments that its rule knows.
+        changes = [change for change in changes if not change.is_unchecked_argument]
         hide = self.report.hide_finding
         for change in changes:
             if change.effect is Effect.REFUSED and not change.is_possible:

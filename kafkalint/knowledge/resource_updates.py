@@ -22,7 +22,8 @@ class UpdateBehaviour(NamedTuple):
 
     Attributes:
         argument: The path of the argument in Terraform.
-        actions: "replace" or problem codes of `managed-cluster-update`, separated by spaces.
+        actions: "replace", "stop" for a machine, or problem codes of `managed-cluster-update`,
+            separated by spaces. Empty if the change is harmless, or other rules cover it.
         source: The address of the provider's code or of the documentation that states this.
         field: The field of `Managed` that has the effective value, if there is one.
         default: The value of an omitted argument; None if omitting it proves no change.
@@ -31,6 +32,9 @@ class UpdateBehaviour(NamedTuple):
         tools: A pattern for the provisioning tool.
         direction: "down" or "up" if the numbers in the value must fall or rise.
         is_possible: Whether the source does not confirm the actions for every such change.
+        is_computed: Whether the provider keeps the deployed value if the argument is omitted.
+        is_script: Whether an edit of its text counts even if parts of it are unknown.
+        switch: An argument that must be true for the row to apply.
     """
 
     argument: str
@@ -43,11 +47,22 @@ class UpdateBehaviour(NamedTuple):
     tools: str = ".*"
     direction: str = ""
     is_possible: bool = False
+    is_computed: bool = False
+    is_script: bool = False
+    switch: str = ""
 
     @property
     def is_immutable(self) -> bool:
         """Whether any other value of the argument replaces the resource."""
-        return self.actions == "replace" and not self.direction and self.after == self.tools == ".*"
+        return self.actions == "replace" and not self.direction and self.after == ".*"
+
+    def is_for(self, tool: str) -> bool:
+        """Return whether the row applies to a provisioning tool."""
+        return re.fullmatch(self.tools, tool) is not None
+
+    def keeps_omitted(self, tool: str) -> bool:
+        """Return whether omitting the argument changes nothing, as Terraform's providers allow."""
+        return self.is_computed and tool != "cloudformation"
 
     def may_harm(self, tool: str, before: str) -> bool:
         """Return whether the first action is harmful, and some new value would cause it.
@@ -58,7 +73,7 @@ class UpdateBehaviour(NamedTuple):
         # Equal patterns describe a switch within a group of values, which is always possible.
         has_target_state = self.after not in (".*", self.before)
         is_in_target_state = has_target_state and re.fullmatch(self.after, before)
-        applies = re.fullmatch(self.tools, tool) and re.fullmatch(self.before, before)
+        applies = self.is_for(tool) and re.fullmatch(self.before, before)
         return bool(applies and not is_in_target_state) and self.actions.startswith(_HARMFUL)
 
     def matches(self, tool: str, before: str, after: str) -> bool:

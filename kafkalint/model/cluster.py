@@ -17,12 +17,14 @@ from kafkalint.core.values import Origin, Value, absent, all_origins, known, unk
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.platforms import PlatformName
+from kafkalint.knowledge.resource_updates import UpdateBehaviour, update_behaviours
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.addresses import Address, BootstrapService
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.container import Container, Definition, Pod
 from kafkalint.model.entity import Entity, FieldGroup
+from kafkalint.model.fingerprint import Fingerprint, digest
 from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.inputs import Caveat, GitOps, Unit, UnreadInput
 from kafkalint.model.kinds import (
@@ -110,7 +112,11 @@ class Machine(Record):
         zone_scale: The list or kind of names within which another name is another zone, or "".
         is_rack_zone: Whether the node's broker.rack is a placeholder for that zone.
         doubtful_paths: The directories that may not persist, each with an unknown for the reason.
-        has_separate_volume: Whether it has a disk that may outlive it.
+        has_separate_volume: Whether it has a disk that is a resource of its own.
+        volumes: The addresses of those disks, if the stack declares them.
+        attachments: The addresses of the resources that attach them.
+        keeps_disk: Whether a disk of its own is kept when it is deleted.
+        script_argument: The path of the argument with its script.
     """
 
     address: str
@@ -120,6 +126,10 @@ class Machine(Record):
     is_rack_zone: bool = False
     doubtful_paths: Mapping[str, Value[bool]] = field(default_factory=dict)
     has_separate_volume: bool = False
+    volumes: tuple[str, ...] = ()
+    attachments: tuple[str, ...] = ()
+    keeps_disk: bool = False
+    script_argument: str = ""
 
 
 class Node(Part):
@@ -571,6 +581,7 @@ class StackState(Record):
         replaced: The type and address of each resource that a plan replaces. In Pulumi, resources
             of different types may have the same name.
         var_file: The variable file that distinguishes it from other stacks with that path.
+        is_plan: Whether it comes from a plan or a preview, which may change nothing.
         prior: The clusters before a plan is applied; empty for other inputs.
     """
 
@@ -581,6 +592,7 @@ class StackState(Record):
     imported: tuple[str, ...] = ()
     replaced: frozenset[tuple[str, str]] = frozenset()
     var_file: str = ""
+    is_plan: bool = False
     prior: tuple[Cluster, ...] = ()
 
     @property
@@ -626,12 +638,13 @@ class ModuleRelease(Record):
 
 
 class Provisioned(Record):
-    """The resource that creates a cluster, topic or ACL.
+    """The resource that creates a cluster, a topic, an ACL or a part of their infrastructure.
 
     Attributes:
         arguments: The sorted items of the arguments that have an update behaviour, by path.
         ignored: The argument paths whose changes the tool ignores, or "all".
         module: The remote module that declares it.
+        fingerprints: All arguments by path, for the resources of an `Infrastructure`.
     """
 
     stack: StackState
@@ -641,10 +654,53 @@ class Provisioned(Record):
     guards: frozenset[Guard] = frozenset()
     ignored: tuple[str, ...] = ()
     module: ModuleRelease | None = None
+    fingerprints: Mapping[str, Fingerprint] = field(default_factory=dict)
+
+    @property
+    def behaviours(self) -> list[UpdateBehaviour]:
+        """The rows of the table of update behaviours that can apply with its tool and switches."""
+        rows = (row for row in update_behaviours(self.type) if row.is_for(self.stack.tool))
+        return [row for row in rows if not row.switch or self._is_on(row.switch)]
+
+    def _is_on(self, switch: str) -> bool:
+        argument = self.fingerprints.get(switch)
+        return argument is not None and argument.literal == digest("true")
+
+    def behaviour(self, path: str) -> UpdateBehaviour | None:
+        """Return the row for an argument, preferably one that has its default."""
+        rows = [row for row in self.behaviours if is_within(path, row.argument)]
+        return min(rows, key=lambda row: row.default is None, default=None)
 
     def ignores(self, path: str) -> bool:
         """Return whether the tool leaves an argument of the deployed resource as it is."""
         return any(parent == "all" or is_within(path, parent) for parent in self.ignored)
+
+
+class Infrastructure(Record):
+    """The part of a stack whose changes can replace or stop a cluster.
+
+    Attributes:
+        resources: By address, the cluster's resource or its machines, their volumes, and the
+            resources, data sources and module calls on which their replacing arguments depend.
+        addresses: Those of all resources of the stack.
+    """
+
+    stack: StackState
+    resources: Mapping[str, Provisioned]
+    addresses: frozenset[str]
+
+    def successor(self, address: str) -> Provisioned | None:
+        """Return the resource that had an address in the deployed version."""
+        destination = self.stack.destination(address)
+        return self.resources.get(destination) or self.resources.get(f"{destination}[0]")
+
+    def deletes(self, deployed: Provisioned) -> bool:
+        """Return whether the stack certainly deletes a resource that it no longer declares."""
+        address = self.stack.destination(deployed.address)
+        if "[*]" in address or "retain" in deployed.guards or self.stack.releases(deployed.address):
+            return False
+        candidates = (address, f"{address}[0]", f"{without_keys(address)}[*]")
+        return self.addresses.isdisjoint(candidates)
 
 
 class Topic(Part):
@@ -780,6 +836,7 @@ class Source(FieldGroup):
 
     reader: str = ""  # the package that read it: "terraform", "cloudformation", "compose"…
     stacks: tuple[StackState, ...] = ()  # those that declare it or its parts
+    infrastructure: Infrastructure | None = None
     target_id: str = ""  # the Confluent Cloud ID by which they refer to a cluster defined elsewhere
     outputs: Outputs | None = None  # set if only the outputs of its stack describe it
     gitops: GitOps = GitOps.NONE
@@ -904,6 +961,12 @@ class Cluster(Entity):
     def module(self) -> ModuleRelease | None:
         """The remote Terraform module that declares it, of which only the inputs can be edited."""
         return self.provisioned.module if self.provisioned else None
+
+    @property
+    def machines(self) -> tuple[Machine, ...]:
+        """The machines of a stack on which its nodes run, each once."""
+        by_address = {node.machine.address: node.machine for node in self.nodes if node.machine}
+        return tuple(by_address.values())
 
     @property
     def is_kafka(self) -> bool:

@@ -34,7 +34,9 @@ _SOURCES = frozenset(
 """Attributes that identify the source of a definition."""
 _SURROUNDINGS = frozenset({"index", "resolves", "moves", "released", "imported", "surroundings"})
 """Attributes that also list unrelated things, such as the other services of a Compose file."""
-_IGNORED = _SOURCES | _SURROUNDINGS
+_COMPARED_BY_RULES = frozenset({"infrastructure"})
+"""Attributes whose differences count only if they have an effect."""
+_IGNORED = _SOURCES | _SURROUNDINGS | _COMPARED_BY_RULES
 
 
 class Transition(Entity):

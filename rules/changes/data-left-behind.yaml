@@ -42,6 +42,33 @@ problems:
     why: Records and metadata that no other node holds are lost.
     outcome: deletes machines with their data
     fix: Reassign its partitions first, or add a moved block or an alias if you only renamed it.
+  machine-detached:
+    title: Change deletes a machine whose disk is kept
+    possible: is_possible
+    message: "{name} is deleted. Its disk is kept, but no node uses it any more."
+    why: The cluster loses the records and metadata that no other node holds.
+    outcome: takes machines and their disks out of the cluster
+    fix: Reassign its partitions first, or add a moved block or an alias if you only renamed it.
+  argument-replaces:
+    title: Changed argument replaces machines or volumes
+    possible: is_possible
+    message: The change to {argument} replaces {name}, and the replacement is empty.
+    outcome: replaces {name}
+    fix: Revert the change, or apply it to one node at a time and wait until that node has caught up.
+  volume-deleted:
+    title: Change deletes a volume of a node
+    message: "{name} is deleted, together with its data."
+    outcome: deletes volumes with their data
+    fix: Reassign the node's partitions first, or add a moved block or an alias if you only renamed the volume.
+  protected:
+    title: Change would delete a protected resource
+    impact: outage
+    severity: {production: high, test: medium, development: "off"}
+    effect: refused
+    message: The change requires deleting {name}, which is protected from deletion.
+    why: The deployment fails, which also blocks later changes to the stack.
+    outcome: fails to delete {name}
+    fix: Revert the change, or lift the protection and change one node at a time.
   machine-moved:
     title: Machine moves to another zone without its data
     possible: is_possible
@@ -110,6 +137,28 @@ ko:
       why: 다른 노드에 없는 레코드와 메타데이터는 유실됩니다.
       outcome: 머신과 데이터 삭제
       fix: 먼저 파티션을 재할당합니다. 이름만 바꾼 경우에는 moved 블록이나 alias를 추가합니다.
+    machine-detached:
+      title: 디스크가 보존되는 머신이 삭제됩니다
+      message: "{name} 머신이 삭제됩니다. 디스크는 보존되지만 어떤 노드도 사용하지 않습니다."
+      why: 다른 노드에 없는 레코드와 메타데이터가 클러스터에서 사라집니다.
+      outcome: 머신과 디스크를 클러스터에서 제외
+      fix: 먼저 파티션을 재할당합니다. 이름만 바꾼 경우에는 moved 블록이나 alias를 추가합니다.
+    argument-replaces:
+      title: 인수 변경으로 머신이나 볼륨이 교체됩니다
+      message: "{argument} 변경으로 {name} 리소스가 빈 리소스로 교체됩니다."
+      outcome: "{name} 교체"
+      fix: 변경을 되돌리거나, 노드 한 대씩 적용하면서 복제가 따라잡을 때까지 기다립니다.
+    volume-deleted:
+      title: 노드의 볼륨이 삭제됩니다
+      message: "{name} 볼륨이 데이터와 함께 삭제됩니다."
+      outcome: 볼륨과 데이터 삭제
+      fix: 먼저 노드의 파티션을 재할당합니다. 볼륨 이름만 바꾼 경우에는 moved 블록이나 alias를 추가합니다.
+    protected:
+      title: 보호된 리소스의 삭제가 필요합니다
+      message: 삭제가 방지된 {name} 리소스를 삭제해야 하는 변경입니다.
+      why: 배포가 실패하고 스택의 이후 변경도 막힙니다.
+      outcome: "{name} 삭제 실패"
+      fix: 변경을 되돌리거나, 보호를 해제하고 노드를 한 대씩 변경합니다.
     machine-moved:
       title: 머신이 데이터 없이 다른 가용 영역으로 옮겨집니다
       message: "{name} 머신이 기존 영역({before})에서 새 영역({after})으로 옮겨져 새 머신으로 교체됩니다."
@@ -351,29 +400,27 @@ examples:
         # finding: name-overridden
         fullnameOverride: orders-kafka
   - bad: main.tf
-    name: a machine in another zone
+    name: another zone of the region
     files:
       before/main.tf: |
         resource "aws_instance" "kafka" {
-          count = 2
-          availability_zone = ["eu-west-1a", "eu-west-1b"][count.index]
+          availability_zone = data.aws_availability_zones.all.names[0]
           user_data = <<-BOOT
             echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
-            echo "log.dirs=/var/lib/kafka" >> /etc/kafka/server.properties
             kafka-server-start.sh /etc/kafka/server.properties
           BOOT
         }
+        data "aws_availability_zones" "all" {}
       main.tf: |
         resource "aws_instance" "kafka" {
-          count = 2
           # finding: machine-moved
-          availability_zone = ["eu-west-1a", "eu-west-1c"][count.index]
+          availability_zone = data.aws_availability_zones.all.names[1]
           user_data = <<-BOOT
             echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
-            echo "log.dirs=/var/lib/kafka" >> /etc/kafka/server.properties
             kafka-server-start.sh /etc/kafka/server.properties
           BOOT
         }
+        data "aws_availability_zones" "all" {}
   - bad: main.tf
     name: one machine fewer
     files:
@@ -411,3 +458,89 @@ examples:
            "address": "aws_instance.kafka", "mode": "managed", "type": "aws_instance", "name": "kafka",
            "change": {"actions": ["delete", "create"], "before": {
              "user_data": "echo zookeeper.connect=zk:2181 > /kafka.properties; kafka-server-start.sh /kafka.properties"}}}]}
+  - bad: main.tf
+    name: another image
+    files:
+      before/main.tf: |
+        resource "aws_instance" "kafka" {
+          ami = "ami-1"
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+      main.tf: |
+        resource "aws_instance" "kafka" {
+          # finding: argument-replaces
+          ami = "ami-2"
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+  - bad: main.tf
+    name: another image for a protected machine
+    files:
+      before/main.tf: |
+        resource "aws_instance" "kafka" {
+          ami = "ami-1"
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+      main.tf: |
+        resource "aws_instance" "kafka" {
+          # finding: protected
+          ami = "ami-2"
+          lifecycle { prevent_destroy = true }
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+  - bad: main.tf
+    name: one machine fewer, whose disk is kept
+    files:
+      before/main.tf: |
+        # finding: machine-detached
+        resource "aws_instance" "kafka" {
+          count = 2
+          root_block_device { delete_on_termination = false }
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+      main.tf: |
+        resource "aws_instance" "kafka" {
+          count = 1
+          root_block_device { delete_on_termination = false }
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+  - bad: main.tf
+    name: a removed volume
+    files:
+      before/main.tf: |
+        resource "aws_instance" "kafka" {
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+        resource "aws_ebs_volume" "data" {}
+        resource "aws_volume_attachment" "data" {
+          instance_id = aws_instance.kafka.id
+          volume_id   = aws_ebs_volume.data.id
+        }
+      main.tf: |
+        # finding: volume-deleted
+        resource "aws_instance" "kafka" {
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }

@@ -18,6 +18,15 @@ problems:
   nodes:
     message: Changing {field} restarts {names}.
     outcome: restarts {names}
+  machines-stopped:
+    title: Change stops machines at the same time
+    impact: outage
+    severity: {production: high, test: medium, development: "off"}
+    effect: stops-clients
+    message: Changing {field} stops {names} at once.
+    why: The provisioning tool does not wait for Kafka, so partitions are offline until the machines are back.
+    outcome: stops the machines at once
+    fix: Apply the change to one machine at a time, and wait until all replicas are in sync before the next.
 ko:
   title: 변경으로 노드가 재시작됩니다
   why: 리더가 이동하고 클라이언트가 다시 연결합니다. 그동안 동기화된 다른 복제본이 없는 파티션은 오프라인이 됩니다.
@@ -30,6 +39,12 @@ ko:
     nodes:
       message: "{field} 변경으로 {names} 노드가 재시작됩니다."
       outcome: "{names} 재시작"
+    machines-stopped:
+      title: 변경으로 머신이 동시에 중지됩니다
+      message: "{field} 변경으로 {names} 머신이 한꺼번에 중지됩니다."
+      why: 프로비저닝 도구는 Kafka를 기다리지 않으므로 머신이 돌아올 때까지 파티션이 오프라인이 됩니다.
+      outcome: 머신 동시 중지
+      fix: 머신 한 대씩 변경을 적용하고, 모든 복제본이 동기화된 뒤에 다음 머신으로 넘어갑니다.
 examples:
   - bad: kafka.yaml
     name: a read-only setting
@@ -128,3 +143,25 @@ examples:
         listeners=PLAINTEXT://:9092
         log.dirs=/data/a,/data/b
         log.retention.minutes=60
+  - bad: main.tf
+    name: another instance type
+    files:
+      before/main.tf: |
+        resource "aws_instance" "kafka" {
+          count = 3
+          instance_type = "m7i.large"
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+      main.tf: |
+        resource "aws_instance" "kafka" {
+          count = 3
+          # finding: machines-stopped
+          instance_type = "m7i.xlarge"
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }

@@ -42,6 +42,14 @@ problems:
     possible: "true"
     message: The change to {arguments} can replace cluster {item}, depending on the value that it resolves to.
     fix: Set the missing inputs in the files, or check the plan before you deploy.
+  argument-unchecked:
+    title: Changed argument is not checked
+    severity: {production: low, test: low, development: low}
+    effect: unchecked
+    message: The effect of changing {arguments} is unknown (run {command}).
+    why: The provisioning tool may replace or stop a resource that the cluster needs.
+    outcome: changes {arguments}, which is unchecked (run {command})
+    fix: Run {command}, and check that it replaces nothing.
   planned:
     message: The plan replaces {address}.
   retained:
@@ -117,6 +125,12 @@ ko:
       title: 값을 알 수 없는 인수로 클러스터가 교체될 수 있습니다
       message: "{arguments} 값에 따라 {item} 클러스터가 교체될 수 있습니다."
       fix: 누락된 입력값을 파일에 설정하거나, 배포하기 전에 플랜을 확인합니다.
+    argument-unchecked:
+      title: 변경된 인수를 검사하지 못했습니다
+      message: "{arguments} 변경의 영향을 알 수 없습니다({command} 실행 필요)."
+      why: 프로비저닝 도구가 클러스터에 필요한 리소스를 교체하거나 중지할 수 있습니다.
+      outcome: "{arguments} 변경, 검사되지 않음({command} 실행 필요)"
+      fix: "{command} 명령을 실행하여 교체되는 리소스가 없는지 확인합니다."
     planned:
       message: 플랜이 {address} 리소스를 교체합니다.
     retained:
@@ -420,4 +434,23 @@ examples:
         resource "confluent_kafka_cluster" "orders" {
           # finding: argument
           availability = "SINGLE_ZONE"
+        }
+  - bad: main.tf
+    name: an argument that the table lacks
+    files:
+      before/main.tf: |
+        resource "aws_instance" "kafka" {
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
+        }
+      main.tf: |
+        resource "aws_instance" "kafka" {
+          # finding: argument-unchecked
+          tenancy = "dedicated"
+          user_data = <<-BOOT
+            echo "zookeeper.connect=zk:2181" > /etc/kafka/server.properties
+            kafka-server-start.sh /etc/kafka/server.properties
+          BOOT
         }

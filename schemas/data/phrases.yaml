@@ -107,8 +107,8 @@ conclusion.no-failure:
   en: nothing in this change fails the check
   ko: 이 변경에는 검사 실패 항목이 없음
 conclusion.unaffected:
-  en: this change affects no cluster that was checked
-  ko: 검사한 클러스터 중 이 변경의 영향을 받는 것이 없음
+  en: no change to a checked cluster was found
+  ko: 검사한 클러스터에서 변경을 찾지 못함
 conclusion.after-change:
   en: "after the change, {words}: {reason}"
   ko: "변경 후 {words}: {reason}"
@@ -175,9 +175,9 @@ matrix.folded:
   one: "{count} more cluster"
   ko: 그 외 클러스터 {count}개
 matrix.unaffected:
-  en: "{count} clusters are not affected."
-  one: "{count} cluster is not affected."
-  ko: 클러스터 {count}개는 영향을 받지 않습니다.
+  en: "No change was found in {count} clusters."
+  one: "No change was found in {count} cluster."
+  ko: 클러스터 {count}개에서는 변경을 찾지 못했습니다.
 matrix.not-audited:
   en: not audited
   ko: 점검하지 못함
@@ -321,6 +321,9 @@ comparison.unchecked-edit:
 comparison.unread-in-base:
   en: "nor is it read in {revision}"
   ko: "{revision}에서도 읽지 못함"
+comparison.generated:
+  en: this file is generated, so it was not compared with {revision}; its findings count unless the baseline lists them
+  ko: 생성된 파일이어서 {revision} 버전과 비교하지 못했습니다. 베이스라인에 없는 항목은 모두 집계됩니다
 comparison.unchecked-removal:
   en: "a Kafka deployment that is not read in {revision} is gone from this file"
   ko: "{revision}에서 읽지 못한 Kafka 배포가 이 파일에서 사라졌습니다"

@@ -233,7 +233,7 @@ class TestPullRequest:
         assert status == 0
         assert "this edit was not checked" in text
         assert "kafkalint: passed" not in text
-        assert "affects no Kafka cluster" not in text
+        assert "found no change" not in text
 
     def test_removal_of_an_unread_program_is_not_called_passed(
         self, comment: Callable[..., Outcome]

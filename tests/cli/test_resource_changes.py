@@ -80,7 +80,7 @@ def test_unresolved_name_is_a_possible_replacement(name: str) -> None:
         ("kafka_version = %s", '"3.8.x"', ["deletes-data?"]),
         ("broker_node_group_info { ebs_volume_size = %s }", "100", ["refused?"]),
         ("client_authentication { unauthenticated = %s }", "true", ["stops-clients?"]),
-        ("client_authentication { unauthenticated = %s }", "false", []),
+        ("client_authentication { unauthenticated = %s }", "false", ["unchecked"]),
     ],
 )
 def test_argument_that_becomes_unresolved_may_do_harm(

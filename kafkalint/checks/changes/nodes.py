@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.changes.arguments import stopped_machines
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
 from kafkalint.checks.quorum import quorum_config
 from kafkalint.checks.zookeeper import connection_failures
@@ -181,7 +182,18 @@ def _brokers_in_use(cluster: Cluster, total: int) -> int:
 
 @check
 def restarts(transition: Transition) -> Problems:
-    """Yield one problem for the brokers that restart, or else for the other nodes that do."""
+    """Yield the machines that stop, and the brokers or else the other nodes that restart."""
+    stopped = stopped_machines(transition)
+    if stopped:
+        change = next(iter(stopped.values()))
+        is_rolling = len(stopped) == 1 and len(transition.head.machines) > 1
+        yield Problem(
+            "nodes" if is_rolling else "machines-stopped",
+            change.origins,
+            names=tuple(stopped),
+            field=change.name,
+            is_possible=not is_rolling,
+        )
     causes = {
         node: update
         for node, updates in node_updates(transition).items()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from kafkalint.core.values import Value, absent
-from kafkalint.knowledge.resource_updates import UpdateBehaviour, update_behaviours
+from kafkalint.knowledge.resource_updates import UpdateBehaviour
 from kafkalint.model import Acl, Cluster, Topic, Transition
 from kafkalint.model.cluster import REFERENCE, UNRESOLVED, Provisioned, StackState
 from kafkalint.model.facts import once
@@ -45,18 +45,23 @@ def updates(transition: Transition) -> tuple[Update, ...]:
     resource = transition.head.provisioned
     if resource is None:
         return ()
-    results: list[Update] = []
-    for behaviour in update_behaviours(resource.type):
-        has_match = any(update.argument == behaviour.argument for update in results)
-        if not has_match and not resource.ignores(behaviour.argument):
-            results += _matching_updates(transition, behaviour, resource.stack)
-    return tuple(results)
+    by_argument: dict[str, list[Update]] = {}
+    for behaviour in resource.behaviours:
+        argument = behaviour.argument
+        is_omitted = resource.arguments[argument].is_absent
+        is_kept = is_omitted and behaviour.keeps_omitted(resource.stack.tool)
+        if argument in by_argument or is_kept or resource.ignores(argument):
+            continue
+        actions = _matching_updates(transition, behaviour, resource.stack)
+        if actions is not None:
+            by_argument[argument] = actions
+    return tuple(update for actions in by_argument.values() for update in actions)
 
 
 def _matching_updates(
     transition: Transition, behaviour: UpdateBehaviour, stack: StackState
-) -> list[Update]:
-    """Return the actions of one row of the table; empty if the row does not apply."""
+) -> list[Update] | None:
+    """Return the actions of one row of the table, or None if the row does not apply."""
     old = _deployed_argument(transition, behaviour)
     new = _argument(transition.head, behaviour)
     before = old.map(_joined)
@@ -65,17 +70,17 @@ def _matching_updates(
     actions = behaviour.actions.split()
     if old.is_known and new.is_known and _differ(old.data, new.data, stack):
         if not behaviour.matches(stack.tool, before.data, after.data):
-            return []
+            return None
         return [
             Update(action, argument, before, after, behaviour.is_possible) for action in actions
         ]
 
     if transition.base.running or not _may_differ(old, new):
-        return []
+        return None
     may_harm = not _is_unresolved(old) and behaviour.may_harm(stack.tool, before.or_else(""))
     if behaviour.is_immutable or may_harm:
         return [Update(actions[0], argument, before, after, is_possible=True)]
-    return []
+    return None
 
 
 def _deployed_argument(

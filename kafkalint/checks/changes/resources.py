@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.changes.arguments import replacements, unchecked_arguments
 from kafkalint.checks.changes.provisioning import Update, new_stack, updates
 from kafkalint.checks.changes.version_steps import blocking_problem
 from kafkalint.core.values import Origin, Value
@@ -14,6 +15,11 @@ from kafkalint.model.facts.nodes import brokers
 
 _REJECTIONS = frozenset({"rejected", "volume-shrunk"})
 _REVISION = "configuration_info.revision"
+_PREVIEW_COMMANDS = {
+    "terraform": "terraform plan",
+    "cloudformation": "aws cloudformation create-change-set",
+    "pulumi": "pulumi preview",
+}
 
 
 @check
@@ -24,8 +30,23 @@ def replacement(transition: Transition) -> Problems:
     if problem := _cluster_replacement(transition):
         yield problem
     if not _needs_replacement(transition):
+        yield from _unchecked(transition)
         yield from _topic_replacements(transition)
         yield from _acl_replacements(transition)
+
+
+def _unchecked(transition: Transition) -> Iterator[Problem]:
+    changes = unchecked_arguments(transition)
+    infrastructure = transition.head.source.infrastructure
+    if changes and infrastructure:
+        yield Problem(
+            "argument-unchecked",
+            changes[0].origins,
+            transition.base.name,
+            kind="cluster",
+            arguments=list(dict.fromkeys(change.name for change in changes)),
+            command=_PREVIEW_COMMANDS[infrastructure.stack.tool],
+        )
 
 
 def _topic_replacements(transition: Transition) -> Iterator[Problem]:
@@ -73,7 +94,7 @@ def _cluster_replacement(transition: Transition) -> Problem | None:
     if new is None:
         return None
     old = transition.base.provisioned or new
-    causes = [update for update in _replacing_updates(transition) if not update.is_possible]
+    causes = _replacing_arguments(transition, new)
     is_readdressed = _is_readdressed(transition, old, new)
     has_plan = bool(new.stack.prior)
     is_replaced = (new.type, new.address) in new.stack.replaced if has_plan else bool(causes)
@@ -81,15 +102,28 @@ def _cluster_replacement(transition: Transition) -> Problem | None:
         return _possible_cluster_replacement(transition, new)
 
     keeps_name = name == transition.head.name and old.type != "confluent_kafka_cluster"
-    origins = causes[0].after.origins if causes else ()
+    origins = next(iter(causes.values()), ())
+    inherited = replacements(transition).get(new.address)
+    if inherited and inherited.protected:
+        return Problem("protected", origins, name, kind="cluster", address=inherited.protected)
     if code := _obstacle(transition, old, new, keeps_name):
         return Problem(code, origins, name, kind="cluster", address=old.address)
     if is_readdressed:
         return Problem("address", (), name, kind="cluster", before=old.address, after=new.address)
     if causes:
-        arguments = [cause.argument for cause in causes]
-        return Problem("argument", origins, name, kind="cluster", arguments=arguments)
+        return Problem("argument", origins, name, kind="cluster", arguments=list(causes))
     return Problem("planned", (), name, kind="cluster", address=new.address)
+
+
+def _replacing_arguments(
+    transition: Transition, resource: Provisioned
+) -> dict[str, tuple[Origin, ...]]:
+    """Return the arguments that certainly replace a managed cluster, with their locations."""
+    certain = (update for update in _replacing_updates(transition) if not update.is_possible)
+    causes = {update.argument: update.after.origins for update in certain}
+    if inherited := replacements(transition).get(resource.address):
+        causes[inherited.cause.name] = inherited.cause.origins
+    return causes
 
 
 def _possible_cluster_replacement(transition: Transition, resource: Provisioned) -> Problem | None:

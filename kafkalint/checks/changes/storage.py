@@ -5,15 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.changes.machines import lost_disks
 from kafkalint.checks.changes.nodes import Update, node_updates
 from kafkalint.checks.changes.provisioning import is_released
 from kafkalint.checks.changes.transitions import can_start, node_pairs
-from kafkalint.core.comparison import differs
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Directory, Node, Transition, platform_of
-from kafkalint.model.cluster import Machine, StackState
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers, is_sample, is_scaled_to_zero
 from kafkalint.model.facts.orchestrators import host_change
@@ -57,7 +56,7 @@ def separation(transition: Transition) -> Problems:
             problems += losses
     if base.running:
         problems += _possible_recreations(transition)
-    problems += _lost_machines(transition)
+    problems += lost_disks(transition)
     # Only the first problem of each code is reported.
     yield from sorted(problems, key=lambda problem: bool(problem.values.get("is_possible")))
 
@@ -84,54 +83,6 @@ def _possible_recreations(transition: Transition) -> Iterator[Problem]:
             # The files show neither the current volumes nor how a setting reaches the container.
             cause = Update("recreate", updates[0].field, updates[0].origins, is_certain=False)
             yield from _recreations(new, [cause])
-
-
-def _lost_machines(transition: Transition) -> Iterator[Problem]:
-    """Yield the machines that their stack deletes, or replaces by one with an empty disk."""
-    stack = next(iter(transition.head.source.stacks), None)
-    if stack is None:
-        return
-    successors = {
-        node.machine.address.removesuffix("[0]"): node.machine
-        for node in transition.head.nodes
-        if node.machine
-    }
-    is_counted = not any(node.replicas.is_unknown for node in transition.head.nodes)
-    for node in transition.base.nodes:
-        old = node.machine
-        if old is None or node.replicas.is_unknown or stack.releases(old.address):
-            continue
-        new = successors.get(stack.destination(old.address))
-        if new is not None:
-            yield from _replaced_machine(old, new, stack)
-        elif is_counted and not _has_moved(old, transition):
-            origins = (transition.former_location(transition.base),)
-            is_possible = old.has_separate_volume
-            yield Problem("machine-removed", origins, name=old.address, is_possible=is_possible)
-
-
-def _replaced_machine(old: Machine, new: Machine, stack: StackState) -> Iterator[Problem]:
-    if (new.type, new.address) in stack.replaced:
-        yield Problem("machine-replaced", (), name=old.address, is_possible=old.has_separate_volume)
-    elif differs(old.zone, new.zone):
-        is_other_zone = bool(old.zone_scale) and old.zone_scale == new.zone_scale
-        yield Problem(
-            "machine-moved",
-            new.zone.origins,
-            name=old.address,
-            before=old.zone.data,
-            after=new.zone.data,
-            is_possible=old.has_separate_volume or not is_other_zone,
-        )
-
-
-def _has_moved(machine: Machine, transition: Transition) -> bool:
-    """Return whether the machine now belongs to another cluster of its stack."""
-    for other in transition.others:
-        addresses = {node.machine.address for node in other.nodes if node.machine}
-        if other.source.stacks == transition.head.source.stacks and machine.address in addresses:
-            return True
-    return False
 
 
 @check

@@ -23,6 +23,7 @@ from kafkalint.model.facts import once
 from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
 from kafkalint.model.facts.nodes import is_kraft
 from kafkalint.model.facts.settings import text_of
+from kafkalint.model.facts.storage.volumes import may_equal
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.model.kubernetes.strimzi import KRAFT, OperatedResource
 
@@ -101,6 +102,8 @@ def _problem(code: str, step: Step, match: _Match) -> Problem:
 
 def _steps(transition: Transition) -> Iterator[Step]:
     """Yield a step for each artifact that both revisions use, the outermost first."""
+    if _is_other_cluster(transition):
+        return
     pairs = working_pairs(transition)
     deployed = dict(_installers(transition.base))
     for artifact, version in _installers(transition.head):
@@ -121,6 +124,16 @@ def _steps(transition: Transition) -> Iterator[Step]:
         before = _version(old.version)
         after = _version(new.version)
         yield Step(transition, artifacts()["kafka"], before, after, ((old, new),))
+
+
+def _is_other_cluster(transition: Transition) -> bool:
+    """Return whether the platform creates the head as a new cluster, which needs no upgrade."""
+    old = strimzi_kafka(transition.base)
+    new = strimzi_kafka(transition.head)
+    if old and new:
+        return not may_equal(old.manifest.name, new.manifest.name)
+    certain = (update for update in updates(transition) if not update.is_possible)
+    return any(update.action == "replace" for update in certain)
 
 
 def _msk_upgrade(transition: Transition) -> Update | None:

@@ -102,7 +102,8 @@ def _find_loss(comparison: Comparison, base: Cluster, head: Cluster | None) -> _
     if comparison.is_stopped(base, head):
         return None  # Without brokers more is unknown, and the stop has an effect.
     for change in comparison.head.changes:
-        if change.cluster.id == head.id and change.effect is Effect.UNCHECKED:
+        is_version_step = change.effect is Effect.UNCHECKED and not change.is_unchecked_argument
+        if change.cluster.id == head.id and is_version_step:
             return None  # The effect reports that kafkalint has no data for the new version.
     return _loss_of_requirements(comparison, base, head)
 

@@ -9,7 +9,7 @@ from kafkalint.core.record import replace
 from kafkalint.engine.comparison import Comparison, is_switched_off, pairing
 from kafkalint.engine.comparison.coverage import unchecked_input
 from kafkalint.engine.findings import Environment
-from kafkalint.model import Acl, Cluster, DeclaredResource, Topic, Transition
+from kafkalint.model import Acl, Cluster, DeclaredResource, Node, Topic, Transition
 from kafkalint.model.cluster import Part
 from kafkalint.model.facts.storage.volumes import holds_data, shares_storage
 from kafkalint.model.kubernetes.resources import KubernetesResource
@@ -47,7 +47,7 @@ def cluster_changes(comparison: Comparison) -> Iterator[ClusterChange]:
         before = _existing_parts(comparison, base, successor)
         after = None
         if head:
-            after = _applied_parts(comparison, base, head)
+            after = _with_deployed_scripts(base, _applied_parts(comparison, base, head))
         transition = Transition.between(before, after, _excluding(deployed, successor))
         others = _excluding(deployed, head)
         transition = replace(
@@ -157,6 +157,29 @@ def _applied_parts(comparison: Comparison, base: Cluster, head: Cluster) -> Clus
     if not dropped:
         return head
     return _with_parts(head, is_kept=lambda part: part.anchor.path not in dropped)
+
+
+def _with_deployed_scripts(base: Cluster, head: Cluster) -> Cluster:
+    """Return the head with the base's nodes on the machines that ignore changes of their script."""
+    infrastructure = head.source.infrastructure
+    if infrastructure is None:
+        return head
+    machines = {machine.address: machine for machine in head.machines}
+    deployed: dict[str, list[Node]] = {}
+    for node in base.nodes:
+        resource = infrastructure.successor(node.machine.address) if node.machine else None
+        machine = machines.get(resource.address) if resource else None
+        if resource and machine and resource.ignores(machine.script_argument):
+            deployed.setdefault(machine.address, []).append(replace(node, machine=machine))
+    if not deployed:
+        return head
+
+    copy = _with_parts(head, is_kept=lambda _: True)
+    nodes = [node for group in deployed.values() for node in group]
+    nodes += [
+        node for node in copy.nodes if not (node.machine and node.machine.address in deployed)
+    ]
+    return replace(copy, nodes=tuple(nodes))
 
 
 def _manifest_paths(cluster: Cluster, is_built: bool) -> set[str]:

@@ -92,19 +92,26 @@ def _is_further_user(comparison: Comparison, notice: Notice) -> bool:
 
 def _removals(comparison: Comparison, changed_paths: ChangedPaths) -> Iterator[Notice]:
     """Yield a notice for each deployment that was not checked, and that the head does not show."""
-    head = comparison.head
-    remaining = {notice.path for notice in head.notices}
-    for cluster in head.clusters:
-        remaining |= cluster.used_files
-    remaining = set(map(comparison.base_path, remaining))
-
     for notice in comparison.base.notices:
-        is_kept = notice.path in remaining or notice.deployment in head.unchecked_deployments
-        if not notice.deployment or is_kept or not _unread_format(notice):
+        if not _is_gone(comparison, notice):
             continue
         if notice.path in (changed_paths() or ()):
             removal = phrase("comparison.unchecked-removal", revision=comparison.revision)
             yield _about_edit(Notice("compared", notice.path, 0, removal))
+
+
+def _is_gone(comparison: Comparison, notice: Notice) -> bool:
+    """Return whether the head neither reports nor reads what a notice of the base is about."""
+    head = comparison.head
+    clusters = list(head.clusters)
+    if notice.find("terraform.module-not-evaluated"):
+        # Its file may also declare a cluster that both revisions have.
+        clusters = [cluster for cluster in clusters if comparison.base_of(cluster) is None]
+    elif not notice.deployment or notice.deployment in head.unchecked_deployments:
+        return False
+    remaining = {other.path for other in head.notices}
+    remaining.update(*(cluster.used_files for cluster in clusters))
+    return notice.path not in map(comparison.base_path, remaining)
 
 
 def _is_old_read_error(comparison: Comparison, notice: Notice) -> bool:

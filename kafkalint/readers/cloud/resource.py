@@ -7,7 +7,7 @@ time it is written, as in Terraform's own JSON.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from heapq import merge
@@ -18,13 +18,13 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record, field
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import not_set_here
-from kafkalint.core.values import Origin, Value, absent, unknown
-from kafkalint.model.cluster import ModuleRelease, StackState
+from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
+from kafkalint.model.cluster import ModuleRelease, StackState, without_keys
 from kafkalint.model.kinds import Guard
 
+MAX_ORIGINS = 12
 _BREAK = regex(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
-
-
+_DATA_SOURCE = regex(r"(?:module\.[\w-]++\.)*+data\.")
 _WORDS = (("CloudWatch", "Cloudwatch"), ("cloudWatch", "cloudwatch"))
 
 
@@ -81,6 +81,8 @@ class Resource(Record):
     endpoints: Endpoints = Endpoints()
     expressions: dict[str, str] = field(default_factory=dict)
     """The source of unknown arguments, where the same source in a stack gives the same value."""
+    destination: dict[str, Value[object]] = field(default_factory=dict)
+    """Where it is deployed, by a path such as "provider.region" or "backend.s3.key"."""
 
     @property
     def places(self) -> tuple[Origin, ...]:
@@ -162,6 +164,10 @@ class Stack(Record):
     defaults: frozenset[Origin] = frozenset()  # where its variables and parameters have defaults
     provisioning: tuple[Provisioning, ...] = ()
     secrets: frozenset[str] = frozenset()  # the values that reports must not show
+    other_blocks: Mapping[str, Callable[[], Resource]] = field(default_factory=dict)
+    """What arguments can refer to besides `resources`, by address. Few need to be evaluated."""
+    expressions_at: Callable[[Sequence[Origin]], list[str]] = field(default=lambda origins: [])
+    """Returns the source of an unknown value, which shows whether a change edits it."""
     _by_type: dict[str, list[tuple[int, Resource]]] = field(init=False)
     _named: dict[tuple[str, object], tuple[int, Resource]] = field(init=False)
 
@@ -190,6 +196,11 @@ class Stack(Record):
             return None
         candidates = [self._named[type_, name] for type_ in types if (type_, name) in self._named]
         return min(candidates)[1] if candidates else None
+
+
+def is_data_source(address: str) -> bool:
+    """Return whether an address is that of a Terraform data source."""
+    return _DATA_SOURCE.match(without_keys(address)) is not None
 
 
 def walk_values(value: Value[Any]) -> Iterator[Value[Any]]:
@@ -238,7 +249,7 @@ def merge_alternatives(one: Value[Any], other: Value[Any], cause: Value[Any]) ->
             return one.with_data(type(left)(merge_alternatives(*pair, cause) for pair in pairs))
         if left == right:
             return one
-    return unknown(cause.reason, *cause.origins)
+    return unknown(cause.reason, *all_origins((cause, one, other))[:MAX_ORIGINS])
 
 
 class UnresolvedData(ReasonError, ValueError):

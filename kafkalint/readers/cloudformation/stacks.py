@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from typing import Any
 
 from kafkalint.core.errors import InputError
@@ -19,6 +20,7 @@ from kafkalint.readers.cloud import alerts, aws_shapes, cloudwatch_alarms, platf
 from kafkalint.readers.cloud.assembled_text import Encoded
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.readers.cloud.supplied_values import Values, declared_environment, opposite
+from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
 from kafkalint.readers.cloudformation.evaluation import (
     Location,
     StackContext,
@@ -36,6 +38,7 @@ _MAX_LISTED = 5
 _MAX_SWITCHES = 4
 
 _GUARDS: dict[str, Guard] = {"DeletionPolicy": "retain", "UpdateReplacePolicy": "retain_replaced"}
+_DEFINITIONS = ("Parameters", "Mappings", "Conditions")
 _CLUSTER_TYPES = ("AWS::MSK::Cluster", "AWS::MSK::ServerlessCluster")
 _PROPERTIES_ARGUMENTS = ("configs", "properties_file_content")
 
@@ -145,7 +148,35 @@ def _build_stack(scopes: list[StackContext]) -> Stack:
         environment=declared_environment(
             template.sections["Parameters"].entries, scopes[0].parameter
         ),
+        other_blocks=dict(pair for scope in scopes for pair in _other_resources(scope)),
+        expressions_at=_expressions(scopes).at,
     )
+
+
+def _expressions(scopes: Sequence[StackContext]) -> YamlExpressions:
+    templates = [scope.template for scope in scopes]
+    sections = [section for template in templates for section in template.sections.values()]
+    definitions = [template.sections[name] for template in templates for name in _DEFINITIONS]
+    return YamlExpressions(sections, definitions)
+
+
+def _other_resources(scope: StackContext) -> Iterator[tuple[str, Callable[[], Resource]]]:
+    """Yield the address of each resource whose type is not read, and a function that loads it."""
+    for name, entry, cloudformation_type, body in scope.declared():
+        if not aws_shapes.terraform_type(cloudformation_type) and not scope.stacks.get(name):
+            address = scope.prefix + name
+            yield address, partial(_other_resource, scope, address, entry.key.origin, body)
+
+
+def _other_resource(scope: StackContext, address: str, anchor: Origin, body: Mapping) -> Resource:
+    try:
+        properties = _evaluate_attribute(scope, body, "Properties", anchor)
+    except BudgetExceeded as error:
+        properties = unknown(error.reason, anchor)
+    arguments = properties.or_else(None)
+    if not isinstance(arguments, dict):
+        arguments = {"Properties": properties}
+    return Resource(body.word("Type"), address, anchor, arguments)
 
 
 def _incompleteness(scopes: list[StackContext]) -> Reason:

@@ -16,7 +16,8 @@ from kafkalint.readers import unread_forms
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.commands import SERVER_FILES, broker_setup, topics
 from kafkalint.readers.interface import Reading
-from kafkalint.readers.machines import instances, quorums, zones
+from kafkalint.readers.machines import instances, quorums, user_data, zones
+from kafkalint.readers.machines.disks import disks_of
 from kafkalint.readers.machines.instances import Instance
 from kafkalint.readers.properties.brokers.server_files import MAX_NODES
 from kafkalint.readers.scripts.files import Obstacle
@@ -62,7 +63,7 @@ def comparable_prior(stack: Stack, clusters: Sequence[Cluster]) -> tuple[Cluster
 
 
 def _addresses(cluster: Cluster) -> set[str]:
-    return {node.machine.address for node in cluster.nodes if node.machine}
+    return {machine.address for machine in cluster.machines}
 
 
 def _obstacle(group: Sequence[Instance]) -> Obstacle | None:
@@ -153,6 +154,7 @@ def _machine(instance: Instance, node: Node, stack: Stack, *, is_located: bool) 
     if instance.zone and is_located:
         zone = known(instance.zone.name, *instance.zone.origins)
         is_rack_zone = _text(node, "broker.rack") in instance.zone.placeholders
+    disks = disks_of(resource, stack)
     return Machine(
         resource.address,
         resource.type,
@@ -160,7 +162,11 @@ def _machine(instance: Instance, node: Node, stack: Stack, *, is_located: bool) 
         zone_scale=instance.zone.scale if instance.zone else "",
         is_rack_zone=is_rack_zone,
         doubtful_paths=dict(instance.doubtful_paths()),
-        has_separate_volume=instance.has_separate_volume(stack),
+        has_separate_volume=disks.has_separate_volume,
+        volumes=disks.volumes,
+        attachments=disks.attachments,
+        keeps_disk=disks.keeps_disk,
+        script_argument=".".join(user_data.argument_path(resource)),
     )
 
 

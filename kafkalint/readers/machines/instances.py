@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model.cluster import without_keys
 from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import refers_to, text
+from kafkalint.readers.cloud.typed_arguments import text
 from kafkalint.readers.machines import ANSIBLE, LAUNCH_TYPES, MACHINE_TYPES, user_data, zones
 from kafkalint.readers.machines.servers import Setup, read_setup
 from kafkalint.readers.machines.user_data import UserData
@@ -26,12 +26,6 @@ _KEYWORDS = ("kafka", "zookeeper", "zkserver")
 _INSTANCE_KEY = regex(r'\[(?:"[^"]*"|[^\[\]]*)\]\Z')
 _WITHOUT_LOCAL_DISKS = regex(r"(?:t\d[a-z]*|[mcr](?:[4-9]|\d\d)[a-ce-z]*(?:-flex)?)\.[\w-]+")
 """The option `d` marks instance store volumes: "Amazon EC2 instance type naming conventions"."""
-_DISK_BLOCKS = ("ebs_block_device", "attached_disk")
-_DISK_ATTACHMENTS = {
-    "aws_volume_attachment": "instance_id",
-    "azurerm_virtual_machine_data_disk_attachment": "virtual_machine_id",
-    "google_compute_attached_disk": "instance",
-}
 
 
 @dataclass(frozen=True, eq=False)
@@ -103,16 +97,6 @@ class Instance:
             literal, dollar, _ = mount_point.partition("$")
             path = (literal.rpartition("/")[0] or "/") if dollar else mount_point
             yield path, unknown(phrase("machine.local-disk", path=mount_point), resource.anchor)
-
-    def has_separate_volume(self, stack: Stack) -> bool:
-        """Return whether the stack gives it a disk besides its root volume."""
-        if any(self.resource.blocks(name) for name in _DISK_BLOCKS):
-            return True
-        for attachment in stack.of_type(*_DISK_ATTACHMENTS):
-            machine = attachment.value(_DISK_ATTACHMENTS[attachment.type])
-            if machine.is_unknown or refers_to(machine, self.resource):
-                return True
-        return False
 
 
 def read(stack: Stack) -> Iterator[Instance]:

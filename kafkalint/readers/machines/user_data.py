@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
-from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.readers.cloud.assembled_text import (
     Base64,
@@ -71,7 +71,7 @@ def placeholder_of(reference: Reference) -> str:
 
 def read(resource: Resource, secrets: Collection[str]) -> UserData:
     """Return the user data of a machine, without the values in `secrets`."""
-    argument = _argument(resource)
+    argument = resource.value(*argument_path(resource))
     origin = next(iter(argument.origins), resource.anchor)
     value = _decoded(argument)
     if reason := _unreadable_reason(value):
@@ -86,13 +86,13 @@ def read(resource: Resource, secrets: Collection[str]) -> UserData:
     return builder.finish()
 
 
-def _argument(resource: Resource) -> Value[object]:
+def argument_path(resource: Resource) -> tuple[str, ...]:
     """Return the argument with the script. A plan has unknown values for the unused ones."""
-    is_azure = resource.type.startswith("azurerm_")  # It has `user_data` too, but does not run it.
-    values = [resource.value(*path) for path in ([("custom_data",)] if is_azure else _ARGUMENTS)]
-    with_text = [value for value in values if isinstance(value.known_part, str)]
-    unknowns = [value for value in values if not value.is_absent]
-    return (*with_text, *unknowns, absent())[0]
+    if resource.type.startswith("azurerm_"):
+        return ("custom_data",)  # It has `user_data` too, but does not run it.
+    present = [path for path in _ARGUMENTS if resource.has(*path)]
+    with_text = [path for path in present if isinstance(resource.value(*path).known_part, str)]
+    return (*with_text, *present, ("user_data",))[0]
 
 
 def _decoded(value: Value[object]) -> Value[object]:

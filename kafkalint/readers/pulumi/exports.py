@@ -178,7 +178,14 @@ def _changes(steps: Iterable[Step], path: str) -> StackState:
             replaced.add((resource_type, new_name))
         elif step.releases:
             released.append(old_name)
-    return StackState("pulumi", path, tuple(moves), tuple(released), replaced=frozenset(replaced))
+    return StackState(
+        "pulumi",
+        path,
+        tuple(moves),
+        tuple(released),
+        replaced=frozenset(replaced),
+        is_plan=bool(steps),
+    )
 
 
 def _locate(text: Text, resources: Iterable[_RawResource]) -> list[_ResourceState]:

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
-from kafkalint.core.limits import Budget
+from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
@@ -28,6 +29,7 @@ from kafkalint.readers.cloud.resource import (
     supplied_to,
 )
 from kafkalint.readers.cloud.supplied_values import declared_environment
+from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.pulumi.terraform_shapes import GUARDS, resource_arguments, terraform_type
 from kafkalint.syntax import scalar
@@ -56,6 +58,7 @@ def load_stack(path: str, project: Mapping, workspace: Workspace) -> Stack | Non
     name = project.word("name") or posixpath.basename(posixpath.dirname(path))
     anchor = Origin(path, project.entries["resources"].key.span, "resources")
     environment = program.environment(anchor)
+    definitions = list(filter(None, map(project.mapping, ("variables", "config"))))
     return Stack(
         name,
         anchor,
@@ -64,6 +67,8 @@ def load_stack(path: str, project: Mapping, workspace: Workspace) -> Stack | Non
         environment=environment,
         state=program.state(),
         secrets=frozenset(workspace.concealed),
+        other_blocks=program.other_resources(),
+        expressions_at=YamlExpressions([project], definitions).at,
     )
 
 
@@ -73,6 +78,7 @@ class _Program:
     def __init__(self, path: str, project: Mapping) -> None:
         self.secrets: set[str] = set()
         self._path = path
+        self._project = project
         self._resources = project.mapping("resources") or Mapping(path, project.span)
         self._variables = project.mapping("variables") or Mapping(path, project.span)
         self._variable_values: dict[str, Value[Any]] = {}
@@ -87,6 +93,33 @@ class _Program:
                 continue
             if resource_type := terraform_type(body.word("type")):
                 yield self._resource(entry.key, resource_type, body)
+
+    def other_resources(self) -> dict[str, Callable[[], Resource]]:
+        """Return a function for each resource that loads it as it is written, whatever its type."""
+        return {entry.key.text: partial(self._other_resource, entry) for entry in self._resources}
+
+    def _other_resource(self, entry: Entry) -> Resource:
+        try:
+            body = self._evaluate(entry.value, (entry.origin,))
+        except BudgetExceeded as error:
+            body = unknown(error.reason, entry.origin)
+        arguments = body.or_else(None)
+        if not isinstance(arguments, dict):
+            arguments = {"properties": body}
+        return Resource(entry.value.word("type"), entry.key.text, entry.origin, arguments)
+
+    def _destination(self, body: Mapping) -> dict[str, Value[object]]:
+        package = body.word("type").partition(":")[0]
+        entries = {
+            "provider": body.entry("options", "provider"),
+            "provider.region": self._project.entry("config", f"{package}:region"),
+            "backend.url": self._project.entry("backend", "url"),
+        }
+        return {
+            path: self._evaluate(entry.value, (entry.origin,))
+            for path, entry in entries.items()
+            if entry
+        }
 
     def environment(self, origin: Origin) -> str:
         """Return the environment that a variable declares, or ""."""
@@ -121,6 +154,7 @@ class _Program:
             arguments=arguments,
             incomplete_reason=properties.reason if properties.is_unknown else NO_REASON,
             identities=identities(arguments),
+            destination=self._destination(body),
             guards=dict(self._guards(body)),
             ignored_changes=" ".join(map(snake, _option_items(body, "ignoreChanges"))) or None,
         )

@@ -18,6 +18,7 @@ from kafkalint.core.unknown_reasons import because, lacking
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.knowledge.version_boundaries import VersionRange
 from kafkalint.model.cluster import ModuleRelease
 from kafkalint.readers.cloud import alerts, cloudwatch_alarms
 from kafkalint.readers.cloud.resource import Reference, Resource, map_values, walk_values
@@ -47,7 +48,7 @@ from kafkalint.readers.terraform.remote_modules import FETCHED
 from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, as_uncommitted
 from kafkalint.readers.terraform.terragrunt import Unit
 from kafkalint.readers.unread_forms import installs_broker_chart
-from kafkalint.syntax.hcl.tree import Attribute, Block, Literal
+from kafkalint.syntax.hcl.tree import Attribute, Block, Literal, Object
 from kafkalint.syntax.text import Text
 
 _MAX_MODULES = 500
@@ -69,11 +70,35 @@ class DeclaredBlock(NamedTuple):
     block: Block
     scope: Scope
 
+    @property
+    def module(self) -> Module:
+        """The module instance that declares it."""
+        assert isinstance(self.scope.world, Module)
+        return self.scope.world
+
 
 class UnreadableModule(NamedTuple):
     """A module whose source is unavailable, with the reason."""
 
     reason: Reason
+
+
+class _FetchedModule(NamedTuple):
+    """An entry of the manifest that `terraform init` writes."""
+
+    key: str
+    source: str
+    version: str
+    directory: str
+
+    def serves(self, call: Block) -> bool:
+        """Return whether it has the source of a call, and a version that the call allows."""
+        source = call_source(call)
+        # The manifest adds the host of the registry.
+        if source not in (self.source, self.source.partition("/")[2]):
+            return False
+        constraint = _release(call).version.or_else("")
+        return not self.version or VersionRange.parse(self.version).meets(constraint)
 
 
 class RootModule:
@@ -112,6 +137,8 @@ class RootModule:
         self.always_on: set[str] = set()  # the addresses of clusters that need no inverted switch
         self.incomplete_reason = phrase("terraform.other-units") if in_units else NO_REASON
         self.modules = 0
+        self.unread_inputs: dict[str, tuple[DeclaredBlock, frozenset[str]]] = {}
+        """The calls of remote modules, each with the arguments that need no further comparison."""
         self.unread_alerts: dict[str, Resource] = {}
         self.remote_calls: list[Resource] = []  # of Kafka modules whose source is unavailable
         self.environments: dict[str, str] = {}  # by the address prefix of a module, outermost first
@@ -130,10 +157,16 @@ class RootModule:
         """Return a variable's externally supplied value."""
         return self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
 
-    def fetched(self, key: str) -> Configuration | None:
-        """Return a module that `terraform init` has fetched; None where it has not been run."""
-        directory = self._fetched.get(key)
-        configuration = self.loader.load(directory) if directory else None
+    def fetched(self, key: str, call: Block) -> Configuration | None:
+        """Return a module that `terraform init` has fetched; None where it has not been run.
+
+        It may have been run for another revision, in which the call has another name. Without the
+        call's source and version, the module that was fetched under its name stands in.
+        """
+        named = [module for module in self._fetched if module.key == key]
+        matching = [module for module in (*named, *self._fetched) if module.serves(call)]
+        candidates = matching or named
+        configuration = self.loader.load(candidates[0].directory) if candidates else None
         return configuration if configuration is not None and configuration.files else None
 
     @cached_property
@@ -147,24 +180,23 @@ class RootModule:
         return Value(name, provenance=Provenance.SUPPLIED) if name else None
 
     @cached_property
-    def _fetched(self) -> dict[str, str]:
-        """The directories of downloaded modules, by module key."""
+    def _fetched(self) -> list[_FetchedModule]:
         cache = posixpath.join(self.directory, FETCHED)
         try:
             text = self.loader.workspace.read(posixpath.join(cache, "modules.json"))
-            modules = json.loads(text.content)["Modules"] if text else []
-            relative_directories = [(str(module["Key"]), str(module["Dir"])) for module in modules]
+            entries = json.loads(text.content)["Modules"] if text else []
+            modules = [
+                _FetchedModule(
+                    key=str(entry["Key"]),
+                    source=str(entry.get("Source", "")),
+                    version=str(entry.get("Version", "")),
+                    directory=posixpath.normpath(posixpath.join(self.directory, str(entry["Dir"]))),
+                )
+                for entry in entries
+            ]
         except (InputError, ValueError, RecursionError, TypeError, KeyError):
-            return {}
-        directories = {
-            key: posixpath.normpath(posixpath.join(self.directory, path))
-            for key, path in relative_directories
-        }
-        return {
-            key: directory
-            for key, directory in directories.items()
-            if directory.startswith(f"{cache}/")
-        }
+            return []
+        return [module for module in modules if module.directory.startswith(f"{cache}/")]
 
     def path_from_here(self, directory: str) -> str:
         """Return `path.module`: a module's directory relative to the root module."""
@@ -224,6 +256,7 @@ class Module(EvaluationContext):
         uncertain: Value[Any] | None = None,
         key: str = "",
         release: ModuleRelease | None = None,
+        call: DeclaredBlock | None = None,
     ) -> None:
         super().__init__(root.budget)
         self.root = root
@@ -237,6 +270,7 @@ class Module(EvaluationContext):
         self.uncertain = uncertain
         self.key = key  # its name and those of the modules around it: "kafka.label"
         self.scope = Scope(self)
+        self._call = call
         self._values: dict[tuple[str, str], Value[Any]] = {}
         self._expansions: dict[Block, Expansion | None] = {}
         root.modules += 1
@@ -246,6 +280,21 @@ class Module(EvaluationContext):
             root.files.update(dict.fromkeys(configuration.files))
             root.notices.update(dict.fromkeys(configuration.notices))
         root.incomplete_reason = root.incomplete_reason or configuration.incomplete_reason
+
+    @property
+    def top(self) -> Module:
+        """The root module."""
+        return self._call.module.top if self._call else self
+
+    @cached_property
+    def providers(self) -> dict[str, DeclaredBlock]:
+        """The configurations that it inherits or declares, by a name such as "aws.west"."""
+        providers = _passed_providers(self._call) if self._call else {}
+        for block in self.configuration.providers:
+            alias = block.body.expression("alias")
+            suffix = f".{alias.value}" if isinstance(alias, Literal) else ""
+            providers[block.labels[0] + suffix] = DeclaredBlock(block, self.scope)
+        return providers
 
     # Name resolution for expressions.
 
@@ -381,9 +430,19 @@ class Module(EvaluationContext):
                 return passed
         default = declaration.body.attributes.get("default")
         may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
-        if default is None or may_be_set_by_unit:
+        if default is None or may_be_set_by_unit or self._is_other_release:
             return None
         return self._default(name, default)
+
+    @cached_property
+    def _is_other_release(self) -> bool:
+        """Whether the call was written for another release than the fetched one.
+
+        An input that this release lacks may have set any of its variables.
+        """
+        is_fetched = bool(self.published and self.configuration.files)
+        passed = (self.call_arguments or {}).keys()
+        return is_fetched and not passed <= self.configuration.variables.keys()
 
     def _unset_reason(self, name: str) -> Reason:
         if self.published:
@@ -521,8 +580,7 @@ class Module(EvaluationContext):
 def _configured_attribute(target: DeclaredBlock, address: str, name: str) -> Value[Any] | None:
     """Return an attribute that the block's arguments determine, or None if its provider does."""
     block, scope = target
-    owner = scope.world
-    assert isinstance(owner, Module)
+    owner = target.module
     if name == "rendered" and block.labels[0] in templates.RENDERERS:
         render = templates.RENDERERS[block.labels[0]]
         return owner._cached(address, name, lambda: render(block.body, scope))
@@ -574,6 +632,7 @@ def _register_call(
     source = _load_source(caller, block)
     if isinstance(source, UnreadableModule):
         root.registry[address] = source
+        root.unread_inputs[address] = call, frozenset()
         if _deploys_kafka(caller, block):
             inputs = bodies.arguments(block.body, scope)
             remote_call = Resource("module", address, block.origin, inputs, related=caller.related)
@@ -583,6 +642,11 @@ def _register_call(
     if root.modules >= _MAX_MODULES:
         raise BudgetExceeded(phrase("limit.modules", limit=_MAX_MODULES))
     configuration, published = source
+    if published and not caller.published:
+        evaluated = frozenset(configuration.variables)
+        if not configuration.files:  # The table of version boundaries covers a bundled model.
+            evaluated |= {"source", "version"}
+        root.unread_inputs[address] = call, evaluated
     release = caller.release
     if release is None and published:
         release = _release(block)
@@ -602,7 +666,20 @@ def _register_call(
         uncertain=uncertain or caller.uncertain,
         key=_manifest_key(caller, block),
         release=release,
+        call=call,
     )
+
+
+def _passed_providers(call: DeclaredBlock) -> dict[str, DeclaredBlock]:
+    available = call.module.providers
+    providers = dict(available)
+    passed = call.block.body.expression("providers")
+    if not isinstance(passed, Object):
+        return providers
+    for element in passed.elements:
+        if element.value.source in available:
+            providers[element.key.source] = available[element.value.source]
+    return providers
 
 
 def _release(block: Block) -> ModuleRelease:
@@ -653,7 +730,7 @@ def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | Un
             if refusal
             else missing,
         )
-    fetched = module.root.fetched(_manifest_key(module, block))
+    fetched = module.root.fetched(_manifest_key(module, block), block)
     if fetched is not None:
         return fetched, remote_modules.registry_address(source)
     reason = phrase("terraform.module-not-installed", source=source or "its source")

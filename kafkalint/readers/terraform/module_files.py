@@ -52,12 +52,12 @@ class Configuration:
         self.private: set[str] = set()  # set by a file that Git ignores
         self.notices: list[Notice] = []
         self.incomplete_reason = NO_REASON
-        self.has_backend = False
+        self.backends: list[Block] = []
 
     @property
     def is_reusable(self) -> bool:
         """Whether it is written to be called, rather than to be applied as a root module."""
-        if self.has_backend or self.variable_values or not self.variables:
+        if self.backends or self.variable_values or not self.variables:
             return False
         return not self.providers or "modules" in self.directory.split("/")
 
@@ -73,7 +73,7 @@ class Configuration:
                 typed = self.resources if block.type == "resource" else self.data
                 _declare(typed, (labels[0], labels[1]), block, is_override)
             elif block.type == "terraform":
-                self.has_backend |= any(map(block.body.of_type, ("backend", "cloud")))
+                self.backends += block.body.of_type("backend", "cloud")
             elif block.type == "provider" and len(labels) == 1:
                 self.providers.append(block)
             elif len(labels) == 1 and block.type in ("variable", "output", "module"):

@@ -19,7 +19,7 @@ from kafkalint.readers.cloud.assembled_text import map_locations
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.readers.machines import MACHINE_TYPES
-from kafkalint.readers.terraform import bodies, provisioners, remote_modules
+from kafkalint.readers.terraform import bodies, comparison_inputs, provisioners, remote_modules
 from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.terraform.evaluation.scope import Scope
 from kafkalint.readers.terraform.evaluation.values import unknown_from
@@ -84,6 +84,8 @@ def build_stack(root: RootModule) -> Stack:
         defaults=defaults,
         provisioning=tuple(provisioners.of_machines(root)) if has_machines else (),
         secrets=frozenset(root.loader.workspace.concealed),
+        other_blocks=comparison_inputs.other_blocks(root, modules),
+        expressions_at=comparison_inputs.HclExpressions(root).at,
     )
 
 
@@ -204,6 +206,7 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
         arguments=arguments,
         related=related,
         identities=identities(arguments),
+        destination=comparison_inputs.destination(module, block),
         guards=_guards(module, block, scope),
         module=module.release,
         ignored_changes=_ignored_changes(block),

@@ -346,7 +346,7 @@ class _Deployer(NamedTuple):
         if _is_production(directory) and environment_word(caller).lower() in DEVELOPMENT:
             return True
         configuration = self.loader.load(directory)
-        if configuration.has_backend:
+        if configuration.backends:
             return True
         is_trial = is_illustration(posixpath.join(caller, ""), posixpath.join(directory, ""))
         return is_trial and bool(configuration.providers)

@@ -86,9 +86,9 @@ def _heading(report: Report, style: Style) -> str:
 
 def _unaffected(report: Report) -> str:
     if report.unchecked_deployments:
-        return "This change affects no Kafka cluster that was checked."
+        return "kafkalint found no change to a Kafka cluster that it checked."
     has_clusters = report.clusters or any(note.kind == "compared" for note in report.notices)
-    return "This change affects no Kafka cluster." if has_clusters else _NOT_FOUND
+    return "kafkalint found no change to a Kafka cluster." if has_clusters else _NOT_FOUND
 
 
 def _total(report: Report, style: Style) -> Iterator[str]:

@@ -143,6 +143,8 @@ def _status_changes(report: Report, cluster: Cluster) -> Iterator[str]:
 def _without_effects(report: Report, cluster: Cluster) -> str:
     if any(gap.cluster and gap.cluster.id == cluster.id for gap in report.gaps):
         return "unknown, because the check is incomplete"
+    if any(notice.is_about_edit and notice.path == cluster.path for notice in report.notices):
+        return "unknown, because it was not fully compared"
     if cluster in report.clusters:
         return "changes the cluster, but no data loss, outage or restart was found"
     return "the cluster is no longer found"

@@ -4,6 +4,7 @@ variable "create" { default = true }
 variable "create_sg" { default = true }
 variable "security_group_id" { default = null }
 variable "name" { default = null }
+variable "description" { default = "Security Group managed by Terraform" }
 variable "vpc_id" { default = null }
 variable "ingress_cidr_blocks" { default = [] }
 variable "ingress_ipv6_cidr_blocks" { default = [] }
@@ -59,9 +60,10 @@ locals {
 }
 
 resource "aws_security_group" "this" {
-  count  = var.create && var.create_sg ? 1 : 0
-  name   = var.name
-  vpc_id = var.vpc_id
+  count       = var.create && var.create_sg ? 1 : 0
+  name        = var.name
+  description = var.description
+  vpc_id      = var.vpc_id
 }
 
 resource "aws_security_group_rule" "ingress_rules" {

@@ -22,6 +22,7 @@ from kafkalint.core.record import replace
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Cluster, Gaps, Unit
 from kafkalint.readers.cloud import alerts
+from kafkalint.readers.cloud.platforms._infrastructure import InfrastructureReader
 from kafkalint.readers.cloud.platforms.kafka_provider import merge_provider_topics
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading
@@ -91,10 +92,7 @@ def clusters(stack: Stack) -> Reading:
     if types & {"kafka_topic", "kafka_acl", "kafka_quota"}:
         reading.clusters[:] = merge_provider_topics(stack, reading.clusters)
     described = reading.clusters or _vacated(stack)
-    reading.clusters[:] = [
-        replace(cluster, source=replace(cluster.source, stacks=(stack.state,)))
-        for cluster in described
-    ]
+    reading.clusters[:] = list(_in_stack(described, stack))
     reading.notices.extend(_unread_services(stack))
     if stack.environment or stack.enabled_by:
         unit = Unit(
@@ -106,6 +104,14 @@ def clusters(stack: Stack) -> Reading:
         reading.clusters[:] = [replace(cluster, unit=unit) for cluster in reading.clusters]
     reading.alerts.extend(alerts.read(stack))
     return reading
+
+
+def _in_stack(described: Iterable[Cluster], stack: Stack) -> Iterator[Cluster]:
+    reader = InfrastructureReader(stack)
+    for cluster in described:
+        infrastructure = reader.read(cluster) if stack.state.tool else None
+        source = replace(cluster.source, stacks=(stack.state,), infrastructure=infrastructure)
+        yield replace(cluster, source=source)
 
 
 def _vacated(stack: Stack) -> Iterator[Cluster]:

@@ -190,12 +190,12 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
     collection = evaluate(expression.of, scope)
     key = evaluate(expression.key, scope)
     if collection.is_unknown:
-        return collection
+        return _with_operands(collection, key)
     data = collection.known_part
     if isinstance(data, Reference):
         return _index_reference(collection, key, scope)
     if (unknown_key := tf.find_unknown(key)) is not None:
-        return _any_item(data, unknown_key)
+        return _with_operands(_any_item(data, unknown_key), collection)
     if not isinstance(data, tuple):
         return _member(collection, tf.to_text(key.data), scope)
     number = tf.to_integer(key.data)
@@ -203,6 +203,11 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
         raise tf.EvaluationError(phrase("hcl.missing-item", index=number))
     item: Value[Any] = data[number]
     return item
+
+
+def _with_operands(result: Value[Any], *operands: Value[Any]) -> Value[Any]:
+    """Add the origins of its operands to an unknown result, so that an edit of them is noticed."""
+    return result.at(tf.places((result, *operands))) if result.is_unknown else result
 
 
 def _index_reference(value: Value[Reference], key: Value[Any], scope: Scope) -> Value[Any]:
@@ -460,7 +465,7 @@ def _result(name: str, arguments: list[Value[Any]], scope: Scope) -> Value[Any]:
     try:
         result = _apply(FUNCTIONS[name], arguments, scope)
     except tf.NotKnown as stopped:
-        result = stopped.value
+        result = _with_operands(stopped.value, *arguments)
     except (LookupError, TypeError, ValueError, OverflowError):
         raise tf.EvaluationError(phrase("hcl.invalid-arguments", name=name)) from None
     if name in ("min", "max"):  # The chosen argument supplies the result.

@@ -31,6 +31,7 @@ from kafkalint.readers.cloud.assembled_text import (
     substitutions_of,
 )
 from kafkalint.readers.cloud.resource import (
+    MAX_ORIGINS,
     Reference,
     map_values,
     plain,
@@ -229,7 +230,7 @@ def join_parts(parts: Iterable[TextPart], scope: Scope, *around: Origin) -> Valu
     """Concatenate parts, keeping only their origins that lie outside `around`."""
     text = concatenate(parts, around, *(around or (Origin(""),)))
     scope.world.budget.write(len(text.known_part or ""))
-    return text.at(text.origins[len(around) :][: tf.MAX_ORIGINS])
+    return text.at(text.origins[len(around) :][:MAX_ORIGINS])
 
 
 def text_part(value: Value[Any], placeholder: str = "") -> TextPart:

@@ -14,9 +14,8 @@ from kafkalint.core.errors import ReasonError
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, all_origins
-from kafkalint.readers.cloud.resource import Reference, walk_values
+from kafkalint.readers.cloud.resource import MAX_ORIGINS, Reference, is_data_source, walk_values
 
-MAX_ORIGINS = 12
 # The decimal digits that a float preserves; Terraform's numbers are more precise.
 _MAX_DIGITS = 15
 ANY_INSTANCE = "[*]"
@@ -80,7 +79,7 @@ def require_known(*values: Value[Any]) -> None:
     """Raise NotKnown if any value is unknown, absent or a reference."""
     unknown = find_unknown(*values)
     if unknown is not None:
-        raise NotKnown(unknown_from(unknown.reason, unknown))
+        raise NotKnown(unknown_from(unknown.reason, unknown).at(places((unknown, *values))))
 
 
 def unknown_inside(value: Value[Any]) -> Value[Any] | None:
@@ -93,7 +92,7 @@ def unknown_inside(value: Value[Any]) -> Value[Any] | None:
 
 def deferred_reason(reference: Reference) -> Reason:
     """Return the reason why a resource or data source attribute is not known yet."""
-    is_data = reference.address.startswith("data.") or ".data." in reference.address
+    is_data = is_data_source(reference.address)
     return phrase(
         "terraform.data-source" if is_data else "terraform.attribute", name=str(reference)
     )

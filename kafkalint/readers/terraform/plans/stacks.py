@@ -135,6 +135,7 @@ def _state(document: Document, stack: Stack) -> StackState:
             for resource in resources
             if resource.address in deleted and resource.address in planned
         ),
+        is_plan=document.kind == "plan",
         prior=tuple(platforms.clusters(deployed).clusters),
     )
 

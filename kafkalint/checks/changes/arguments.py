@@ -1,0 +1,241 @@
+"""Compares every argument of the resources on which a cluster runs.
+
+`provisioning` compares the values of those arguments that a managed cluster has in the table of
+update behaviours. This module has only fingerprints, so its results contain names and no values.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Literal, NamedTuple
+
+from kafkalint.checks.changes.provisioning import updates
+from kafkalint.core.values import Origin
+from kafkalint.knowledge.resource_updates import UpdateBehaviour
+from kafkalint.model import Transition
+from kafkalint.model.cluster import Provisioned, StackState, is_within, without_keys
+from kafkalint.model.facts import once
+from kafkalint.model.fingerprint import Fingerprint, digest
+
+
+class ChangedArgument(NamedTuple):
+    """An argument that differs between the revisions, and what that does to its resource."""
+
+    address: str
+    path: str
+    action: Literal["replace", "stop", "unchecked"]
+    origins: tuple[Origin, ...]
+
+    @property
+    def name(self) -> str:
+        """Its name in reports, which the instances of a resource share."""
+        if self.path.startswith(("provider.", "backend.", "cloud.")):
+            return self.path
+        return f"{without_keys(self.address)}.{self.path}"
+
+
+class Replacement(NamedTuple):
+    """Why a resource is replaced.
+
+    Attributes:
+        cause: An argument of the resource, or of one that it depends on.
+        protected: The address of a resource on the way that cannot be deleted, or "".
+    """
+
+    cause: ChangedArgument
+    protected: str
+
+
+class _Versions(NamedTuple):
+    old: Provisioned
+    new: Provisioned
+
+
+@once
+def _kept_resources(transition: Transition) -> Mapping[str, _Versions]:
+    """Return the resources that both revisions have, by their address in the head."""
+    base = transition.base.source.infrastructure
+    head = transition.head.source.infrastructure
+    if not base or not head or transition.base.source.reader != transition.head.source.reader:
+        return {}
+    if not transition.must_keep_storage and transition.base.path != transition.head.path:
+        return {}
+    kept = {}
+    for old in base.resources.values():
+        new = head.successor(old.address)
+        if new and new.type == old.type:
+            kept[new.address] = _Versions(old, new)
+    return kept
+
+
+@once
+def changed_arguments(transition: Transition) -> tuple[ChangedArgument, ...]:
+    """Return the changed arguments, except those that are harmless or that `updates` decides.
+
+    A plan decides itself what is replaced, so for a plan only stops are returned.
+    """
+    head = transition.head.source.infrastructure
+    if head is None:
+        return ()
+    changes: list[ChangedArgument] = []
+    for versions in _kept_resources(transition).values():
+        changes += _changes(transition, versions, head.stack)
+    if head.stack.prior:
+        return tuple(change for change in changes if change.action == "stop")
+    return tuple(changes)
+
+
+def _changes(
+    transition: Transition, versions: _Versions, stack: StackState
+) -> Iterator[ChangedArgument]:
+    old, new = versions
+    managed = transition.head.provisioned
+    for path in sorted(old.fingerprints.keys() | new.fingerprints.keys()):
+        row = new.behaviour(path)
+        is_omitted = path not in new.fingerprints
+        if new.ignores(path) or (row and is_omitted and row.keeps_omitted(stack.tool)):
+            continue
+        before = _comparable(old, path, row, stack)
+        after = _comparable(new, path, row, stack)
+        if before == after:
+            continue
+
+        is_certain = _certainly_differ(before, after, row, stack)
+        origins = () if is_omitted else new.fingerprints[path].origins
+        change = ChangedArgument(new.address, path, "unchecked", origins)
+        if managed and managed.address == new.address:
+            if not _is_decided_by_value(transition, path, row, (before, after), is_certain):
+                yield change
+        elif classified := _classified(change, row, is_certain):
+            yield classified
+
+
+def _classified(
+    change: ChangedArgument, row: UpdateBehaviour | None, is_certain: bool
+) -> ChangedArgument | None:
+    """Return a change with the action of its row, or None if it is harmless."""
+    if row is None:
+        return change
+    if row.actions == "stop":
+        return change._replace(action="stop")
+    if row.actions == "replace" and is_certain:
+        return change._replace(action="replace")
+    return change if row.actions else None
+
+
+def _comparable(
+    resource: Provisioned, path: str, row: UpdateBehaviour | None, stack: StackState
+) -> Fingerprint | None:
+    """Return an argument or its default, without locations and with the addresses after moves."""
+    argument = resource.fingerprints.get(path)
+    if argument is None:
+        return Fingerprint(digest(row.default)) if row and row.default is not None else None
+    references = {(stack.destination(address), name) for address, name in argument.references}
+    return Fingerprint(argument.literal, frozenset(references), argument.unresolved)
+
+
+def _certainly_differ(
+    before: Fingerprint | None,
+    after: Fingerprint | None,
+    row: UpdateBehaviour | None,
+    stack: StackState,
+) -> bool:
+    """Return whether two different fingerprints cannot resolve to the same value."""
+    if before is None or after is None:
+        return False
+    if row and row.is_script and before.literal != after.literal:
+        return True
+    if before.unresolved or after.unresolved:
+        return False
+    if before.references == after.references:
+        return True
+    if before.literal != after.literal:
+        return False  # A literal may be the ID of the resource that takes its place.
+    known = {address for address, _ in before.references}
+    added = {address for address, _ in after.references} - known
+    return any(without_keys(address) not in stack.imported for address in added)
+
+
+def _is_decided_by_value(
+    transition: Transition,
+    path: str,
+    row: UpdateBehaviour | None,
+    versions: tuple[Fingerprint | None, Fingerprint | None],
+    is_certain: bool,
+) -> bool:
+    """Return whether `updates` or the rules for settings cover an argument of a managed cluster."""
+    if any(is_within(path, update.argument) for update in updates(transition)):
+        return True
+    present = [argument for argument in versions if argument]
+    if row is None or any(argument.unresolved for argument in present):
+        return False
+    is_modelled = bool(row.field) or not row.actions
+    return is_certain or (is_modelled and len(present) == 1)
+
+
+@once
+def replacements(transition: Transition) -> Mapping[str, Replacement]:
+    """Return the resources that changed arguments certainly replace, by address in the head."""
+    kept = _kept_resources(transition)
+    pending = [
+        (change.address, Replacement(change, ""))
+        for change in changed_arguments(transition)
+        if change.action == "replace"
+    ]
+    dependents = _dependents(kept) if pending else {}
+    replaced: dict[str, Replacement] = {}
+    for address, replacement in pending:  # grows while it runs
+        if address in replaced:
+            continue
+        if is_protected(*kept[address]):
+            replacement = replacement._replace(protected=address)
+        replaced[address] = replacement
+        pending += [(dependent, replacement) for dependent in dependents.get(address, ())]
+    return replaced
+
+
+def _dependents(kept: Mapping[str, _Versions]) -> dict[str, list[str]]:
+    """Return the resources that are replaced together with each resource."""
+    dependents: dict[str, list[str]] = {}
+    for _, resource in kept.values():
+        for path, argument in resource.fingerprints.items():
+            row = resource.behaviour(path)
+            if row is None or not row.is_immutable or resource.ignores(path):
+                continue
+            for address, attribute in argument.references:
+                # An attribute that the files set has the same value in the new resource.
+                if address in kept and attribute not in kept[address].new.fingerprints:
+                    dependents.setdefault(address, []).append(resource.address)
+    return dependents
+
+
+def is_protected(old: Provisioned, new: Provisioned) -> bool:
+    """Return whether the tool or the service refuses to delete a resource that keeps its block."""
+    return "prevent_destroy" in new.guards or not old.guards.isdisjoint({"protect", "service"})
+
+
+def stopped_machines(transition: Transition) -> dict[str, ChangedArgument]:
+    """Return the machines that are stopped and started again, each with a cause."""
+    infrastructure = transition.head.source.infrastructure
+    replaced = set(replacements(transition))
+    if infrastructure:
+        replaced.update(address for _, address in infrastructure.stack.replaced)
+    return {
+        change.address: change
+        for change in changed_arguments(transition)
+        if change.action == "stop" and change.address not in replaced
+    }
+
+
+def unchecked_arguments(transition: Transition) -> list[ChangedArgument]:
+    """Return the changed arguments whose effect on the cluster no other problem reports."""
+    replaced = replacements(transition)
+    lost = set()
+    for machine in transition.head.machines:
+        lost.update(replaced.keys() & {machine.address, *machine.volumes})
+    reported = {replaced[address].cause.address for address in lost} | lost
+    return [
+        change
+        for change in changed_arguments(transition)
+        if change.action != "stop" and change.address not in reported
+    ]

@@ -1,0 +1,126 @@
+"""Finds the resources of a stack whose changes can replace or stop a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import cached_property
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.knowledge.resource_updates import update_behaviours
+from kafkalint.model import Cluster
+from kafkalint.model.cluster import (
+    Infrastructure,
+    Machine,
+    Provisioned,
+    is_within,
+    without_keys,
+)
+from kafkalint.readers.cloud import fingerprints
+from kafkalint.readers.cloud.platforms._kafka import provisioned
+from kafkalint.readers.cloud.resource import Reference, Resource, Stack
+
+_NAME = regex(r"[\w-]++(?:\.[\w-]++)*+")
+_MODULE = regex(r"module\.[\w-]+\.")
+
+
+class InfrastructureReader:
+    """Follows the references of one stack. Its clusters share the resources that it has read."""
+
+    def __init__(self, stack: Stack) -> None:
+        self._stack = stack
+        self._declared = {resource.address: resource for resource in stack.resources}
+        self._addresses = frozenset(self._declared)
+        self._results: dict[Resource, tuple[Provisioned, list[str]]] = {}
+
+    def read(self, cluster: Cluster) -> Infrastructure | None:
+        """Return the resources of a cluster, or None if the stack only declares its parts."""
+        pending: list[str] = []
+        own: dict[str, Resource] = {}
+        if cluster.provisioned:
+            own[cluster.provisioned.address] = self._resource(cluster.provisioned)
+        for machine in cluster.machines:
+            own[machine.address] = _with_disks(self._resource(machine), machine)
+            pending += [*machine.attachments, *machine.volumes]
+        if not own:
+            return None
+
+        pending = [*own, *pending]
+        resources: dict[str, Provisioned] = {}
+        for address in pending:  # grows while it runs
+            if address in resources:
+                continue
+            if resource := own.get(address) or self._find(address):
+                resources[address], dependencies = self._result(resource)
+                pending += dependencies
+        return Infrastructure(self._stack.state, resources, self._addresses)
+
+    def _resource(self, part: Provisioned | Machine) -> Resource:
+        # In Pulumi, resources of different types may have the same name.
+        resource = self._stack.find(Value(Reference(part.address)), part.type)
+        return resource or self._declared[part.address]
+
+    def _find(self, address: str) -> Resource | None:
+        if address not in self._declared and address in self._stack.other_blocks:
+            self._declared[address] = self._stack.other_blocks[address]()
+        return self._declared.get(address)
+
+    def _result(self, resource: Resource) -> tuple[Provisioned, list[str]]:
+        """Return a resource with its fingerprints, and the addresses on which it depends."""
+        if resource in self._results:
+            return self._results[resource]
+        arguments = fingerprints.arguments_of(resource, self._stack)
+        by_path = {path: argument.fingerprint for path, argument in arguments.items()}
+        result = replace(provisioned(resource), arguments={}, fingerprints=by_path)
+        dependencies = self._enclosing_calls(resource.address)
+        for path, argument in arguments.items():
+            if _may_replace(result, path):
+                dependencies += sorted(address for address, _ in argument.fingerprint.references)
+                dependencies += self._mentioned(argument.expressions, resource.address)
+        self._results[resource] = result, dependencies
+        return result, dependencies
+
+    def _enclosing_calls(self, address: str) -> list[str]:
+        return [call for call in _prefixes(address) if call in self._stack.other_blocks]
+
+    def _mentioned(self, expressions: Iterable[str], user: str) -> Iterator[str]:
+        """Yield the instances that expressions may mean, in a module or in one of its callers."""
+        modules = [""]
+        for call in _MODULE.findall(without_keys(user)):
+            modules.append(modules[-1] + call)
+        for name in _NAME.findall(without_keys(" ".join(sorted(expressions)))):
+            for block in _prefixes(name):
+                for module in modules:
+                    yield from self._instances.get(module + block, ())
+
+    @cached_property
+    def _instances(self) -> dict[str, list[str]]:
+        instances: dict[str, list[str]] = {}
+        for address in sorted({*self._addresses, *self._stack.other_blocks}):
+            instances.setdefault(without_keys(address), []).append(address)
+        return instances
+
+
+def _prefixes(name: str) -> list[str]:
+    # Our limit: no address has more parts, and the name may be any text.
+    parts = name.split(".", 60)
+    return [".".join(parts[:count]) for count in range(1, len(parts) + 1)]
+
+
+def _with_disks(resource: Resource, machine: Machine) -> Resource:
+    """Return a machine with an argument that changes when a volume is attached or detached."""
+    attachments = tuple(Value(Reference(address)) for address in machine.attachments)
+    arguments = resource.arguments | {"volume_attachments": Value(attachments, (resource.anchor,))}
+    return replace(resource, arguments=arguments)
+
+
+def _may_replace(resource: Provisioned, path: str) -> bool:
+    """Return whether an argument can replace its resource. For an unlisted type, each one can."""
+    rows = update_behaviours(resource.type)
+    if resource.ignores(path):
+        return False
+    if not rows or is_within(path, "provider"):
+        return True
+    replacing = [row.argument for row in resource.behaviours if row.actions == "replace"]
+    return any(is_within(path, name) or is_within(name, path) for name in replacing)

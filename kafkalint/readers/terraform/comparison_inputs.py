@@ -1,0 +1,116 @@
+"""What the comparison of two revisions needs of a root module, besides its resources."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from functools import partial
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.knowledge.platforms import cluster_types
+from kafkalint.readers.cloud.resource import Resource
+from kafkalint.readers.machines import MACHINE_TYPES
+from kafkalint.readers.terraform import bodies, remote_modules
+from kafkalint.readers.terraform.module import DeclaredBlock, Module, RootModule
+from kafkalint.syntax.hcl.tree import Block
+from kafkalint.syntax.text import Lines
+
+_PROVIDER_LOCATION = ("region", "zone", "project", "subscription_id")
+_BACKEND_LOCATION = frozenset(
+    """
+    address bucket container_name hostname key organization path prefix region schema_name
+    secret_suffix storage_account_name workspace_key_prefix workspaces
+    """.split()
+)
+"""The arguments that select a state (Terraform documentation, "Backend block configuration")."""
+_ASSIGNMENT = regex(r'\A"?[\w-]++"?\s*+=(?!=)')
+_TOKEN = regex(r'"(?:[^"\\\n]|\\.)*+"?|(?:#|//).*|[\w.\[\]*-]++|[^\s,]')
+_PASSES_ON = regex(r'(?:var|local)\.[\w-]++|variable "?[\w-]++"?')
+
+
+def destination(module: Module, resource: Block) -> dict[str, Value[object]]:
+    """Return the region of a cluster or a machine, and the location of its state, by path."""
+    if resource.labels[0] not in cluster_types() | MACHINE_TYPES:
+        return {}
+    selected = resource.body.expression("provider")
+    name = selected.source if selected else resource.labels[0].partition("_")[0]
+    values: dict[str, Value[object]] = {}
+    if provider := module.providers.get(name):
+        for argument in _PROVIDER_LOCATION:
+            values[f"provider.{argument}"] = _argument(provider, argument)
+    for block in module.root.configuration.backends:
+        backend = DeclaredBlock(block, module.top.scope)
+        for argument in _BACKEND_LOCATION.intersection(bodies.argument_names(block.body)):
+            path = ".".join((block.type, *block.labels, argument))
+            values[path] = _argument(backend, argument)
+    return values
+
+
+def other_blocks(root: RootModule, modules: Iterable[Module]) -> dict[str, Callable[[], Resource]]:
+    """Return the data sources and the calls of remote modules by address, not yet evaluated."""
+    blocks: dict[str, Callable[[], Resource]] = {}
+    for module in modules:
+        for block in module.configuration.data.values():
+            for address, source in module.declared(block).items():
+                blocks[address] = partial(_resource, address, source, frozenset())
+    for address, (call, evaluated) in root.unread_inputs.items():
+        blocks[address] = partial(_resource, address, call, evaluated)
+    return blocks
+
+
+def _resource(address: str, declared: DeclaredBlock, omitted: frozenset[str]) -> Resource:
+    block = declared.block
+    names = bodies.argument_names(block.body).keys() - bodies.META - omitted
+    arguments = {name: _argument(declared, name) for name in sorted(names)}
+    return Resource(block.type, address, block.origin, arguments)
+
+
+def _argument(declared: DeclaredBlock, name: str) -> Value[object]:
+    try:
+        value = bodies.argument(name, declared.block.body, declared.scope)
+    except BudgetExceeded as error:
+        piece = declared.block.body.attributes.get(name) or declared.block
+        value = unknown(error.reason, piece.origin)
+    return value.at(tuple(filter(remote_modules.is_user_source, value.origins)))
+
+
+class HclExpressions:
+    """Finds the source of expressions by their position in the files of a root module."""
+
+    def __init__(self, root: RootModule) -> None:
+        self._workspace = root.loader.workspace
+        self._paths = {*root.files, *root.read, *(root.unit.files if root.unit else ())}
+        self._lines: dict[str, Lines | None] = {}
+        self._texts: dict[Origin, str] = {}
+
+    def at(self, origins: Iterable[Origin]) -> list[str]:
+        """Return the expressions without layout and comments, except those that pass a value on."""
+        texts = (self._text(origin.plain) for origin in origins)
+        return [text for text in texts if text and not _PASSES_ON.fullmatch(text)]
+
+    def _text(self, origin: Origin) -> str:
+        if origin not in self._texts:
+            tokens = _TOKEN.findall(_ASSIGNMENT.sub("", self._source(origin)))
+            code = (token for token in tokens if not token.startswith(("#", "//")))
+            self._texts[origin] = " ".join(code)
+        return self._texts[origin]
+
+    def _source(self, origin: Origin) -> str:
+        lines = self._file(origin.path)
+        span = origin.span
+        if lines is None or span is None or span.end_line > len(lines.starts):
+            return ""
+        start = lines.starts[span.line - 1] + span.column - 1
+        end = lines.starts[span.end_line - 1] + span.end_column - 1
+        return lines.text.content[start:end]
+
+    def _file(self, path: str) -> Lines | None:
+        if path not in self._lines:
+            self._lines[path] = None
+            with suppress(InputError):
+                if path in self._paths and (text := self._workspace.read(path)):
+                    self._lines[path] = Lines(text)
+        return self._lines[path]

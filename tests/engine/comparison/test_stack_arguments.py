@@ -1,0 +1,335 @@
+"""A pull request compares every argument of the resources on which a cluster runs."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from pathlib import Path
+from textwrap import indent
+
+import pytest
+from checked_changes import Check, Result
+from directories import write
+from machine_stacks import TEMPLATE, ZONE, instance_values, plan, rendered, terraform
+
+from kafkalint.cli import run
+from kafkalint.model.fingerprint import digest
+
+pytestmark = pytest.mark.slow
+
+MSK = """\
+terraform {
+  backend "s3" {
+    key     = "orders.tfstate"
+    profile = "deploy"
+  }
+}
+provider "aws" { region = "eu-west-1" }
+provider "aws" {
+  alias  = "certificates"
+  region = "us-east-1"
+}
+variable "subnets" {}
+resource "aws_vpc" "main" { cidr_block = "10.0.0.0/16" }
+resource "aws_security_group" "kafka" {
+  description = "Brokers"
+  vpc_id      = aws_vpc.main.id
+  tags        = { Team = "shop" }
+}
+resource "aws_security_group" "web" { description = "Storefront" }
+resource "aws_msk_cluster" "orders" {
+  cluster_name           = "orders"
+  kafka_version          = "3.9.x"
+  number_of_broker_nodes = 3
+  broker_node_group_info {
+    instance_type   = "kafka.m5.large"
+    client_subnets  = slice(var.subnets, 0, 3)
+    security_groups = [aws_security_group.kafka.id]
+  }
+  encryption_info { encryption_at_rest_kms_key_arn = "arn:aws:kms:eu-west-1:1:key/1" }
+}
+"""
+VOLUMES = f"""
+resource "aws_ebs_volume" "data" {{
+  count             = 3
+  availability_zone = {ZONE}
+  encrypted         = false
+  size              = 100
+}}
+resource "aws_volume_attachment" "data" {{
+  count       = 3
+  instance_id = aws_instance.node[count.index].id
+  volume_id   = aws_ebs_volume.data[count.index].id
+}}
+"""
+CLOUDFORMATION = f"""\
+Parameters:
+  Image:
+    Description: The image
+    Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
+    Default: /images/stable
+Mappings:
+  Regions:
+    eu-west-1: {{Key: ireland}}
+    us-east-1: {{Key: virginia}}
+Resources:
+  Network:
+    Type: AWS::EC2::VPC
+    Properties: {{CidrBlock: 10.0.0.0/16}}
+  Subnet:
+    Type: AWS::EC2::Subnet
+    Properties: {{VpcId: !Ref Network}}
+  Placement:
+    Type: AWS::EC2::PlacementGroup
+    Properties: {{Strategy: spread}}
+  Broker:
+    Type: AWS::EC2::Instance
+    Properties:
+      ImageId: !Ref Image
+      InstanceType: m7i.large
+      KeyName: !FindInMap [Regions, !Ref "AWS::Region", Key]
+      PlacementGroupName: !Ref Placement
+      PrivateIpAddress:
+        Fn::ImportValue: first-address
+      SubnetId: !Ref Subnet
+      UserData:
+        Fn::Base64: |
+{indent(rendered(1, "a"), " " * 10)}
+"""
+PULUMI = f"""\
+name: orders
+runtime: yaml
+variables:
+  image:
+    fn::invoke:
+      function: aws:ec2:getAmi
+      arguments: {{nameRegex: stable}}
+resources:
+  ireland:
+    type: pulumi:providers:aws
+    properties: {{region: eu-west-1}}
+  subnet:
+    type: aws:ec2:Subnet
+    properties: {{cidrBlock: 10.0.0.0/24}}
+  broker:
+    type: aws:ec2:Instance
+    options:
+      provider: ${{ireland}}
+    properties:
+      ami: ${{image.id}}
+      subnetId: ${{subnet.id}}
+      userData: |
+{indent(rendered(1, "a"), " " * 8)}
+"""
+
+
+def edit(check: Check, files: Mapping[str, str], old: str, new: str) -> Result:
+    head = {path: text.replace(old, new) for path, text in files.items()}
+    assert head != files
+    return check(files, head)
+
+
+def effects(result: Result) -> str:
+    return " ".join(dict(result.effects))
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ("Brokers", "Kafka brokers", "deletes-data"),
+        ('description = "Brokers"', "", "deletes-data"),
+        ("10.0.0.0/16", "10.1.0.0/16", "deletes-data"),
+        ('"Brokers"', '"Kafka"\n  lifecycle { prevent_destroy = true }', "refused"),
+        ('"Brokers"', '"Kafka"\n  lifecycle { ignore_changes = [description] }', ""),
+        ("aws_vpc.main.id", '"vpc-1"', "unchecked"),
+        ("0, 3", "3, 6", "unchecked"),
+        ("0, 3", "0, # the first\n 3", ""),
+        ('"eu-west-1"', '"eu-west-2"', "unchecked"),
+        ("  cluster_name", "  provider = aws.certificates\n  cluster_name", "unchecked"),
+        ("orders.tfstate", "kafka.tfstate", "unchecked"),
+        ("us-east-1", "us-east-2", ""),
+        ("deploy", "release", ""),
+        ("shop", "checkout", ""),
+        ("Storefront", "Web", ""),
+        ("  encryption_info", "# encryption_info", ""),
+        ("m5.large", "m5.xlarge", "restarts"),
+    ],
+)
+def test_managed_cluster(check: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check, {"main.tf": MSK}, old, new)) == expected
+
+
+def test_ignored_argument_passes_on_no_replacement(check: Check) -> None:
+    ignored = "  lifecycle { ignore_changes = [broker_node_group_info] }\n  cluster_name"
+    files = {"main.tf": MSK.replace("  cluster_name", ignored)}
+
+    assert effects(edit(check, files, "Brokers", "Kafka")) == ""
+
+
+def test_moved_dependency_is_the_same_resource(check: Check) -> None:
+    head = MSK.replace('"main"', '"shop"').replace("aws_vpc.main", "aws_vpc.shop")
+    head += "moved {\n  from = aws_vpc.main\n  to = aws_vpc.shop\n}\n"
+
+    assert effects(check({"main.tf": MSK}, {"main.tf": head})) == ""
+
+
+@pytest.mark.parametrize(
+    ("argument", "rest", "expected"),
+    [
+        ('ami = "OLD"', "", "deletes-data"),
+        ('ami = "OLD"\nlifecycle { prevent_destroy = true }', "", "refused"),
+        ('ami = "OLD"\nlifecycle { ignore_changes = all }', "", ""),
+        ('iam_instance_profile = "OLD"', "", "unchecked"),
+        ("ami = data.aws_ami.a.id", 'data "aws_ami" "a" { tags = { Name = "OLD" } }', "unchecked"),
+        ("ami = sort(data.ids.a.ids)[0]", 'data "ids" "a" { name = "OLD" }', "unchecked"),
+        ("ami = data.state.a.outputs.OLD", 'data "state" "a" {}', "unchecked"),
+        ("ami = module.image.id", 'module "image" { source = "acme/OLD/aws" }', "unchecked"),
+        ("ami = local.ids[var.region]", 'locals { ids = { a = "OLD", b = "x" } }', "unchecked"),
+        ("ami = lookup(local.ids, var.region)", 'locals { ids = { a = "OLD" } }', "unchecked"),
+        ('ami = var.is_arm ? local.arm : "x"', 'locals { arm = "OLD" }', "unchecked"),
+        ("ami = local.OLD", "locals { OLD = var.image }", ""),
+        ('tags = { Name = "OLD" }', "", ""),
+    ],
+)
+def test_machines(check: Check, argument: str, rest: str, expected: str) -> None:
+    result = edit(check, terraform(placement=argument, rest=rest), "OLD", "NEW")
+
+    assert effects(result) == expected
+    assert ("not fully checked" in result.comment) is (expected == "unchecked")
+
+
+@pytest.mark.parametrize(
+    ("argument", "expected", "status"),
+    [
+        ("", "stops-clients restarts", 0),
+        ("user_data_replace_on_change = true", "deletes-data restarts", 1),
+        ("lifecycle { ignore_changes = [user_data] }", "", 0),
+    ],
+)
+def test_edited_script(check: Check, argument: str, expected: str, status: int) -> None:
+    files = terraform(placement=argument, rack="var.rack")
+
+    result = edit(check, files, "log.dirs", "num.partitions=6\nlog.dirs")
+
+    assert (effects(result), result.status) == (expected, status)
+
+
+@pytest.mark.parametrize(
+    ("resource_type", "argument", "value"),
+    [
+        ("google_compute_instance", "metadata_startup_script", TEMPLATE),
+        ("azurerm_linux_virtual_machine", "custom_data", f"base64encode({TEMPLATE})"),
+    ],
+)
+def test_any_edit_of_the_script_replaces_machines_of_other_clouds(
+    check: Check, resource_type: str, argument: str, value: str
+) -> None:
+    files = terraform(placement="", user_data=value, rack="var.rack")
+    main = files["main.tf"].replace("aws_instance", resource_type).replace("user_data", argument)
+
+    result = edit(check, files | {"main.tf": main}, "cat >", "# Settings\ncat >")
+
+    assert (effects(result), result.status) == ("deletes-data", 1)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected", "status"),
+    [
+        ("ami-1", "ami-2", "deletes-data", 0),
+        ("= false", "= true", "deletes-data", 1),
+        (VOLUMES, "", "deletes-data unchecked", 1),
+        ("= 100", "= 200", "unchecked", 0),
+    ],
+    ids=["machine", "replaced", "removed", "resized"],
+)
+def test_separate_volumes(check: Check, old: str, new: str, expected: str, status: int) -> None:
+    result = edit(check, terraform(placement='ami = "ami-1"', rest=VOLUMES), old, new)
+
+    assert (effects(result), result.status) == (expected, status)
+
+
+def test_block_device_is_lost_with_its_machine(check: Check) -> None:
+    files = terraform(placement='ami = "ami-1"\nebs_block_device { device_name = "/dev/sdf" }')
+
+    assert edit(check, files, "ami-1", "ami-2").status == 1
+
+
+def test_resizing_one_machine_is_a_restart(check: Check) -> None:
+    one = 'count.index == 0 ? "m6i.xlarge" : "m6i.large"'
+
+    assert effects(edit(check, terraform(), '"m6i.large"', one)) == "restarts"
+
+
+def test_plan_shows_machines_that_stop(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    before = [values | {"instance_type": "m7i.large"} for values in instance_values()]
+    after = [values | {"instance_type": "m7i.xlarge"} for values in instance_values()]
+    write(tmp_path, plan(after, before))
+
+    run(["check", str(tmp_path / "plan.json"), "--format=json"])
+
+    (change,) = json.loads(capsys.readouterr().out)["changes"]
+    assert (change["effect"], change["possible"]) == ("stops-clients", True)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ("10.0.0.0/16", "10.1.0.0/16", "deletes-data"),
+        ("m7i.large", "m7i.xlarge", "stops-clients"),
+        ("/images/stable", "/images/next", "unchecked"),
+        ("ireland", "dublin", "unchecked"),
+        ("spread", "cluster", "unchecked"),
+        ("first-address", "second-address", "unchecked"),
+        ("The image", "The brokers' image", ""),
+    ],
+)
+def test_cloudformation(check: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check, {"stack.yaml": CLOUDFORMATION}, old, new)) == expected
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ("10.0.0.0/24", "10.0.1.0/24", "deletes-data"),
+        ("stable", "next", "unchecked"),
+        ("eu-west-1", "eu-west-2", "unchecked"),
+        ("runtime:", "description: Orders\nruntime:", ""),
+    ],
+)
+def test_pulumi(check: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check, {"Pulumi.yaml": PULUMI}, old, new)) == expected
+
+
+def test_unchecked_argument_does_not_excuse_an_unknown_requirement(check: Check) -> None:
+    result = check(terraform(), terraform(placement="availability_zone = var.zones[count.index]"))
+
+    assert "unchecked" in effects(result)
+    assert result.status == 3
+
+
+@pytest.mark.parametrize("argument", ["ami", "iam_instance_profile"])
+@pytest.mark.parametrize("output_format", ["text", "json", "sarif", "markdown", "html"])
+def test_reports_show_no_value_and_no_hash(
+    check: Check, capsys: pytest.CaptureFixture[str], argument: str, output_format: str
+) -> None:
+    edit(check, terraform(placement=f'{argument} = "walrus-1"'), "walrus-1", "walrus-2")
+
+    run(["check", "--since", "HEAD~", "--format", output_format, "--full"])
+
+    report = capsys.readouterr().out
+    assert argument in report.replace("\\", "")
+    assert "walrus" not in report
+    assert digest("walrus-2")[:8] not in report
+
+
+@pytest.mark.parametrize("rest", ["# Empty.\n", MSK], ids=["alone", "beside a cluster"])
+def test_removed_call_of_an_unread_module_is_not_checked(check: Check, rest: str) -> None:
+    call = 'module "kafka" { source = "git::https://git.example.com/msk.git" }\n'
+
+    assert "not fully checked" in edit(check, {"main.tf": call + rest}, call, "").comment
+
+
+def test_cluster_with_another_name_needs_no_migration(check: Check) -> None:
+    head = MSK.replace('= "orders"', '= "events"').replace("3.9.x", "3.9.x.kraft")
+
+    assert effects(check({"main.tf": MSK}, {"main.tf": head})) == "deletes-data"
