@@ -34,6 +34,8 @@ from kafkalint.workspace.workspace import as_utf8, report_path
 
 _logger = logging.getLogger(__name__)
 
+_MODULE_MANIFEST = "/.terraform/modules/modules.json"
+
 EMPTY_REPORT = Report(AUTO, "")
 """The report of a commit that has none of the checked paths."""
 
@@ -90,7 +92,7 @@ class BaseAuditor:
                 if not self._sparse.is_full:
                     self._reject_omitted_changes(commit)
                     self._reject_omitted_inputs()
-                return self._audit_commit(commit)
+                return self._audit_commit(commit, _module_caches(head))
         except UnavailableError as error:
             return Base(None, failure=error.reason)
 
@@ -181,13 +183,13 @@ class BaseAuditor:
         except (InputError, OSError):
             return False
 
-    def _audit_commit(self, commit: str) -> Base:
+    def _audit_commit(self, commit: str, caches: Sequence[str] = ()) -> Base:
         """Audit the files of a commit. Raises UnavailableError if it needs one in vain."""
         # These depend on the working tree.
         rules = load_rules(self._options)
         base_configuration = self._committed_configuration(commit)
         checked = list(self._paths_in_repository())
-        untracked = self._untracked_var_files(commit)
+        untracked = self._untracked(commit, [*self._var_files, *caches])
 
         files = CommitFiles(self._repository, commit, self._sparse, untracked)
         with disk.showing(files):
@@ -240,11 +242,11 @@ class BaseAuditor:
             return b""
         return None  # A file that Git does not track applies to both revisions.
 
-    def _untracked_var_files(self, commit: str) -> list[str]:
-        """Return the variable files that neither revision has, and which apply to both."""
+    def _untracked(self, commit: str, inputs: Sequence[str]) -> list[str]:
+        """Return the inputs that neither revision has, and which apply to both."""
         files = CommitFiles(self._repository, commit)
         untracked = []
-        for path in self._var_files:
+        for path in inputs:
             if not files.exists(path) and not self._tracked.holds(path):
                 untracked.append(path)
         return untracked
@@ -257,6 +259,12 @@ class BaseAuditor:
             return with_variables(options, var_files, self._tf_var_env)
         except UsageError:  # the change may be the repair of this file
             return with_variables(options, (), self._tf_var_env)
+
+
+def _module_caches(head: Report) -> list[str]:
+    """Return the directories from which an audit read the modules of `terraform init`."""
+    manifests = (path for path in head.inputs if f"/{path}".endswith(_MODULE_MANIFEST))
+    return sorted(map(paths.parent, manifests))
 
 
 def _selects_files(path: str) -> bool:

@@ -11,6 +11,7 @@ from kafkalint.audit import Options, audit_paths, load_rules
 from kafkalint.audit.base_revision import EMPTY_REPORT, Base, BaseAuditor
 from kafkalint.audit.baselines import BaselineOptions, with_baseline
 from kafkalint.audit.declarations import is_within
+from kafkalint.audit.generated_files import GeneratedFiles
 from kafkalint.audit.removed_monitoring import find_removals
 from kafkalint.core import crashes
 from kafkalint.core.errors import UnavailableError, UsageError
@@ -137,6 +138,7 @@ class _Steps:
         self._options = options
         self._pull_request = pull_request
         self._auditor = BaseAuditor(paths, options, pull_request.var_files, pull_request.tf_var_env)
+        self._generated = GeneratedFiles(is_job=bool(options.suppressions_from))
         self._bases: dict[str, Base] = {}
         self._merge_base = cache(git.merge_base)
         self._changes = cache(git.changes)
@@ -227,7 +229,7 @@ class _Steps:
         findings: list[Finding] = []
         for finding in report.findings:
             findings += finding.split(is_old)
-        report = replace(report, findings=tuple(findings))
+        report = self._generated.with_baseline(replace(report, findings=tuple(findings)))
         return baseline.mark_known(
             report, is_old, phrase("comparison.older-than", revision=comparison.revision)
         )
@@ -241,7 +243,8 @@ class _Steps:
         findings = []
         for finding in report.findings:
             with crashes.contained(report.notices, f"writing the fix of {finding.rule.id}"):
-                finding = with_direct_fix(comparison, finding)
+                if not any(map(self._generated.source_of, finding.clusters)):  # It may be running.
+                    finding = with_direct_fix(comparison, finding)
             findings.append(finding)
         return replace(report, findings=tuple(findings))
 
@@ -287,7 +290,8 @@ class _Steps:
             Notice("compared", cluster.anchor.path, 0, phrase("comparison.not-deployed"))
             for cluster in comparison.undeployed_edits()
         ]
-        return replace(report, affected=affected, notices=head.notices + bugs + undeployed)
+        report = replace(report, affected=affected, notices=head.notices + bugs + undeployed)
+        return self._generated.as_not_compared(report, comparison.revision)
 
     def apply_trailers(self, report: Report, revision: str) -> Report:
         """Return the report with the results accepted that trailers since the merge base list."""

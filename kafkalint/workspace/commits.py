@@ -37,7 +37,7 @@ class CommitFiles:
         commit_id: The commit.
         sparse: What the working tree omits. Those files are unavailable here too, because the
             other revision of a comparison cannot read them.
-        untracked: Files of the working tree that remain visible.
+        untracked: Files and directories of the working tree that remain visible.
 
     Raises:
         UnavailableError: Git cannot list the commit.
@@ -56,7 +56,7 @@ class CommitFiles:
         self._unavailable: dict[str, UnavailableError] = {}
         self._tree = git.tree(self.root, commit_id)
         self._prefix = paths.as_prefix(self.root)
-        self._untracked = frozenset(map(paths.absolute, untracked))
+        self._untracked = tuple(paths.as_prefix(paths.absolute(path)) for path in untracked)
         self._link_targets: dict[str, str] = {}
         self._real_directories: dict[str, str] = {}
 
@@ -134,7 +134,9 @@ class CommitFiles:
     # Paths
 
     def _is_untracked(self, path: str) -> bool:
-        return bool(self._untracked) and paths.absolute(path) in self._untracked
+        if not self._untracked:
+            return False
+        return paths.as_prefix(paths.absolute(path)).startswith(self._untracked)
 
     def _name(self, path: str, follows_link: bool = True) -> str | None:
         """Return the resolved path within the commit; None for a path of this machine."""

@@ -1,0 +1,68 @@
+"""Clusters in files that a job or a build generates, of which no revision has a version."""
+
+from __future__ import annotations
+
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
+from kafkalint.core.record import replace
+from kafkalint.core.values import is_piped
+from kafkalint.engine.findings import Finding, Report
+from kafkalint.model import Cluster
+from kafkalint.workspace.tracked_files import TrackedFiles
+
+
+class GeneratedFiles:
+    """Tells generated files from new ones that their author has not committed yet.
+
+    Args:
+        is_job: Whether a CI job made the checkout, so that all untracked files are generated.
+    """
+
+    def __init__(self, *, is_job: bool) -> None:
+        self._is_job = is_job
+        self._tracked = TrackedFiles()
+
+    def __contains__(self, path: str) -> bool:
+        """Return whether a file is generated."""
+        if not path or is_piped(path):
+            return bool(path)
+        return self._tracked.holds(path) is False and (self._is_job or self._tracked.ignores(path))
+
+    def source_of(self, cluster: Cluster) -> str:
+        """Return the generated file that defines a cluster, or ""."""
+        plans = [stack.path for stack in cluster.source.stacks if stack.is_plan]
+        return next((path for path in (*plans, cluster.anchor.path) if path in self), "")
+
+    def with_baseline(self, report: Report) -> Report:
+        """Return the report in which their findings are old if the baseline lists them."""
+        findings = [
+            finding._replace(new=False) if self._is_accepted(finding) else finding
+            for finding in report.findings
+        ]
+        return replace(report, findings=tuple(findings))
+
+    def _is_accepted(self, finding: Finding) -> bool:
+        if not finding.is_in_baseline:
+            return False
+        return finding.locations[0].path in self or all(map(self.source_of, finding.clusters))
+
+    def as_not_compared(self, report: Report, revision: str) -> Report:
+        """Return the report in which their clusters are not new, but have a notice."""
+        affected = dict(report.affected or {})
+        results = (*report.active, *report.changes)
+        with_results = {cluster.id for result in results for cluster in result.clusters}
+        notices = []
+        for cluster in report.clusters:
+            is_added = cluster in affected and affected[cluster] is None
+            if not is_added or not (path := self.source_of(cluster)):
+                continue
+            del affected[cluster]
+            if cluster.id in with_results:
+                affected[cluster] = report.checklist_of(cluster)
+            has_own_base = any(stack.is_plan for stack in cluster.source.stacks)
+            if not has_own_base:
+                message = phrase("comparison.generated", revision=revision)
+                notices.append(Notice("compared", path, 0, message))
+        return replace(
+            report, affected=affected, notices=[*report.notices, *dict.fromkeys(notices)]
+        )

@@ -1,0 +1,71 @@
+"""Fetched modules serve both revisions, and generated files are compared with neither."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+from checked_changes import Check
+from directories import commit, write
+from machine_stacks import terraform
+
+from kafkalint.cli import run
+
+SOURCE = "git::https://git.example.com/msk.git?ref=v2"
+CALL = f'module "kafka" {{\n  source = "{SOURCE}"\n  name = "orders"\n}}\n'
+MODULE = """\
+variable "name" { default = "kafka" }
+resource "aws_msk_cluster" "this" {
+  cluster_name           = var.name
+  number_of_broker_nodes = 2
+}
+"""
+ENTRY = {"Key": "kafka", "Source": SOURCE, "Dir": ".terraform/modules/kafka"}
+FETCHED = {
+    ".terraform/modules/modules.json": json.dumps({"Modules": [ENTRY]}),
+    ".terraform/modules/kafka/main.tf": MODULE,
+}
+MOVED = "moved {\n  from = module.old_kafka\n  to = module.kafka\n}\n"
+
+
+@pytest.mark.parametrize(
+    ("base", "effects", "status"),
+    [
+        (CALL, set(), 0),
+        (CALL.replace('"kafka"', '"old_kafka"'), set(), 0),
+        (CALL.replace("orders", "shop"), {"deletes-data"}, 1),
+        (CALL.replace("v2", "v1"), {"unchecked"}, 0),
+        (CALL.replace("v2", "v1").replace("name", "prefix"), {"unchecked", "deletes-data"}, 0),
+    ],
+    ids=["same", "moved call", "renamed cluster", "other release", "renamed input"],
+)
+def test_fetched_module_serves_the_base(
+    check: Check, base: str, effects: set[str], status: int
+) -> None:
+    files = {".gitignore": ".terraform", "main.tf": base}
+
+    result = check(files, {"main.tf": CALL + MOVED, **FETCHED})
+
+    assert (set(dict(result.effects)), result.status) == (effects, status)
+
+
+def test_module_that_the_change_commits_does_not_serve_the_base(check: Check) -> None:
+    assert "new cluster" in check({"main.tf": CALL}, FETCHED).comment
+
+
+@pytest.mark.usefixtures("tree")
+@pytest.mark.parametrize("is_ignored", [True, False])
+def test_untracked_file_is_generated_only_if_git_ignores_it(
+    capsys: pytest.CaptureFixture[str], is_ignored: bool
+) -> None:
+    write(Path(), {".gitignore": "out" if is_ignored else ""})
+    commit()
+    write(Path("out"), terraform())
+
+    status = run(["check", "out", "--no-gitignore", "--since", "HEAD", "--format=markdown"])
+
+    comment = capsys.readouterr().out
+    assert status == 1
+    assert ("was not compared" in comment) is is_ignored
+    assert ("new cluster" in comment) is not is_ignored
