@@ -17,8 +17,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from directories import commit, git
+import yaml
+from directories import commit, git, write
+from machine_stacks import instance_values, plan
 from runner import Job, Runner, evaluate
+from tools import require
 
 pytestmark = pytest.mark.conformance
 
@@ -449,6 +452,87 @@ def pull_request(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[s
     deployment(directory / "analytics")
     head = {"repo": {"fork": True}}
     return directory, {"pull_request": {"number": 7, "base": {"sha": base}, "head": head}}
+
+
+PRIVATE_MODULE = """\
+variable "name" {}
+resource "aws_msk_cluster" "this" {
+  cluster_name           = var.name
+  number_of_broker_nodes = 2
+}
+"""
+
+
+def synthesized(client_broker: str) -> dict[str, str]:
+    properties = {
+        "NumberOfBrokerNodes": 2,
+        "EncryptionInfo": {"EncryptionInTransit": {"ClientBroker": client_broker}},
+    }
+    template = {"Resources": {"Kafka": {"Type": "AWS::MSK::Cluster", "Properties": properties}}}
+    return {"infra/cdk.out/Orders.template.json": json.dumps(template, indent=1)}
+
+
+@pytest.mark.parametrize("is_harmful", [True, False], ids=["harmful", "README"])
+class TestWorkflowsOfTheGuide:
+    """Each cluster has old findings, and an earlier step of the job generates some of its files."""
+
+    def block(self, runner: Runner, heading: str, language: str) -> str:
+        guide = (runner.directory / "docs/guides/github-action.md").read_text(encoding="utf-8")
+        return guide.split(f"### {heading}")[1].split(f"```{language}")[1].split("```")[0]
+
+    def run(self, runner: Runner, heading: str, directory: Path, base: str) -> Job:
+        inputs = yaml.safe_load(self.block(runner, heading, "yaml"))[-1]["with"]
+        event = {"pull_request": {"base": {"sha": base}}}
+        return runner.run(directory, event, upload="false", **inputs)
+
+    def test_plan(self, runner: Runner, tmp_path: Path, is_harmful: bool) -> None:
+        base = commit(tmp_path)
+        write(tmp_path, {"README.md": "Orders"})
+        commit(tmp_path)
+        actions = ["delete", "create"] if is_harmful else ["no-op"]
+        write(tmp_path / "infra", plan(instance_values(), instance_values(), actions))
+
+        job = self.run(runner, "With a Terraform plan", tmp_path, base)
+
+        assert job.status == int(is_harmful), job.log
+        assert ("machine-replaced" if is_harmful else "✅") in job.summary
+
+    def test_private_module(self, runner: Runner, tmp_path: Path, is_harmful: bool) -> None:
+        require("tofu")
+        module = tmp_path / "terraform-aws-msk"
+        write(module, {"main.tf": PRIVATE_MODULE})
+        source = f"git::{module.as_uri()}?ref={commit(module)}"
+        call = f'module "kafka" {{\n  source = "{source}"\n  name = "orders"\n}}\n'
+        checkout = tmp_path / "checkout"
+        write(checkout, {"infra/main.tf": call})
+        base = commit(checkout)
+        renamed = {"infra/main.tf": call.replace('"orders"', '"shop"')}
+        write(checkout, renamed if is_harmful else {"README.md": "Orders"})
+        commit(checkout)
+        subprocess.run(["tofu", "get"], cwd=checkout / "infra", check=True)
+
+        job = self.run(runner, "With private modules", checkout, base)
+
+        assert job.status == int(is_harmful), job.log
+        assert ("resource-replaced" if is_harmful else "found no change") in job.summary
+
+    def test_rendered_output(self, runner: Runner, tmp_path: Path, is_harmful: bool) -> None:
+        write(tmp_path, {".gitignore": "cdk.out", **synthesized("TLS")})
+        commit(tmp_path)
+        program = f'kafkalint() {{ "{sys.executable}" -m kafkalint "$@"; }}'
+        script = program + self.block(runner, "With CDK", "sh")
+        subprocess.run(["bash", "-ec", script], cwd=tmp_path, check=True)
+        base = commit(tmp_path)
+        write(
+            tmp_path, {"README.md": "Orders", **synthesized("PLAINTEXT" if is_harmful else "TLS")}
+        )
+        commit(tmp_path)
+
+        job = self.run(runner, "With CDK", tmp_path, base)
+
+        assert job.status == int(is_harmful), job.log
+        assert "was not compared" in job.summary
+        assert "new cluster" not in job.summary
 
 
 class TestPullRequest:
