@@ -33,6 +33,10 @@ class GeneratedFiles:
         plans = [stack.path for stack in cluster.source.stacks if stack.is_plan]
         return next((path for path in (*plans, cluster.anchor.path) if path in self), "")
 
+    def has_planned(self, finding: Finding) -> bool:
+        """Return whether a finding is the effect of a generated plan, and so is yet to happen."""
+        return finding.effect is not None and bool(self.source_of(finding.cluster))
+
     def with_baseline(self, report: Report) -> Report:
         """Return the report in which their findings are old if the baseline lists them."""
         findings = [

@@ -225,7 +225,11 @@ class _Steps:
             report = self._with_missing_base(report, revision, commit, consequence)
         implied = (finding for finding in comparison.base.implied if finding.suppressed is None)
         base_findings = (*comparison.base.active, *implied)
-        is_old = FindingMatcher(comparison, base_findings, inherits=True).matches
+        matcher = FindingMatcher(comparison, base_findings, inherits=True)
+
+        def is_old(finding: Finding) -> bool:
+            return not self._generated.has_planned(finding) and matcher.matches(finding)
+
         findings: list[Finding] = []
         for finding in report.findings:
             findings += finding.split(is_old)
@@ -280,7 +284,11 @@ class _Steps:
             return head.hide_prose(base.hide_prose(head.hide(text)))
 
         # So far, the changes of the head are those that its plan files contain.
-        planned = tuple(change for change in head.changes if comparison.is_edited(change.cluster))
+        planned = tuple(
+            change
+            for change in head.changes
+            if comparison.is_edited(change.cluster) or self._generated.has_planned(change)
+        )
         report = replace(head, hide=hide, hide_prose=hide_prose, changes=planned, notices=[])
         rules = load_rules(self._options)
         report = effects.with_effects(report, cluster_changes(comparison), rules, base.hide_finding)

@@ -15,11 +15,13 @@ class Fingerprint(NamedTuple):
         literal: The hash of the known parts.
         references: The address and attribute of each resource that supplies a part.
         unresolved: The hash of the expressions of all other parts, or "" if there is none.
+        line_breaks: Their number in the known parts of a text.
     """
 
     literal: str
     references: frozenset[tuple[str, str]] = frozenset()
     unresolved: str = ""
+    line_breaks: int = 0
     origins: tuple[Origin, ...] = ()
 
 

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Callable, Mapping, Sequence
+from hashlib import sha256
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.notices import Notice
@@ -15,6 +17,23 @@ from kafkalint.workspace.walk import Walk
 
 _ADDRESS_OF_MODULE = regex(rb'"Source"\s*:\s*"(?:[^"\\]|\\.)*+"')
 """A module URL in the manifest of `terraform init`; it may contain credentials."""
+_WORD = regex(r"[\w.-]+")
+_IMPLIED_WORDS = frozenset(
+    {"git", "https", "ssh", "registry.terraform.io", "registry.opentofu.org"}
+)
+"""What Terraform adds to a source when it writes the manifest of the fetched modules."""
+
+
+def module_source_hash(source: str) -> str:
+    """Return what stands for a source in `modules.json`, since an address can hold credentials."""
+    words = _WORD.findall(source.rpartition("@")[2])
+    names = [word.removesuffix(".git") for word in words if word not in _IMPLIED_WORDS]
+    return sha256(" ".join(names).encode(errors="replace")).hexdigest()
+
+
+def _hashed_source(member: re.Match[bytes]) -> bytes:
+    source = member[0].partition(b":")[2].replace(b"\\u0026", b"&").decode(errors="replace")
+    return f'"Source":"{module_source_hash(source)}"'.encode()
 
 
 class FileTree:
@@ -50,7 +69,7 @@ class FileTree:
         if content is None:
             content = self._boundary.referenced_content(path)
         if os.path.basename(path) == "modules.json":
-            return _ADDRESS_OF_MODULE.sub(b'"Source":""', content)
+            return _ADDRESS_OF_MODULE.sub(_hashed_source, content)
         return content
 
     def files_in(self, directory: str) -> tuple[str, ...]:

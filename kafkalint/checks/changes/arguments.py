@@ -131,7 +131,7 @@ def _comparable(
     if argument is None:
         return Fingerprint(digest(row.default)) if row and row.default is not None else None
     references = {(stack.destination(address), name) for address, name in argument.references}
-    return Fingerprint(argument.literal, frozenset(references), argument.unresolved)
+    return argument._replace(references=frozenset(references), origins=())
 
 
 def _certainly_differ(
@@ -143,7 +143,7 @@ def _certainly_differ(
     """Return whether two different fingerprints cannot resolve to the same value."""
     if before is None or after is None:
         return False
-    if row and row.is_script and before.literal != after.literal:
+    if row and row.is_script and _is_edited_script(before, after):
         return True
     if before.unresolved or after.unresolved:
         return False
@@ -151,9 +151,21 @@ def _certainly_differ(
         return True
     if before.literal != after.literal:
         return False  # A literal may be the ID of the resource that takes its place.
+    return _refers_to_other_resource(before, after, stack)
+
+
+def _refers_to_other_resource(before: Fingerprint, after: Fingerprint, stack: StackState) -> bool:
+    if {name for _, name in before.references} != {name for _, name in after.references}:
+        return False  # Another kind of resource, such as an alias, may supply the same value.
     known = {address for address, _ in before.references}
     added = {address for address, _ in after.references} - known
     return any(without_keys(address) not in stack.imported for address in added)
+
+
+def _is_edited_script(before: Fingerprint, after: Fingerprint) -> bool:
+    """Return whether its text differs, other than by a variable in the place of a literal."""
+    has_same_inputs = (before.references, before.unresolved) == (after.references, after.unresolved)
+    return has_same_inputs or before.line_breaks != after.line_breaks
 
 
 def _is_decided_by_value(

@@ -60,7 +60,7 @@ def with_effects(
         for transition, environment in transitions
         for change in analyze(transition, rules, notices, environment.name, report.is_in_repository)
     ]
-    changes.sort(key=_seriousness)
+    changes = sorted((_in_reported_cluster(change, report) for change in changes), key=_seriousness)
     harmful = (change for change in changes if not change.is_listed_only)
     return replace(
         report,
@@ -90,6 +90,14 @@ def planned_transitions(report: Report) -> Iterator[tuple[Transition, Environmen
                 clusters,
             )
             yield transition, report.environment_of(owner)
+
+
+def _in_reported_cluster(change: Finding, report: Report) -> Finding:
+    """Return an effect with the report's cluster, of which a transition may have a reduced copy."""
+    for cluster in report.clusters:
+        if cluster.id == change.cluster.id and cluster.source is change.cluster.source:
+            return change._replace(cluster=cluster)
+    return change
 
 
 def _refuses_whole_change(change: Finding) -> bool:

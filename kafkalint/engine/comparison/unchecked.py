@@ -103,14 +103,12 @@ def _removals(comparison: Comparison, changed_paths: ChangedPaths) -> Iterator[N
 def _is_gone(comparison: Comparison, notice: Notice) -> bool:
     """Return whether the head neither reports nor reads what a notice of the base is about."""
     head = comparison.head
-    clusters = list(head.clusters)
-    if notice.find("terraform.module-not-evaluated"):
-        # Its file may also declare a cluster that both revisions have.
-        clusters = [cluster for cluster in clusters if comparison.base_of(cluster) is None]
-    elif not notice.deployment or notice.deployment in head.unchecked_deployments:
-        return False
     remaining = {other.path for other in head.notices}
-    remaining.update(*(cluster.used_files for cluster in clusters))
+    # The file with a module's call may declare other clusters, which prove nothing about it.
+    if not notice.find("terraform.module-not-evaluated"):
+        if not notice.deployment or notice.deployment in head.unchecked_deployments:
+            return False
+        remaining.update(*(cluster.used_files for cluster in head.clusters))
     return notice.path not in map(comparison.base_path, remaining)
 
 

@@ -23,7 +23,7 @@ from kafkalint.readers.cloud.resource import (
     referenced_name,
 )
 
-_LABEL = regex(r"(?i)(?:\w+_)?(?:tags?|labels)|tags_all|tag_specifications|display_name")
+_LABEL = regex(r"(?i)(?:\w+_)?(?:tags|labels)|tags_all|tag_specifications|display_name")
 _UNKNOWN_PART = "\0"
 
 
@@ -52,7 +52,10 @@ def arguments_of(resource: Resource, stack: Stack) -> dict[str, Argument]:
 def _compared_names(members: Mapping[str, Value[object]], resource: Resource) -> list[str]:
     if is_data_source(resource.address):
         return sorted(members)
-    return sorted(name for name in members if not _LABEL.fullmatch(name))
+    names = {name for name in members if not _LABEL.fullmatch(name)}
+    if resource.type != "module":  # Aiven has `tag` blocks, but such an input may select an image.
+        names.discard("tag")
+    return sorted(names)
 
 
 def _leaves(
@@ -92,9 +95,11 @@ class _Encoder:
 
     def argument(self, value: Value[object]) -> Argument:
         """Return the result for a value."""
-        literal = digest(self._encode(value))
+        text = self._encode(value)
         unresolved = digest(repr(sorted(self._expressions))) if self._expressions else ""
-        fingerprint = Fingerprint(literal, frozenset(self._references), unresolved, value.origins)
+        fingerprint = Fingerprint(
+            digest(text), frozenset(self._references), unresolved, text.count("\n"), value.origins
+        )
         return Argument(fingerprint, frozenset(self._expressions))
 
     def _encode(self, value: Value[object]) -> str:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+import posixpath
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import partial
 
@@ -15,6 +16,7 @@ from kafkalint.readers.cloud.resource import Resource
 from kafkalint.readers.machines import MACHINE_TYPES
 from kafkalint.readers.terraform import bodies, remote_modules
 from kafkalint.readers.terraform.module import DeclaredBlock, Module, RootModule
+from kafkalint.readers.terraform.terragrunt import Unit
 from kafkalint.syntax.hcl.tree import Block
 from kafkalint.syntax.text import Lines
 
@@ -27,7 +29,8 @@ _BACKEND_LOCATION = frozenset(
 )
 """The arguments that select a state (Terraform documentation, "Backend block configuration")."""
 _ASSIGNMENT = regex(r'\A"?[\w-]++"?\s*+=(?!=)')
-_TOKEN = regex(r'"(?:[^"\\\n]|\\.)*+"?|(?:#|//).*|[\w.\[\]*-]++|[^\s,]')
+_TOKEN = regex(r'"(?:[^"\\\n]|\\.)*+"?|(?:#|//).*|[\w.*-]++|[^\s,]')
+_GENERATED_ARGUMENT = regex(r'\b(\w++) *+= *+"([^"\n]*+)"')
 _PASSES_ON = regex(r'(?:var|local)\.[\w-]++|variable "?[\w-]++"?')
 
 
@@ -46,7 +49,20 @@ def destination(module: Module, resource: Block) -> dict[str, Value[object]]:
         for argument in _BACKEND_LOCATION.intersection(bodies.argument_names(block.body)):
             path = ".".join((block.type, *block.labels, argument))
             values[path] = _argument(backend, argument)
+    if module.root.unit:
+        values.update(_unit_destination(module.root.unit))
     return values
+
+
+def _unit_destination(unit: Unit) -> Iterator[tuple[str, Value[object]]]:
+    for argument in _BACKEND_LOCATION.intersection(unit.remote_state):
+        yield f"backend.{argument}", unit.remote_state[argument]
+    for kind, arguments in (("provider", _PROVIDER_LOCATION), ("backend", _BACKEND_LOCATION)):
+        texts = [text for text in unit.generated_texts if f'{kind} "' in text]
+        assignments = _GENERATED_ARGUMENT.findall("\n".join(texts))
+        for argument in arguments:
+            values = tuple(Value(value) for name, value in assignments if name == argument)
+            yield f"{kind}.generated.{argument}", Value(values, (unit.anchor,))
 
 
 def other_blocks(root: RootModule, modules: Iterable[Module]) -> dict[str, Callable[[], Resource]]:
@@ -58,6 +74,11 @@ def other_blocks(root: RootModule, modules: Iterable[Module]) -> dict[str, Calla
                 blocks[address] = partial(_resource, address, source, frozenset())
     for address, (call, evaluated) in root.unread_inputs.items():
         blocks[address] = partial(_resource, address, call, evaluated)
+    if root.unit:
+        for dependency in root.unit.dependencies:
+            address = f"dependency.{dependency.label}"
+            arguments = {"config_path": Value(dependency.directory)}
+            blocks[address] = partial(Resource, "dependency", address, root.unit.anchor, arguments)
     return blocks
 
 
@@ -83,6 +104,7 @@ class HclExpressions:
     def __init__(self, root: RootModule) -> None:
         self._workspace = root.loader.workspace
         self._paths = {*root.files, *root.read, *(root.unit.files if root.unit else ())}
+        self._modules = root.loader.loaded
         self._lines: dict[str, Lines | None] = {}
         self._texts: dict[Origin, str] = {}
 
@@ -94,9 +116,20 @@ class HclExpressions:
     def _text(self, origin: Origin) -> str:
         if origin not in self._texts:
             tokens = _TOKEN.findall(_ASSIGNMENT.sub("", self._source(origin)))
-            code = (token for token in tokens if not token.startswith(("#", "//")))
+            code = [token for token in tokens if not token.startswith(("#", "//"))]
+            # Evaluation stops at the first unknown operand, so the others may have left no origin.
+            if len(code) > 1:
+                code = [self._definition(token, origin.path) for token in code]
             self._texts[origin] = " ".join(code)
         return self._texts[origin]
+
+    def _definition(self, token: str, path: str) -> str:
+        """Return the source of a local value, and any other token as it is."""
+        namespace, _, name = token.partition(".")
+        module = self._modules.get(posixpath.dirname(path))
+        if namespace != "local" or module is None or name not in module.locals:
+            return token
+        return " ".join(module.locals[name].value.source.split())
 
     def _source(self, origin: Origin) -> str:
         lines = self._file(origin.path)

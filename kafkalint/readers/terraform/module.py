@@ -16,6 +16,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
 from kafkalint.core.unknown_reasons import because, lacking
 from kafkalint.core.values import Origin, Provenance, Value
+from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.knowledge.version_boundaries import VersionRange
@@ -50,6 +51,7 @@ from kafkalint.readers.terraform.terragrunt import Unit
 from kafkalint.readers.unread_forms import installs_broker_chart
 from kafkalint.syntax.hcl.tree import Attribute, Block, Literal, Object
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.file_tree import module_source_hash
 
 _MAX_MODULES = 500
 _CHOSEN_WORKSPACE = ".terraform/environment"
@@ -87,15 +89,13 @@ class _FetchedModule(NamedTuple):
     """An entry of the manifest that `terraform init` writes."""
 
     key: str
-    source: str
+    source_hash: str
     version: str
     directory: str
 
     def serves(self, call: Block) -> bool:
         """Return whether it has the source of a call, and a version that the call allows."""
-        source = call_source(call)
-        # The manifest adds the host of the registry.
-        if source not in (self.source, self.source.partition("/")[2]):
+        if module_source_hash(call_source(call)) != self.source_hash:
             return False
         constraint = _release(call).version.or_else("")
         return not self.version or VersionRange.parse(self.version).meets(constraint)
@@ -188,7 +188,7 @@ class RootModule:
             modules = [
                 _FetchedModule(
                     key=str(entry["Key"]),
-                    source=str(entry.get("Source", "")),
+                    source_hash=str(entry.get("Source", "")),
                     version=str(entry.get("Version", "")),
                     directory=posixpath.normpath(posixpath.join(self.directory, str(entry["Dir"]))),
                 )
@@ -644,7 +644,8 @@ def _register_call(
     configuration, published = source
     if published and not caller.published:
         evaluated = frozenset(configuration.variables)
-        if not configuration.files:  # The table of version boundaries covers a bundled model.
+        has_cluster = any(type_ in cluster_types() for type_, _ in configuration.resources)
+        if has_cluster and not configuration.files:  # The table of version boundaries covers it.
             evaluated |= {"source", "version"}
         root.unread_inputs[address] = call, evaluated
     release = caller.release

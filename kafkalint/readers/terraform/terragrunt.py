@@ -91,7 +91,8 @@ class Unit(NamedTuple):
     `is_whole` means that `inputs` and `var_files` are complete, so module defaults apply.
     `is_overridden` means that any value from a file may be overridden. `remote` is the source
     of a module that is not in the repository, and `anchor` the unit's `inputs` or first line.
-    `generated_providers` are the texts of generated files that configure the Kafka provider.
+    `generated_providers` are the texts of generated files that configure the Kafka provider, and
+    `generated_texts` the known parts of all. `remote_state` is the `config` of its backend.
     """
 
     files: Sequence[str]
@@ -105,6 +106,8 @@ class Unit(NamedTuple):
     environment: str
     dependencies: tuple[Dependency, ...]
     generated_providers: tuple[Value[object], ...]
+    generated_texts: tuple[str, ...]
+    remote_state: Values
 
     @property
     def published(self) -> tuple[Configuration, str] | None:
@@ -167,7 +170,23 @@ def _unit(unit_file: _File, workspace: Workspace) -> Unit:
         environment=_environment(inputs.values, parts),
         dependencies=tuple(_dependencies(parts)),
         generated_providers=tuple(_generated_providers(parts)),
+        generated_texts=tuple(map(str, _block_values(parts, "generate", "contents"))),
+        remote_state=_remote_state(parts),
     )
+
+
+def _block_values(parts: Sequence[_File], block_type: str, argument: str) -> Iterator[object]:
+    for part in parts:
+        for block in part.body.of_type(block_type):
+            yield part.value(block.body.expression(argument)).known_part
+
+
+def _remote_state(parts: Sequence[_File]) -> Values:
+    merged: Values = {}
+    for config in _block_values(parts, "remote_state", "config"):
+        if isinstance(config, dict):
+            merged |= config
+    return merged
 
 
 def _var_files(parts: Sequence[_File]) -> list[str] | None:

@@ -145,6 +145,8 @@ def _without_effects(report: Report, cluster: Cluster) -> str:
         return "unknown, because the check is incomplete"
     if any(notice.is_about_edit and notice.path == cluster.path for notice in report.notices):
         return "unknown, because it was not fully compared"
+    if cluster in report.clusters and any(stack.is_plan for stack in cluster.source.stacks):
+        return "no data loss, outage or restart was found in the plan"
     if cluster in report.clusters:
         return "changes the cluster, but no data loss, outage or restart was found"
     return "the cluster is no longer found"

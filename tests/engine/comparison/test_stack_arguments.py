@@ -187,6 +187,10 @@ def test_moved_dependency_is_the_same_resource(check: Check) -> None:
         ("ami = local.ids[var.region]", 'locals { ids = { a = "OLD", b = "x" } }', "unchecked"),
         ("ami = lookup(local.ids, var.region)", 'locals { ids = { a = "OLD" } }', "unchecked"),
         ('ami = var.is_arm ? local.arm : "x"', 'locals { arm = "OLD" }', "unchecked"),
+        ("ami = try(var.image.id, local.id)", 'locals { id = "OLD" }', "unchecked"),
+        ("ami = coalesce(var.image, var.id)", 'variable "id" { default = "OLD" }', "unchecked"),
+        ("ami = module.image.id", 'module "image" { image_tag = "OLD" }', "unchecked"),
+        ("ami = [for a in var.ids : local.id][0]", 'locals { id = "OLD" }', "unchecked"),
         ("ami = local.OLD", "locals { OLD = var.image }", ""),
         ('tags = { Name = "OLD" }', "", ""),
     ],
@@ -333,3 +337,31 @@ def test_cluster_with_another_name_needs_no_migration(check: Check) -> None:
     head = MSK.replace('= "orders"', '= "events"').replace("3.9.x", "3.9.x.kraft")
 
     assert effects(check({"main.tf": MSK}, {"main.tf": head})) == "deletes-data"
+
+
+def test_ignored_script_leaves_other_effects_with_the_cluster(check: Check) -> None:
+    files = terraform(placement='ami = "ami-1"\nlifecycle { ignore_changes = [user_data] }')
+
+    comment = edit(check, files, "ami-1", "ami-2").comment
+
+    assert "**replaces" in comment
+    assert "no data loss" not in comment
+
+
+def test_variable_may_have_the_value_that_a_script_had(check: Check) -> None:
+    files = terraform(placement="user_data_replace_on_change = true", rack='"east"')
+
+    assert "deletes-data" not in effects(edit(check, files, '"east"', "var.rack"))
+
+
+@pytest.mark.parametrize("old", ["orders.tfstate", "eu-west-1", "../images"])
+def test_terragrunt_unit_is_compared(check: Check, old: str) -> None:
+    unit = """\
+remote_state { config = { key = "orders.tfstate" } }
+generate "provider" { contents = "provider \\"aws\\" { region = \\"eu-west-1\\" }" }
+dependency "images" { config_path = "../images" }
+inputs = { ami = dependency.images.outputs.id }
+"""
+    files = terraform(placement="ami = var.ami", rack='"a"', rest='variable "ami" {}')
+
+    assert effects(edit(check, files | {"terragrunt.hcl": unit}, old, "other")) == "unchecked"

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from checked_changes import Check
 from directories import commit, write
-from machine_stacks import terraform
+from machine_stacks import instance_values, plan, terraform
 
 from kafkalint.cli import run
 
@@ -69,3 +69,12 @@ def test_untracked_file_is_generated_only_if_git_ignores_it(
     assert status == 1
     assert ("was not compared" in comment) is is_ignored
     assert ("new cluster" in comment) is not is_ignored
+
+
+@pytest.mark.usefixtures("tree")
+def test_effect_of_a_generated_plan_is_new_although_its_sources_are_unchanged() -> None:
+    write(Path(), {path: text.replace('"node"', '"kafka"') for path, text in terraform().items()})
+    commit()
+    write(Path(), plan(instance_values(), instance_values(), ["delete", "create"]))
+
+    assert run(["check", "--select=changes", "--since=HEAD", "--suppressions-from=HEAD"]) == 1

@@ -207,7 +207,9 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
 
 def _with_operands(result: Value[Any], *operands: Value[Any]) -> Value[Any]:
     """Add the origins of its operands to an unknown result, so that an edit of them is noticed."""
-    return result.at(tf.places((result, *operands))) if result.is_unknown else result
+    if not result.is_unknown or result.partial is not None:
+        return result
+    return result.at(tf.places((result, *operands)))
 
 
 def _index_reference(value: Value[Reference], key: Value[Any], scope: Scope) -> Value[Any]:
@@ -439,7 +441,7 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
         custom = scope.world.function(name, arguments)
         return custom or tf.unknown_from(phrase("terraform.function", name=name), *arguments)
 
-    value = _result(name, arguments, scope)
+    value = _with_operands(_result(name, arguments, scope), *arguments)
     if name in _DEFEATS_REDACTION and _alters_secret(arguments, value, scope):
         return tf.unknown_from(phrase("terraform.secret"), *arguments)
     if name == "base64encode" and _alters_secret(arguments, value, scope):
@@ -465,7 +467,7 @@ def _result(name: str, arguments: list[Value[Any]], scope: Scope) -> Value[Any]:
     try:
         result = _apply(FUNCTIONS[name], arguments, scope)
     except tf.NotKnown as stopped:
-        result = _with_operands(stopped.value, *arguments)
+        result = stopped.value
     except (LookupError, TypeError, ValueError, OverflowError):
         raise tf.EvaluationError(phrase("hcl.invalid-arguments", name=name)) from None
     if name in ("min", "max"):  # The chosen argument supplies the result.
