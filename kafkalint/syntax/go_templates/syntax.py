@@ -21,7 +21,7 @@ _ACTION = regex(
 )
 _TOKEN = regex(
     r"(?P<text>\"(?:[^\"\\]|\\.)*\"|`[^`]*`)|(?P<character>'(?:[^'\\]|\\.)+')"
-    r"|(?P<number>[-+]?\.?\d[\w.]*(?:(?<=[eE])[-+]\d+)?)|(?P<field>\.[^\W\d]\w*)"
+    r"|(?P<number>[-+]?\.?\d[\w.]*(?:(?<=[eEpP])[-+]\d+)?)|(?P<field>\.[^\W\d]\w*)"
     r"|(?P<variable>\$\w*)|(?P<word>\w+)|(?P<sign>:=|[=|(),.])"
 )
 _SPACE = regex(r"\s*")
@@ -354,10 +354,13 @@ def _number(text: str) -> int | float:
         return int(text.replace("_", ""), 0)
     except ValueError:
         pass
-    is_octal = text.lstrip("+-").startswith("0") and "." not in text
+    digits = text.lstrip("+-").replace("_", "").lower()
+    is_octal = digits.startswith("0") and digits.isdecimal()
     try:
+        if digits.startswith("0x") and "p" in digits:
+            return float.fromhex(text.replace("_", ""))
         return int(text, 8) if is_octal else float(text)
-    except ValueError:
+    except (ValueError, OverflowError):
         raise TemplateError(phrase("value.not-number", text=text)) from None
 
 
