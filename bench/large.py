@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import product
 from pathlib import Path
 
 SERVER_PROPERTIES = """\
@@ -9,6 +10,27 @@ broker.id={{ groups['kafka'].index(inventory_hostname) }}
 log.dirs=/data/kafka
 listeners=PLAINTEXT://{{ inventory_hostname }}:9092
 zookeeper.connect=z1:2181
+"""
+SETTINGS_HELPER = """\
+{{- define "NAME" -}}
+{{- $all := dict "threads" 4 "timeout" 30 "level" "info" -}}
+{{- $_ := set $all "limits" (dict "cpu" "500m" "memory" "1Gi") -}}
+{{- mergeOverwrite $all .Values.NAME | toYaml -}}
+{{- end -}}
+"""
+DEPLOYMENT = """\
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: %s
+  annotations: {checksum: {{ include "settings" . | sha256sum | quote }}}
+"""
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: events}
+spec: {kafka: {replicas: 3}, zookeeper: {replicas: 3}}
 """
 SERVER_TASK = "- template: {src: server.properties.j2, dest: /etc/kafka/server.properties}\n"
 SERVICE = "  - {name: s%d, enabled: true, port: %d, image: '{{ registry }}/s%d'}\n"
@@ -71,6 +93,25 @@ def write_large_chart(root: Path) -> None:
     fields = "".join(FIELD % (number, number) for number in range(6000))
     for number in range(30):
         _write(root / f"charts/tools/crds/crd{number}.yaml", f"name: c{number}\nspec:\n{fields}")
+
+
+def write_many_includes(root: Path) -> None:
+    """Write a chart with Kafka, and services whose helpers pass maps to each other as YAML."""
+    services = [f"shop{number}" for number in range(12)]
+    fields = ["port", "image", "tier", "threads", "timeout", "level"]
+    values = "".join(f"{name}: {{port: 80, image: {name}, tier: web}}\n" for name in services)
+    helpers = "".join(SETTINGS_HELPER.replace("NAME", name) for name in services)
+    settings = ""
+    for name, field in product(services, fields):
+        settings += f'  {name}.{field}: {{{{ (include "{name}" . | fromYaml).{field} }}}}\n'
+    helpers += '{{ define "settings" }}' + settings + "{{ end }}"
+    _write(root / "Chart.yaml", CHART % "shop")
+    _write(root / "values.yaml", values)
+    for number, name in enumerate(("prod-eu", "prod-us", "staging", "qa", "dev")):
+        _write(root / f"values-{name}.yaml", f"shop{number}: {{threads: 8}}\n")
+    _write(root / "templates/_helpers.tpl", helpers)
+    _write(root / "templates/services.yaml", "".join(DEPLOYMENT % name for name in services))
+    _write(root / "templates/kafka.yaml", KAFKA)
 
 
 def _write(path: Path, text: str) -> None:

@@ -211,6 +211,14 @@ def unrelated(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
     yield _against_baseline(f"`--help` {SHORT_RUNS} times", command, options.baseline, 0.25)
 
 
+def includes(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield a chart that includes the same templates thousands of times, against the baseline."""
+    if options.baseline:
+        large.write_many_includes(scratch / "many-includes")
+        command = Command(CHECK, [scratch / "many-includes"])
+        yield _against_baseline("many-includes", command, options.baseline, 0.25)
+
+
 def regressions(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
     """Yield one Compose file and the corpus against the baseline."""
     if not options.baseline:
@@ -237,7 +245,17 @@ def _in_checkout(checkout: Path, command: Command) -> Command:
 
 GROUPS = {
     group.__name__: group
-    for group in (formats, since, monorepo, repositories, discovery, live, unrelated, regressions)
+    for group in (
+        formats,
+        since,
+        monorepo,
+        repositories,
+        discovery,
+        live,
+        unrelated,
+        includes,
+        regressions,
+    )
 }
 
 

@@ -22,6 +22,7 @@ from kafkalint.syntax.go_templates.data import (
     text_of,
     unresolved,
 )
+from kafkalint.syntax.go_templates.include_cache import IncludeCache
 from kafkalint.syntax.source_map import without_marks
 
 MAX_DEPTH = 60
@@ -61,6 +62,7 @@ class Evaluator:
         self.depth = 0
         self.undecided_depth = 0  # the enclosing blocks that may not run
         self.missing: list[Reason] = []
+        self._includes = IncludeCache(None, budget)
         self._special: dict[str, Callable[..., Any]] = {
             "include": self._include,
             "required": self._required,
@@ -72,6 +74,7 @@ class Evaluator:
         """Render a template with source marks. Raises TemplateError and BudgetExceeded."""
         self.depth = 0
         self.missing = []
+        self._includes = IncludeCache(data, self._budget)
         return _Scope(self, data, is_manifest=True).text(template.body)
 
     def enter(self) -> None:
@@ -104,10 +107,21 @@ class Evaluator:
                 ) from None
         if not functions.is_supported(name):
             return self._unresolved(name, phrase("go-template.unsupported-function", name=name))
-        return functions.call(name, arguments, self._budget)
+        result = functions.call(name, arguments, self._budget)
+        if name in _MUTATING:
+            self._includes.record_change(arguments[0])
+        return result
 
     def defined(self, name: str, data: Any) -> str:
         """Render a named template definition."""
+        if data is not self._includes.context or self.undecided_depth:
+            return self._render_definition(name, data)
+        outputs = self._includes.outputs
+        if name not in outputs:
+            outputs[name] = self._render_definition(name, data)
+        return outputs[name]
+
+    def _render_definition(self, name: str, data: object) -> str:
         if name not in self._definitions:
             return self._unresolved(
                 name, phrase("go-template.undefined-template", name=repr(name[:80]))
@@ -141,6 +155,7 @@ class Evaluator:
         template = _parsed(text_of(text))
         if template.definitions:
             self._definitions.update(template.definitions)
+            self._includes.clear()
         return _Scope(self, data).text(template.body)
 
 

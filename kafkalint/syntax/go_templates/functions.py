@@ -8,7 +8,7 @@ import json
 import math
 from collections.abc import Callable
 from decimal import Decimal
-from functools import reduce
+from functools import lru_cache, reduce
 from itertools import zip_longest
 from typing import Any
 
@@ -112,11 +112,16 @@ _WORDS = regex(r"[A-Z]+(?![a-z])|[A-Z]?[a-z0-9]+|[0-9]+")
 
 
 def _from_yaml(text: str) -> Any:
+    return maps.copied(_parsed_yaml(text))
+
+
+@lru_cache(maxsize=256)  # Named templates can return a map only as YAML, so texts repeat.
+def _parsed_yaml(text: str) -> object:
     try:
         documents = yaml.read(Text("", text))
     except InputError:
         return {"Error": "no YAML"}
-    return maps.copied(_unmarked(from_node(documents[0].root if documents else None, Marks())))
+    return _unmarked(from_node(documents[0].root if documents else None, Marks()))
 
 
 def _unmarked(data: Any) -> Any:
