@@ -52,7 +52,7 @@ _STACK = "terragrunt.stack.hcl"
 _MODULE = regex(
     r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
 )
-_OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
+_OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars")
 """Text in `extra_arguments` or `generate` that can override the inputs."""
 _VAR_FILES = ("required_var_files", "optional_var_files")
 """The variable file attributes, in the order in which Terraform receives them."""
@@ -489,7 +489,18 @@ class _File(EvaluationContext):
         """Return whether the file passes values outside `inputs` or filters the copied files."""
         copies = (block.body.attributes for block in self.body.of_type("terraform"))
         texts = [*self._texts(self.extra_arguments()), *self._generated()]
-        return any(map(_COPIES.intersection, copies)) or any(map(_OVERRIDES.search, texts))
+        if any(map(_COPIES.intersection, copies)) or any(map(_OVERRIDES.search, texts)):
+            return True
+        return self._generates_unknown_override()
+
+    def _generates_unknown_override(self) -> bool:
+        """Return whether an override file has no text that `generates_resources` can search."""
+        for block in self.body.of_type("generate"):
+            is_override = any("override.tf" in text for text in self._texts([block]))
+            if is_override and self.value(block.body.expression("contents")).known_part is None:
+                return True
+        as_attribute = self._texts((), self.body.expression("generate"))
+        return any("override.tf" in text for text in as_attribute)
 
     def generates_resources(self) -> bool:
         """Return whether a generated file adds Kafka resources or overrides declarations."""

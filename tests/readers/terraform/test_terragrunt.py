@@ -297,6 +297,19 @@ def test_unit_that_generates_a_part_of_its_cluster_is_not_read(
     assert all(each.kind != "unreadable" for each in report.notices) is is_read
 
 
+@pytest.mark.parametrize(
+    ("contents", "is_whole"), [('"terraform {}"', True), ('run_cmd("./pins.sh")', False)]
+)
+def test_generated_override_without_declarations_keeps_the_inputs(
+    check: Check, contents: str, is_whole: bool
+) -> None:
+    generate = f'generate "a" {{\n  path = "versions_override.tf"\n  contents = {contents}\n}}\n'
+    unit = SOURCE + generate + OPEN
+    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": unit})
+
+    assert any("tls" in finding.requirements for finding in report.findings) is is_whole
+
+
 def test_hidden_file_is_excluded_from_module(check: Check) -> None:
     report = check({"prod/main.tf": MODULE, "prod/.main.tf": MODULE.replace("PLAINTEXT", "TLS")})
 
