@@ -20,7 +20,7 @@ STAGING = frozenset("staging stage stg qa uat preprod preproduction nonprod nonp
 DEVELOPMENT = frozenset(
     "local dev develop development test tests testing example examples sample samples "
     "demo demos sandbox minikube poc playground quickstart tutorial tutorials "
-    "e2e benchmark benchmarks".split()
+    "e2e devenv benchmark benchmarks".split()
 )
 _ENVIRONMENTS: dict[str, EnvironmentName] = {
     **dict.fromkeys(PRODUCTION, "production"),

@@ -208,6 +208,10 @@ def test_only_a_whole_directory_is_documentation(tmp_path: Path, path: str, expe
     assert chosen(tmp_path, path, "INTERNAL://kafka:29092").name == expected
 
 
+def test_devenv_is_for_development(tmp_path: Path) -> None:
+    assert chosen(tmp_path, "devenv/compose.yml", "INTERNAL://kafka:29092").name == "development"
+
+
 MSK = """\
 resource "aws_msk_cluster" "dev" {
   cluster_name           = NAME
@@ -286,8 +290,9 @@ def test_only_the_whole_name_is_evidence(name: str, expected: str) -> None:
         {"msk.yaml": CLOUDFORMATION.replace("NAME", "msk-qa")},
         {"kafka.yaml": STRIMZI.replace("NAME", "qa-cluster")},
         {"kafka.yaml": STATEFUL_SET.replace("NAME", "kafka-qa")},
+        {**CHART, "templates/kafka.yaml": STRIMZI.replace("NAME", '"qa-cluster"')},
     ],
-    ids=["tfvars", "CloudFormation", "Strimzi", "StatefulSet"],
+    ids=["tfvars", "CloudFormation", "Strimzi", "StatefulSet", "literal in a chart"],
 )
 def test_deployed_name_is_evidence(files: dict[str, str]) -> None:
     assert environment_of_files(files) == "test"

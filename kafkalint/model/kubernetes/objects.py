@@ -79,7 +79,10 @@ class KubernetesObject(NamedTuple):
         # Rendered text shows the source of a name only if one value supplies all of it.
         source = field.node.origin.path
         is_supplied = source != self.root.path and posixpath.basename(source) != "values.yaml"
-        return name if is_supplied else ""
+        span = field.node.span
+        # The source map gives a value in a template an extent only if it contains an action.
+        is_literal = source == self.root.path and span[:2] == span[2:]
+        return name if is_supplied or is_literal else ""
 
     def has(self, *keys: str) -> bool:
         """Return whether `spec` has all `keys`. A patch may omit required fields."""
