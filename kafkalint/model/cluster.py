@@ -522,6 +522,7 @@ class ScrapeTarget(Observer):
     ports: tuple[str, ...] = ()
     service_selectors: tuple[Mapping[str, str], ...] = ()  # of the Services that it may select
     metric_filters: tuple[MetricFilter, ...] = ()
+    may_find_kafka_pods: bool = True  # false for a job that looks for other things, such as nodes
     is_shared: bool = False  # several clusters have something with this name
 
     @property

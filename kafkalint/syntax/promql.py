@@ -62,7 +62,8 @@ _START = Term("", ())
 def read(text: str) -> tuple[Term, ...]:
     """Parse an expression into one term per metric. Raises SyntaxProblem and LimitExceeded.
 
-    A template placeholder becomes FILLED_IN in a threshold and "" in a label value.
+    A template placeholder becomes FILLED_IN in a threshold and "" in a label value. One
+    that stands for the metric, or for the name of its MBean, is a SyntaxProblem.
     """
     text = _INTERVAL.sub("5m", text)
     while (tag := placeholder(text)) is not None:
@@ -70,11 +71,19 @@ def read(text: str) -> tuple[Term, ...]:
     if len(text) > MAX_LENGTH or len(_SYMBOL.findall(text)) > MAX_SYMBOLS:
         raise LimitExceeded(phrase("query.expression-too-long"))
     try:
-        return tuple(_terms(promql.parse(text), _START))
+        terms = tuple(_terms(promql.parse(text), _START))
     except (ValueError, OverflowError) as problem:
         raise SyntaxProblem(verbatim(str(problem))) from None
     except RecursionError:
         raise LimitExceeded(phrase("query.expression-too-deep")) from None
+    if _TAG in text and all(map(_lacks_name, terms)):
+        raise SyntaxProblem(phrase("monitoring.expression-templated"))
+    return terms
+
+
+def _lacks_name(term: Term) -> bool:
+    is_name_open = any(label == Label("name", "=", "") for label in term.labels)
+    return is_name_open or not term.metric or _TAG in term.metric
 
 
 def seconds(text: str) -> float:

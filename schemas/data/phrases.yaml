@@ -2567,6 +2567,12 @@ monitoring.loop:
 monitoring.unused:
   en: nothing in these files deploys {path}
   ko: 이 파일들에서 {path} 경로를 배포하지 않음
+monitoring.not-in-templates:
+  en: no rendered template of its chart includes {path}
+  ko: 차트의 렌더링된 템플릿에 {path} 파일이 포함되지 않음
+monitoring.other-job:
+  en: nothing shows that the scrape job for {name} reaches Kafka's pods
+  ko: "{name} 수집 작업이 Kafka 파드를 수집한다는 근거가 없음"
 monitoring.omitted:
   en: "{kustomization} does not list {path}"
   ko: "{kustomization}에 {path} 경로가 없음"

@@ -125,3 +125,54 @@ def test_metrics_are_missing_only_if_every_input_was_read(service: str, status: 
     assert statuses("monitoring") == [status]
     write(Path(), {"rules.yaml": RULES})
     assert statuses("monitoring") == [status]
+
+
+@pytest.mark.parametrize(
+    ("job", "status"),
+    [
+        ("kubernetes_sd_configs: [{role: pod}]", "met"),
+        ("kubernetes_sd_configs: [{role: endpoints, namespaces: {names: [kafka]}}]", "met"),
+        ("kubernetes_sd_configs: [{role: node}]", "unknown"),
+        ("static_configs: [{targets: ['localhost:9090']}]", "unknown"),
+    ],
+)
+def test_scrape_job_counts_only_if_it_looks_for_the_pods(job: str, status: str) -> None:
+    jobs = f"scrape_configs:\n  - job_name: platform\n    {job}\n"
+    write(Path(), {"kafka.yaml": KAFKA, "rules.yaml": RULES, "prometheus.yml": jobs})
+    assert statuses("monitoring") == [status]
+
+
+@pytest.mark.parametrize("kafka_path", ["bus/templates/kafka.yaml", "kafka.yaml"])
+@pytest.mark.parametrize(
+    ("template", "status"),
+    [
+        ('{{ .Files.Get "alerts/rules.yaml" }}', "met"),
+        ('{{ range $path, $_ := .Files.Glob "alerts/*" }}{{ $.Files.Get $path }}{{ end }}', "met"),
+        ('{{ if .Values.alerts }}{{ .Files.Get "alerts/rules.yaml" }}{{ end }}', "unknown"),
+        ("", "unknown"),
+    ],
+)
+def test_rule_file_of_a_chart_needs_a_template(kafka_path: str, template: str, status: str) -> None:
+    chart = {
+        "bus/Chart.yaml": "{apiVersion: v2, name: bus, version: 1.0.0}",
+        "bus/alerts/rules.yaml": RULES,
+        "bus/templates/rules.yaml": template,
+    }
+    write(Path(), {**chart, kafka_path: KAFKA})
+    assert statuses("monitoring") == [status]
+
+
+@pytest.mark.parametrize(
+    ("expression", "status"),
+    [
+        ("${QUERY}", "unknown"),
+        ("max(${METRIC}) > 0", "unknown"),
+        ("{{ offline_query }}", "unknown"),
+        ('kafka_controller_kafkacontroller_value{name="${NAME}"} > 0', "unknown"),
+        ("node_load1 > ${LIMIT}", "not-met"),
+    ],
+)
+def test_alert_on_an_unknown_metric_may_be_the_missing_one(expression: str, status: str) -> None:
+    offline = "kafka_controller_kafkacontroller_offlinepartitionscount > 0"
+    write(Path(), {**MONITORED, "rules.yaml": RULES.replace(offline, f"'{expression}'")})
+    assert statuses("monitoring") == [status]

@@ -417,6 +417,8 @@ def _has_misleading_statistic(alert: Alert, signal: str) -> bool:
         return False
     if signal == _CONTROLLER_SIGNAL:
         return True
+    if alert.comparison.is_unknown or alert.threshold.is_unknown:
+        return statistic == "Minimum" and kafka_signals.load()[signal].counts_problems
     fires_above_zero = alert.comparison.or_else("") == "gt" and alert.threshold.or_else(1) <= 0
     if statistic == "Average" and fires_above_zero:
         return False  # A single problem raises the average above 0.

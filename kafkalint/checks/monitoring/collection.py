@@ -177,6 +177,8 @@ def are_pods_scraped(cluster: Cluster, exporter: str) -> Value[bool]:
 def _scrapes_metrics_port(target: ScrapeTarget) -> Value[bool]:
     if target.unknown_cluster_reason:
         return unknown(target.unknown_cluster_reason, target.anchor)
+    if not target.may_find_kafka_pods:
+        return unknown(phrase("monitoring.other-job", name=target.name), target.anchor)
     if _has_custom_service(target):
         return unknown(phrase("monitoring.custom-service", name=target.name), target.anchor)
     if target.monitor and target.ports and not has_strimzi_port(target):
@@ -462,7 +464,7 @@ def _publishes(node: Node, port: Value[int]) -> Value[bool]:
     if container.network_mode.or_else("") == "host":
         return known(True, *container.network_mode.origins, *port.origins)
     for mapping in container.ports:
-        if mapping.target.or_else(0) == number and not is_loopback(mapping.host_ip.or_else("")):
+        if mapping.target.or_else(0) == number and not is_loopback(mapping.host_ip.get() or ""):
             return known(True, mapping.origin, *port.origins)
     return known(False, *port.origins)
 

@@ -13,7 +13,7 @@ from typing import NamedTuple, TypeVar
 from kafkalint.core import bounded_patterns
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice, NoticeKind
-from kafkalint.core.phrases import NO_REASON, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -137,10 +137,7 @@ def _observers(
     reading = Reading()
     is_template = file.chart is None and _TEMPLATE_LINE.search(file.text.content) is not None
     release = file.release or file.unit
-    omission_reason = NO_REASON
-    is_manifest = bool(nodes) and "apiVersion" in nodes[0] and "kind" in nodes[0]
-    if is_manifest:
-        omission_reason = operator_resources.omission_reason(file, workspace)
+    omission_reason = _omission_reason(nodes[0], file, workspace) if nodes else NO_REASON
     owners: dict[int, MonitoringResource] = {}
     for node in nodes:
         resource = operator_resources.read(node, file, workspace, is_template)
@@ -168,6 +165,15 @@ def _observers(
             replace(collector, release=release, unknown_cluster_reason=reason)
         )
     return reading
+
+
+def _omission_reason(root: tree_node.Mapping, file: SourceFile, workspace: Workspace) -> Reason:
+    is_manifest = "apiVersion" in root and "kind" in root
+    is_rule_file = root.entries.keys() == {"groups"}
+    if (is_manifest or is_rule_file) and operator_resources.is_chart_file(file, workspace):
+        # If a template includes the file, its alerts are also read from the rendered text.
+        return phrase("monitoring.not-in-templates", path=file.path)
+    return operator_resources.omission_reason(file, workspace) if is_manifest else NO_REASON
 
 
 def alerts_of(node: tree_node.Mapping) -> Iterator[Alert]:

@@ -38,8 +38,20 @@ def scrape_targets(node: Mapping) -> Iterator[ScrapeTarget]:
         yield from _monitor_targets(kind, node)
     elif node.scalar("job_name") is not None:
         filters = tuple(_metric_filters(node.sequence("metric_relabel_configs") or ()))
+        may_find_pods = _may_find_kafka_pods(node)
         for target in _job_targets(node):
-            yield replace(target, metric_filters=filters)
+            yield replace(target, metric_filters=filters, may_find_kafka_pods=may_find_pods)
+
+
+def _may_find_kafka_pods(job: Mapping) -> bool:
+    """Return whether a job discovers pods, or looks for Kafka by a Service or an address."""
+    roles = {config.word("role").lower() for config in job.sequence("kubernetes_sd_configs") or ()}
+    if "pod" in roles:
+        return True
+    if roles and roles <= {"node", "ingress"}:
+        return False
+    text = " ".join(node.text for node in job.all() if isinstance(node, Scalar)).lower()
+    return "kafka" in text or "strimzi" in text
 
 
 def _metric_filters(steps: Iterable[Node]) -> Iterator[MetricFilter]:

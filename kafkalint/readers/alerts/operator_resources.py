@@ -58,6 +58,18 @@ def omission_reason(file: SourceFile, workspace: Workspace) -> Reason:
     return phrase("monitoring.omitted", kustomization=path, path=file.path)
 
 
+def is_chart_file(file: SourceFile, workspace: Workspace) -> bool:
+    """Return whether a file lies in a Helm chart, which deploys it only through a template."""
+    if file.chart is not None or file.unit is not None or file.path in workspace.named_files:
+        return False
+    for directory in paths.parents(file.path)[:PATCH_DEPTH]:
+        if posixpath.basename(directory) == "templates":
+            return False
+        if any(posixpath.basename(path) == "Chart.yaml" for path in workspace.list(directory)):
+            return True
+    return False
+
+
 def _unapplied_kustomization(file: SourceFile, workspace: Workspace) -> str:
     """Return the closest kustomization around a file that was neither built nor rendered."""
     if file.chart is not None or file.unit is not None:

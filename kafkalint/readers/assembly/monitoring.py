@@ -8,15 +8,20 @@ from functools import partial
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
 from kafkalint.knowledge import signals
 from kafkalint.model import Alert, Cluster, Gaps, ScrapeTarget
 from kafkalint.model.cluster import MonitoringResource, Observer
 from kafkalint.model.facts.monitoring import exporter_of, namespace_of, publisher_of
 from kafkalint.readers.assembly.alert_selection import selects
 from kafkalint.readers.assembly.proximity import Proximity, may_share_environment, undeployed_reason
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.promql import MAX_LENGTH
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _ONLY_ALERTS_REASON = phrase("monitoring.only-alerts")
+_METRIC = regex(r"\b[^\W_]++[_:.][a-zA-Z]\w*+(?!\s*+[(=!])")
+"""A name of several words that is neither a function nor a label."""
 
 _CONTENT_LABELS = frozenset({"topic", "group", "group_id", "consumergroup", "name"})
 """Labels that select something inside a cluster, which may have the name of another cluster."""
@@ -203,7 +208,21 @@ def _is_about_kafka(alert: Alert) -> bool:
 
 
 def _is_relevant(alert: Alert) -> bool:
-    return _is_about_kafka(alert) or bool(signals.watched(alert.metric.or_else(""), {}))
+    if _is_about_kafka(alert):
+        return True
+    if alert.metric.is_unknown:
+        return _may_be_any_metric(alert)
+    return bool(signals.watched(alert.metric.or_else(""), {}))
+
+
+def _may_be_any_metric(alert: Alert) -> bool:
+    """Return whether an expression has placeholders, and names no metric besides them."""
+    text = alert.expression.or_else("")[:MAX_LENGTH]
+    if placeholder(text) is None:
+        return False
+    while tag := placeholder(text):
+        text = text.replace(tag, " ")
+    return _METRIC.search(text) is None
 
 
 def _is_auditable_alone(alert: Alert) -> bool:
