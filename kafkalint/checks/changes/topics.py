@@ -396,6 +396,8 @@ def _record_problems(changes: dict[str, _Change]) -> Iterator[Problem]:
         if code == "remote-data-deleted":
             deletes = changes["remote.log.delete.on.disable"].after.or_else(True)
             yield change.problem(code if deletes else "remote-storage-required")
+        elif code == "retention-shortened" and policy.after.is_unknown:
+            yield change.problem(code, is_possible=True)  # The topic may only be compacted.
         elif code != "retention-shortened" or "delete" in before & after:
             yield change.problem(code)
 

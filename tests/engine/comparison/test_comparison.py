@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from checked_changes import Check
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.comparison import Comparison
@@ -90,3 +91,15 @@ def test_requirement_is_reported_only_if_it_was_met_and_is_unknown() -> None:
     assert "can no longer be decided" in losses(audit(protocol="SASL_SSL", a="/data"), unknown)
     assert not losses(audit(protocol="PLAINTEXT", a="/data"), unknown)
     assert not losses(unknown, unknown)
+
+
+@pytest.mark.parametrize(("policy", "status"), [('"delete"', 1), ("var.policy", 0)])
+def test_shorter_retention_is_certain_only_with_a_known_policy(
+    check: Check, policy: str, status: int
+) -> None:
+    config = f'{{ "cleanup.policy" = {policy}, "retention.ms" = 864000000 }}'
+    topic = f'resource "kafka_topic" "orders" {{\n  name = "orders"\n  config = {config}\n}}\n'
+
+    result = check({"main.tf": topic}, {"main.tf": topic.replace("864", "432")})
+
+    assert (result.effects, result.status) == ([("deletes-data", "topic orders")], status)
