@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, lru_cache
 from typing import TYPE_CHECKING
@@ -87,13 +87,14 @@ class Command:
         text: The source text, including assignments and redirections to files.
         words: The program and its arguments, unexpanded and without outer quotes. Text that
             cannot be parsed is a single word.
-        in_block: Whether it is in a branch, a loop, a function or text that cannot be parsed.
+        in_block: Whether it is in a branch, a loop or text that cannot be parsed.
         is_guarded: Whether it follows `||`, or a test and `&&`.
         is_substituted: Whether it is in a substitution such as `$(...)`.
         raw_words: The words with their quotes.
         assignments: The variables that it sets, as `NAME=value`.
         redirects: Those of the enclosing groups and then its own, so that the last one wins.
         function: The name of the function whose body it is in, or "".
+        function_start: The offset of that function's definition.
         subshells: The offsets of the enclosing subshells and substitutions, outermost first.
         is_unparsed: Whether its words or redirections may differ from what a shell makes of it.
     """
@@ -108,6 +109,7 @@ class Command:
     assignments: tuple[str, ...] = ()
     redirects: tuple[Redirect, ...] = ()
     function: str = ""
+    function_start: int = 0
     subshells: tuple[int, ...] = ()
     is_unparsed: bool = False
 
@@ -119,7 +121,7 @@ class Command:
     @property
     def is_conditional(self) -> bool:
         """Whether the script may run without it."""
-        return self.in_block or self.is_guarded
+        return self.in_block or self.is_guarded or bool(self.function)
 
     @property
     def program(self) -> str:
@@ -159,6 +161,21 @@ def commands(script: str) -> tuple[Command, ...]:
 def own_commands(script: str) -> tuple[Command, ...]:
     """Return the commands of a script in source order, with `sh -c SCRIPT` as one command."""
     return _commands(script, 0)
+
+
+def function_bodies(script: Sequence[Command]) -> dict[str, list[Command]]:
+    """Return the commands of each function, as they run when it is called.
+
+    If a function has several definitions, the commands of all of them are conditional.
+    """
+    bodies: dict[str, list[Command]] = {}
+    for command in script:
+        if command.function:
+            bodies.setdefault(command.function, []).append(replace(command, function=""))
+    for name, body in bodies.items():
+        if body[0].function_start != body[-1].function_start:
+            bodies[name] = [replace(command, in_block=True) for command in body]
+    return bodies
 
 
 def without_shell_call(line: str) -> str:
@@ -232,7 +249,9 @@ class _Script:
             context = self._redirected(node, context)
             if self._nested_shells and (span := self._nested_script(node)):
                 nested = _Script(self._source[span], self._nested_shells - 1)
-                yield from nested.commands(replace(context, start=outer.start + span.start))
+                start = outer.start + span.start
+                subshells = (*context.subshells, start)
+                yield from nested.commands(replace(context, start=start, subshells=subshells))
                 continue
             if parts := _command_parts(node, parent.type):
                 yield self._command(parts, context)
@@ -263,23 +282,39 @@ class _Script:
     def _command(self, parts: list[Node], context: Command) -> Command:
         start = parts[0].start_byte
         end = parts[-1].end_byte
-        words = [part for part in parts if part.type not in (*_ASSIGNMENTS, *_REDIRECTS)]
         redirects = [self._redirect(part) for part in parts if part.type in _REDIRECTS]
-        assignments = []
-        for part in parts:
-            if part.type == "variable_assignments":
-                assignments += part.children
-            elif part.type == "variable_assignment":
-                assignments.append(part)
+        words, assignments = self._words_and_assignments(parts)
         return replace(
             context,
             start=context.start + start,
             text=self._source[start : self._redirect_ends.get(end, end)],
-            words=tuple(self._text(word).strip("\"'") for word in words),
-            raw_words=tuple(map(self._text, words)),
-            assignments=tuple(map(self._text, assignments)),
+            words=tuple(word.strip("\"'") for word in words),
+            raw_words=tuple(words),
+            assignments=tuple(assignments),
             redirects=(*context.redirects, *redirects),
+            # The grammar takes the path in `[ -e / ]` for an operator, and reads on.
+            is_unparsed=context.is_unparsed or (parts[0].type == "[" and parts[-1].is_missing),
         )
+
+    def _words_and_assignments(self, parts: list[Node]) -> tuple[list[str], list[str]]:
+        """Return their texts. The grammar splits some assignments, as in `A=$B:1,$C.d-$E`."""
+        words: list[str] = []
+        assignments: list[str] = []
+        assignment_end = -1
+        for part in parts:
+            if part.type in _REDIRECTS:
+                continue
+            if part.start_byte == assignment_end:
+                assignments[-1] += self._text(part)
+            elif part.type == "variable_assignments":
+                assignments += map(self._text, part.children)
+            elif part.type == "variable_assignment":
+                assignments.append(self._text(part))
+            else:
+                words.append(self._text(part))
+                continue
+            assignment_end = part.end_byte
+        return words, assignments
 
     def _redirected(self, node: Node, context: Command) -> Command:
         """Return the context with the redirections and pipes that apply to a node.
@@ -380,11 +415,17 @@ class _Script:
             return replace(context, in_block=True)
         if node.type == "function_definition":
             name = node.child_by_field_name("name") or node
-            return replace(context, in_block=True, function=self._text(name))
+            return replace(
+                context,
+                in_block=context.in_block or bool(context.function),
+                function=self._text(name),
+                function_start=node.start_byte,
+                is_unparsed=context.is_unparsed or bool(node.child_by_field_name("redirect")),
+            )
         if node.type in _SUBSTITUTIONS:
             context = replace(context, is_substituted=True, redirects=())
         if node.type in ("subshell", *_SUBSTITUTIONS):
-            return replace(context, subshells=(*context.subshells, node.start_byte))
+            return replace(context, subshells=(*context.subshells, context.start + node.start_byte))
         return context
 
 

@@ -40,6 +40,7 @@ _NOT_DEPLOYED = frozenset(
 )
 _PROSE_NAMES = ("changelog", "notes", "usage")
 """These count only as a whole name, because topics are named after such things too."""
+_SETTING_KEY = regex(r"(?<![\w.-])(?:[a-z][a-z\d]*+(?:\.[a-z\d_-]++)++|listeners\b)")
 _WORD = regex(r"e2e|[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 
 
@@ -48,6 +49,11 @@ def may_have_commands(content: bytes) -> bool:
     if _ADMIN_TOOL.search(content):
         return True
     return any(keyword in content for keyword in _KEYWORDS)
+
+
+def setting_keys(script: str) -> frozenset[str]:
+    """Return the words of a script that have the form of a setting's key."""
+    return frozenset(_SETTING_KEY.findall(script.replace("\\.", ".")))
 
 
 def is_test_or_documentation(name: str) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
@@ -38,6 +38,8 @@ _SHELL_PROFILE = regex(
     r"|.*/\.(?:bashrc|bash_profile|profile)"
 )
 _DECLARATIONS = ("export", "readonly", "declare", "typeset", "local")
+_LOCAL_DECLARATIONS = ("declare", "typeset", "local")
+_PARAMETERS = tuple("123456789")
 _VARIABLE_READERS = ("read", "unset", "mapfile", "readarray", "getopts")
 _USER_SWITCHES = ("sudo", "su", "runuser")
 
@@ -52,9 +54,25 @@ class _Shell:
     variables: Variables
     directory: str
     functions: dict[str, _Function] = field(default_factory=dict)
+    shadowed: dict[str, Word | None] | None = None
+    """In a function, the values that its local variables get back when it returns."""
 
     def subshell(self) -> _Shell:
         return _Shell(self.variables.copy(), self.directory, dict(self.functions))
+
+    def make_local(self, name: str, step: Step) -> None:
+        if self.shadowed is None or name in self.shadowed:
+            return
+        if not step.is_certain:
+            self.variables.forget(name, step.origin)
+        self.shadowed[name] = self.variables.values.get(name)
+
+    def restore_shadowed(self) -> None:
+        for name, word in (self.shadowed or {}).items():
+            if word is None:
+                self.variables.values.pop(name, None)
+            else:
+                self.variables.values[name] = word
 
     def change_directory(self, directory: str, origin: Origin) -> None:
         self.directory = directory
@@ -65,6 +83,7 @@ class _Shell:
 class _Function:
     source: ScriptSource
     commands: list[shell.Command]
+    is_certain: bool
 
 
 class Evaluator:
@@ -187,6 +206,7 @@ class _Run:
 
     def run(self, commands: Sequence[shell.Command]) -> None:
         """Evaluate the commands in order."""
+        bodies = shell.function_bodies(commands)
         for command in commands:
             if self._has_exited:
                 return
@@ -194,10 +214,14 @@ class _Run:
             # Programs and subshells get a copy of the variables.
             self._files.budget.spend(_STEPS_PER_COMMAND + len(state.variables.values))
             if command.function:
-                function = state.functions.setdefault(command.function, _Function(self._source, []))
-                function.commands.append(replace(command, function=""))
+                self._define(command.function, bodies[command.function])
             else:
                 self._run_command(command, state)
+
+    def _define(self, name: str, body: list[shell.Command]) -> None:
+        first = body[0]
+        outside = tuple(start for start in first.subshells if start < first.function_start)
+        self._shell_of(outside).functions[name] = _Function(self._source, body, self._is_certain)
 
     def _shell_of(self, subshells: tuple[int, ...]) -> _Shell:
         if len(subshells) > _MAX_DEPTH:
@@ -217,12 +241,14 @@ class _Run:
         standard_input = self._input(command, state, step)
         output = File()
         if not words or words[0].text in _DECLARATIONS:
+            if command.program in _LOCAL_DECLARATIONS and state.shadowed is not None:
+                _declare_locals(command, state, step)
             self._declare(command, words, state.variables, step)
         elif not self._run_builtin(command, words, state, step):
             assigned = dict(self._assignments(command, state.variables))
             environment = state.variables.inherited(assigned)
             call = Call("", tuple(words), step, state.directory, environment, standard_input)
-            program = _without_wrappers(call)
+            program = _without_wrappers(call, self._files.budget)
             output = self._evaluator.call(program) if program else output
         elif words[0].text in (*state.functions, "eval", "source", "."):
             output = File.unknown(origin)
@@ -281,10 +307,7 @@ class _Run:
         """Evaluate a command that changes the shell itself. Return False for any other."""
         name, *operands = (word.text for word in words)
         if name in state.functions:
-            function = state.functions[name]
-            call = Call(name, tuple(words[1:]), step, state.directory, state.variables, None)
-            file_commands.invalidate_named_files(call, self._files)  # Its body gets only `$1`.
-            self._evaluator.run_commands(function.source, function.commands, state, False)
+            self._call_function(command, words, state, step)
         elif name in ("cd", "pushd", "popd"):
             state.change_directory(_new_directory(operands, state, step), step.origin)
         elif name in ("source", "."):
@@ -297,11 +320,38 @@ class _Run:
                 state.variables.forget(variable, step.origin)
         elif name == "exit":
             self._exit(command, operands, step)
+        elif name == "return":
+            self._is_certain = False
         else:
             for variable in _variables_set_by(name, operands):
                 state.variables.forget(variable, step.origin)
             return name in _VARIABLE_READERS
         return True
+
+    def _call_function(
+        self, command: shell.Command, words: Sequence[Word], state: _Shell, step: Step
+    ) -> None:
+        name, *arguments = words
+        function = state.functions[name.text]
+        call = Call(name.text, tuple(arguments), step, state.directory, state.variables, None)
+        file_commands.invalidate_named_paths(call, self._files)  # `$@` is not expanded.
+        if any(redirect.operator == "|" for redirect in command.redirects):
+            state = state.subshell()
+        # Shells differ in whether such an assignment lasts after the call.
+        for variable, word in self._assignments(command, state.variables):
+            state.variables.forget(variable, word.origin)
+
+        values = state.variables.values
+        outer = state.shadowed
+        state.shadowed = {number: values.pop(number, None) for number in _PARAMETERS}
+        for number, argument in zip(_PARAMETERS, arguments, strict=False):
+            values[number] = argument
+            if not is_known(argument.text):
+                break  # It may be any number of words.
+        is_certain = step.is_certain and function.is_certain
+        self._evaluator.run_commands(function.source, function.commands, state, is_certain)
+        state.restore_shadowed()
+        state.shadowed = outer
 
     def _include(self, path: str, state: _Shell, step: Step) -> None:
         file = self._files.read(path)
@@ -314,7 +364,8 @@ class _Run:
             state.variables.forget_all()
 
     def _exit(self, command: shell.Command, operands: Sequence[str], step: Step) -> None:
-        if not command.is_conditional and not command.subshells:
+        is_in_function = self._shells[()].shadowed is not None
+        if not (command.is_conditional or command.subshells or is_in_function):
             self._has_exited = True
             return
         # A script that fails deploys nothing. After `||`, a bare `exit` passes the failure on.
@@ -387,6 +438,16 @@ class _Run:
             self._files.write(path, text, step)
 
 
+def _declare_locals(command: shell.Command, state: _Shell, step: Step) -> None:
+    if any(word.startswith("-") and "g" in word for word in command.words):
+        return
+    for assignment in command.assignments:
+        state.make_local(assignment.partition("=")[0], step)
+    for name in filter(_IDENTIFIER.fullmatch, command.words[1:]):
+        state.make_local(name, step)
+        state.variables.forget(name, step.origin)
+
+
 def _new_directory(operands: Sequence[str], state: _Shell, step: Step) -> str:
     if len(operands) != 1 or operands == ["-"] or not step.is_certain:
         return UNKNOWN_DIRECTORY
@@ -396,14 +457,22 @@ def _new_directory(operands: Sequence[str], state: _Shell, step: Step) -> str:
 def _variables_set_by(program: str, operands: Sequence[str]) -> Sequence[str]:
     if program in _VARIABLE_READERS:
         return [operand.partition("=")[0] for operand in operands]
+    if program == "shift" or (program == "set" and _sets_parameters(operands)):
+        return _PARAMETERS
     if program in ("for", "select"):
         return operands[:1]
     return operands[1:2] if (program, *operands[:1]) == ("printf", "-v") else ()
 
 
-def _without_wrappers(call: Call) -> Call | None:
+def _sets_parameters(operands: Sequence[str]) -> bool:
+    return "--" in operands or not "".join(operands).startswith(("-", "+"))
+
+
+def _without_wrappers(call: Call, budget: Budget) -> Call | None:
     """Return the call whose program and arguments are those of `call`; None if it has none."""
     while call.arguments:
+        # Each wrapper copies the remaining words and the variables.
+        budget.spend(len(call.arguments) + len(call.environment.values))
         program, *words = call.arguments
         call = replace(call, path=program.text, arguments=tuple(words))
         if call.program in _USER_SWITCHES:

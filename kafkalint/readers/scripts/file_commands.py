@@ -7,7 +7,9 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 
 from kafkalint.core.regex import regex
+from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.images.distribution import sample_files
+from kafkalint.readers.commands import setting_keys
 from kafkalint.readers.scripts import sed
 from kafkalint.readers.scripts.files import (
     Edit,
@@ -37,7 +39,20 @@ _TAR_OPTIONS = ("-f", "-C", "--file", "--directory", "--strip-components", "--st
 
 
 def invalidate_named_files(call: Call, files: FileTable) -> None:
-    """Record that a program which is not evaluated may change whatever its arguments name."""
+    """Record that a program which is not evaluated may change whatever its arguments name.
+
+    An unknown argument counts as a path only if the program also gets one of a broker's keys.
+    """
+    invalidate_named_paths(call, files)
+    values = (text.partition("=")[2] if text.startswith("-") else text for text in call.texts)
+    paths = [text for text in values if _is_unknown_path(text)]
+    if paths and any(map(exists_in_any_version, setting_keys(_mentions(call)))):
+        for path in paths:
+            files.invalidate(call.absolute(path), call.step)
+
+
+def invalidate_named_paths(call: Call, files: FileTable) -> None:
+    """Record that a call may change the files and directories whose names it shows."""
     for text in call.texts:
         for path in dict.fromkeys((text, text.rpartition("=")[2], *text.split(":"))):
             if _is_path(path) and call.absolute(path) != "/":  # as in `jq .` or `df /`
@@ -45,11 +60,19 @@ def invalidate_named_files(call: Call, files: FileTable) -> None:
     if call.program in _CHANGE_WORKING_DIRECTORY and call.directory != "/":
         files.invalidate(call.directory, call.step)
     # A path can also be part of a quoted program, or of the input.
-    mentions = " ".join([*call.texts, call.input.text if call.input else ""])
+    mentions = _mentions(call)
     for path, _ in files.items():
         name = posixpath.basename(path)
         if "." in name and name in mentions:
             files.invalidate(path, call.step)
+
+
+def _mentions(call: Call) -> str:
+    return " ".join([*call.texts, call.input.text if call.input else ""])
+
+
+def _is_unknown_path(text: str) -> bool:
+    return not is_known(text) and not UNKNOWN_PART.sub("", text).strip("/*")
 
 
 def _is_path(text: str) -> bool:

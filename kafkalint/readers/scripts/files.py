@@ -19,7 +19,16 @@ from kafkalint.syntax.text import Text
 
 _MAX_PATHS = 1_000
 _MAX_LINKS = 8  # in one path
+_SCANNED_CHARACTERS_PER_STEP = 100
+_COMPARED_CHARACTERS_PER_STEP = 5_000
+_PATTERN_WEIGHT = 6
+"""Measured, so that a step of matching takes about as long as any other."""
 _KEY = regex(r"\s*+((?:export )?[\w.-]++)[=:\s]")
+_SYSTEM_FILE = regex(
+    r"/etc/(?:hosts|hostname|fstab|environment|profile|resolv\.conf|sysctl\.conf"
+    r"|(?:sysctl\.d|profile\.d|security|apt|yum\.repos\.d)/[\w./-]+)"
+)
+"""The files of the operating system. No unknown path of a server's file stands for one."""
 _LINE = regex(r"[^\n]*\n|[^\n]+")
 
 _CONDITIONAL_WRITE = phrase("script.conditional-write")
@@ -274,6 +283,8 @@ class FileTable:
             if not link:
                 break
             path = self._links[link] + path.removeprefix(link)
+        if not is_exact(path):
+            self.budget.spend(len(path))  # It is compiled to a regular expression.
         return path
 
     def read(self, path: str) -> File:
@@ -286,7 +297,8 @@ class FileTable:
             file = File(has_unknown_start=True)
         else:
             file = File.of_source(ScriptSource.of_text(text))
-        self.budget.spend(len(file.lines) + len(self._unknown_edits))
+        self.budget.spend(len(file.lines))
+        self._spend_on_matching(path, self._unknown_edits)
         for pattern, step in self._unknown_edits.items():
             if may_contain(pattern, path):
                 return file.invalidated(step.origin)
@@ -314,7 +326,7 @@ class FileTable:
     def invalidate(self, path: str, step: Step) -> None:
         """Record a step that may change a file, or any below a directory, in any way."""
         path = self.resolve(path)
-        self.budget.spend(len(self._files))
+        self._spend_on_matching(path, self._files)
         self._unknown_edits.setdefault(path, step)
         for name, file in self.items():
             if may_contain(path, name):
@@ -352,6 +364,8 @@ class FileTable:
         if "*" not in name_pattern:
             return [pattern]
         names = {relative.partition("/")[0] for relative in self.paths_below(directory)}
+        self.budget.spend(len(name_pattern))
+        self._spend_on_matching(name_pattern, names)
         matching = (name for name in sorted(names) if fnmatchcase(name, name_pattern))
         return [posixpath.join(directory, name) for name in matching]
 
@@ -364,6 +378,16 @@ class FileTable:
         provided = [name for name in sorted(self._names) if self._provided(prefix + name)]
         return list(dict.fromkeys((*written, *links, *provided)))
 
+    def _spend_on_matching(self, path: str, others: Iterable[str]) -> None:
+        """Count the comparisons of paths. A wildcard is tried at each position of the other one."""
+        is_pattern = not is_exact(path)
+        for other in others:
+            steps = 1 + (len(path) + len(other)) // _SCANNED_CHARACTERS_PER_STEP
+            if is_pattern or not is_exact(other):
+                steps += len(path) * len(other) // _COMPARED_CHARACTERS_PER_STEP
+                steps *= _PATTERN_WEIGHT
+            self.budget.spend(steps)
+
     def _known_directories(self) -> Iterator[str]:
         self.budget.spend(len(self._files) + len(self._directories))
         yield from self._directories
@@ -375,8 +399,9 @@ class FileTable:
         if path.startswith("/dev/"):
             return
         doubtful = replace(step, is_certain=False)
-        self.budget.spend(len(self._files))
-        for name, file in self.items():
+        self._spend_on_matching(path, self._files)
+        others = [] if _SYSTEM_FILE.fullmatch(path) else self.items()
+        for name, file in others:
             if name != path and may_be_same(name, path):
                 self._store(name, change(file, doubtful))
         # Two anonymous placeholders may differ, so such a path does not even identify itself.
