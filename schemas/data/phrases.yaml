@@ -1441,6 +1441,9 @@ loss.writes-stop:
 loss.not-durable:
   en: acknowledged writes can be lost
   ko: 성공으로 응답한 메시지가 유실될 수 있습니다
+loss.quorum-unproven:
+  en: the quorum requirement is not shown to be met
+  ko: quorum 요구 사항의 충족이 확인되지 않음
 loss.harmless:
   en: reads and writes continue
   ko: 읽기와 쓰기가 계속됩니다
@@ -2190,6 +2193,20 @@ port.chosen-by-kubernetes:
 machine.unread:
   en: "{name} {action}, but {reason}"
   ko: "{name}: {action} {reason}"
+machine.unscripted:
+  en: "{name} ({size}) may run Kafka brokers, but no script shows their settings; `kafkalint live` can check them"
+  ko: "{name}({size}): Kafka 브로커일 수 있지만 설정을 보여 주는 스크립트가 없음. `kafkalint live`로 점검 가능"
+machine.count:
+  en: "{count} machines"
+  one: "{count} machine"
+  ko: 머신 {count}대
+machine.count-in-zones:
+  en: "{machines} in {count} zones"
+  one: "{machines} in {count} zone"
+  ko: 가용 영역 {count}개에 {machines}
+machine.count-unknown:
+  en: an unknown number of machines
+  ko: 머신 수를 알 수 없음
 machine.may-run:
   en: may run Kafka
   ko: Kafka를 실행할 수 있지만
@@ -2790,6 +2807,9 @@ script.compose:
 script.too-large:
   en: the script is too large to evaluate
   ko: 스크립트가 너무 커서 평가할 수 없음
+container.uncertain-variable:
+  en: the start command may change {name}
+  ko: 시작 명령이 {name} 값을 바꿀 수 있음
 container.conditional-variable:
   en: the start command sets {name} under a condition
   ko: 시작 명령이 {name} 값을 조건부로 설정함

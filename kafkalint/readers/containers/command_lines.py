@@ -15,7 +15,7 @@ from kafkalint.core.values import Value, absent, all_origins, unknown
 from kafkalint.knowledge.images import Family
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model.kinds import Software
-from kafkalint.readers.commands.overrides import STARTS_KAFKA, is_optional, read_overrides
+from kafkalint.readers.commands.overrides import STARTS_KAFKA, read_overrides
 from kafkalint.syntax import shell
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND, split_list
 
@@ -61,9 +61,6 @@ _NOTHING = regex(r"^(?:echo|true|/bin/true|exit 0|:)(?:\s[^;&|]*)?$")
 _SCRIPT = regex(r"(?<![\w./-])((?:/[\w.-]+){2,}|(?:\.{0,2}/)?[\w./-]+\.(?:sh|bash))(?![\w/])")
 _INTERPRETER = regex(
     r"^/(?:usr/)?(?:local/)?s?bin/|^/dev/|^/tmp/[^/]*\.(?:txt|log)$|\.properties(?:\.(?!sh$)[\w-]+)?$"
-)
-_EXPORT = regex(
-    rf"(?:^|[\s;&|'\"(])(?:export\s+(?=[A-Za-z_])|(?=(?:KAFKA|ZOOKEEPER|ZOO)_))(\w+)=({shell.WORD})"
 )
 _COMPUTED_PART = regex(rf"{shell.EXPANSION}|[\"']")
 _PLACEHOLDER = r"\$\{[^{}]*\}|\$\([^()]*\)"
@@ -233,12 +230,22 @@ def _one_off(line: str, text: str) -> Program | None:
     return None
 
 
+def starts_server(command: str, family: Family | None) -> bool:
+    """Return whether a simple command names a server's program or an image's start script."""
+    if family is not None and family.runs_start_script(command):
+        return True
+    return any(pattern.search(command) for pattern in (_IMAGE_START, STARTS_KAFKA, _ZOOKEEPER))
+
+
+def may_start_server(program: str) -> bool:
+    """Return False for the programs that are known not to start a server."""
+    return _NON_SERVER_PROGRAM.match(program) is None
+
+
 def starts_no_server(start: Start) -> bool:
     """Return whether the command runs only programs that cannot start a server."""
-    return all(
-        _NON_SERVER_PROGRAM.match(command.program)
-        for command in shell.commands(start.text.or_else(""))
-    )
+    commands = shell.commands(start.text.or_else(""))
+    return not any(may_start_server(command.program) for command in commands)
 
 
 def sourced_files(start: Start) -> Iterator[str]:
@@ -270,14 +277,6 @@ def overrides(start: Start) -> Iterator[tuple[str, Value[str]]]:
         yield override.key, _value(start, override.key, override.text, override.is_conditional)
 
 
-def exports(start: Start) -> dict[str, Value[str]]:
-    """Return the environment variables that the start command sets."""
-    return {
-        match[1]: _assigned(start, match, match[1], match[2].strip("\"'"))
-        for match in _EXPORT.finditer(start.text.or_else(""))
-    }
-
-
 def computed_listeners(text: str) -> str | None:
     """Return a list of listeners with a placeholder for each part that the shell computes.
 
@@ -298,11 +297,6 @@ def _as_placeholder(match: re.Match[str]) -> str:
         command = part.removeprefix("$")[1:-1]
         return f"$({command})" if _SIMPLE_COMMAND.fullmatch(command) else HIDDEN_COMMAND
     return f"${{{part.removeprefix('$')}}}"
-
-
-def _assigned(start: Start, match: re.Match[str], name: str, text: str) -> Value[str]:
-    """Return the text that `match` assigns; unknown if the server may start without it."""
-    return _value(start, name, text, is_optional(start.text.data, match.end() - 1))
 
 
 def _value(start: Start, name: str, text: str, is_conditional: bool) -> Value[str]:

@@ -21,9 +21,8 @@ from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import Container, Image, Node, Variable
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.model.kinds import SOFTWARE, MountKind
-from kafkalint.readers.containers import command_lines, startup_errors
+from kafkalint.readers.containers import command_lines, exports, startup_errors
 from kafkalint.readers.containers import files as container_files
-from kafkalint.readers.containers.command_lines import Start
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.readers.containers.roles import UNRENDERED_VARIABLES, DescribedContainer
 from kafkalint.readers.containers.server_file import WrittenFile
@@ -112,7 +111,7 @@ def build(
         },
         incomplete_reason=incomplete_reason,
         open_keys=open_keys,
-        scripted_keys=_scripted_keys(described.start, container, written),
+        scripted_keys=_scripted_keys(described, container, written),
         unread=tuple(_unread_inputs(described, written)),
         version=version,
         container=container,
@@ -132,11 +131,13 @@ def build(
     return node, applied
 
 
-def _scripted_keys(start: Start, container: Container, written: WrittenFile) -> frozenset[str]:
-    exported = command_lines.exports(start)
+def _scripted_keys(
+    described: DescribedContainer, container: Container, written: WrittenFile
+) -> frozenset[str]:
+    exported = exports.read(described)
     keys = [variable.key for variable in container.variables if variable.name in exported]
     keys += written.scripted_keys
-    keys += (key for key, _ in command_lines.overrides(start))
+    keys += (key for key, _ in command_lines.overrides(described.start))
     return frozenset(filter(None, keys))
 
 
@@ -296,7 +297,7 @@ def _image_configuration(
     described: DescribedContainer, version: Value[str], written: WrittenFile
 ) -> ImageConfiguration:
     start = described.start
-    environment = {**described.environment, **_exported(start)}
+    environment = _server_environment(described)
     if start.runs in ("kafka", "zookeeper"):
         return _manual_configuration(described, environment, version, written)
 
@@ -368,10 +369,15 @@ def _is_outside_project(source: str) -> bool:
     return local_paths.is_absolute(source) or source.startswith("~")
 
 
-def _exported(start: Start) -> dict[str, Value[str]]:
-    """Return the variables that the command sets, with computed values marked unknown."""
-    exported = command_lines.exports(start)
-    return {name: _shell_text(value, name) for name, value in exported.items()}
+def _server_environment(described: DescribedContainer) -> dict[str, Value[str]]:
+    """Return the variables after the start command, with computed values marked unknown."""
+    environment = dict(described.environment)
+    for name, value in exports.read(described).items():
+        if value.is_absent:
+            environment.pop(name, None)
+        else:
+            environment[name] = _shell_text(value, name)
+    return environment
 
 
 def _shell_text(value: Value[str], name: str, keeps_placeholders: bool = False) -> Value[str]:

@@ -18,7 +18,7 @@ from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.container import Definition, PortProbe
 from kafkalint.model.kinds import SOFTWARE, DefinitionKind
 from kafkalint.model.kubernetes.objects import Field, root
-from kafkalint.readers.containers import command_lines, members, roles
+from kafkalint.readers.containers import command_lines, exports, members, roles
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.containers.members import ContainerMember
@@ -202,7 +202,7 @@ def _unresolved_at_start(
     environment: Environment, described: DescribedContainer
 ) -> Iterator[tuple[str, Value[str]]]:
     """Yield the variables that still contain an unresolved reference when the program starts."""
-    exported = command_lines.exports(described.start)  # variables that the command sets again
+    exported = exports.read(described)  # variables that the command sets again
     is_known_image = described.family is not None and described.family.is_known
     for variable, reference in environment.unresolved:
         if variable in exported:
