@@ -14,7 +14,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.readers.ansible import is_inventory, is_server_template, may_be_inventory
-from kafkalint.readers.ansible.tasks import Step, Tasks, elements, words
+from kafkalint.readers.ansible.tasks import LINE_EDITS, Step, Tasks, elements, words
 from kafkalint.readers.ansible.variables import definitions, variable_files
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.properties.file_grouping import is_named_properties
@@ -208,9 +208,9 @@ class Play:
 
     @cached_property
     def edits_lines(self) -> bool:
-        """Whether a `lineinfile` task or handler may edit a property file."""
+        """Whether a `lineinfile` or `replace` task or handler may edit a property file."""
         steps = (*self.steps, *self.handlers)
-        return any(step.action == "lineinfile" and _may_write_properties(step) for step in steps)
+        return any(step.action in LINE_EDITS and _may_write_properties(step) for step in steps)
 
     @cached_property
     def may_write_servers(self) -> bool:

@@ -1,4 +1,4 @@
-"""The module `lineinfile`, as `present` and `absent` of ansible-core 2.19 define it."""
+"""The modules `lineinfile` and `replace`, as ansible-core 2.19 defines them."""
 
 from __future__ import annotations
 
@@ -11,7 +11,9 @@ from kafkalint.core.bounded_patterns import MAX_TEXT, PatternError, compile_boun
 from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.readers.scripts.files import File, Line, Step, UnknownEdit
+from kafkalint.core.values import Origin
+from kafkalint.readers.scripts.files import File, Line, Step, UnknownEdit, edited
+from kafkalint.readers.scripts.settings import unknown_line
 
 _PLACEHOLDER = regex(r"\{\{|\$\(")
 _KEY = regex(r"\s*([\w.-]*)")
@@ -19,12 +21,18 @@ _ANY_REST = regex(r"(?<!\\)\.\*\$?\Z")
 _CLASS_ESCAPE = regex(r"\\\w")
 _WORD = regex(r"\w[\w.-]+\w(?![?*])")
 _ANCHORED = regex(r"\^(?!\(?\.)[^|]*")
+_WITHIN_LINE = regex(
+    r"\[\^(?:\\r)?\\[ns]\]|\A[\^(]*+(?:#[?*]?|\\s[*?])*+|(?:\\s[*?])?=(?:\\s[*?])?"
+)
+"""A set without the line break, and the optional space before a key and around its `=`."""
+_BEYOND_LINE = regex(r"\\[nrsxuADWZ\d]|\[\^|\(\?[^:]|\n")
+"""The elements of a pattern that can match a line break, or depend on other lines."""
 _MATCHING_STEPS_PER_STEP = 2_000
 
 
 @dataclass(frozen=True)
 class LineInFile:
-    """One run of the module.
+    """One run of `lineinfile`.
 
     Attributes:
         lines: The rendered `line`, which may have line breaks. Empty for `state: absent`.
@@ -78,7 +86,7 @@ class LineInFile:
         texts = [line.text.removesuffix("\n") for line in file.lines]
         matches: dict[int, bool | None] = {}
         if self.pattern:
-            results = enumerate(map(self._matches, texts))
+            results = enumerate(map(self.matches, texts))
             matches = {index: result for index, result in results if result is not False}
         if matches or self.backrefs or (self.pattern and not self.lines):
             return matches
@@ -92,7 +100,8 @@ class LineInFile:
         # An equal line that is added again changes no setting.
         return None if may_be_equal and not self.lines else False
 
-    def _matches(self, text: str) -> bool | None:
+    def matches(self, text: str) -> bool | None:
+        """Return whether the pattern matches a line, or None if it may."""
         placeholder = _PLACEHOLDER.search(text)
         with suppress(PatternError):
             match = self._search(text)
@@ -135,6 +144,59 @@ class LineInFile:
 
     def _appended(self, file: File, step: Step) -> File:
         return terminated(file).followed_by(File(self.lines), step)
+
+
+@dataclass(frozen=True)
+class Replace:
+    """One run of `replace`, which is evaluated if its pattern stays within a line.
+
+    Attributes:
+        has_section: Whether `after` or `before` limits it to a part of the file.
+    """
+
+    pattern: str
+    replacement: str
+    origin: Origin
+    budget: Budget
+    has_section: bool
+
+    def applied(self, file: File, step: Step) -> File:
+        """Return a file after the task. Raises UnknownEdit if it may change any setting."""
+        if _BEYOND_LINE.search(_WITHIN_LINE.sub("", self.pattern)) or not file.is_whole:
+            raise UnknownEdit
+        is_certain = step.is_certain and not self.has_section
+        result = edited(file, self._edit, replace(step, is_certain=is_certain))
+        if not result.is_whole or unknown_line(result):
+            raise UnknownEdit
+        return result
+
+    def _edit(self, line: Line) -> Iterable[Line]:
+        text = line.text.removesuffix("\n")
+        matches = LineInFile((), self.pattern, "", self.budget).matches(text)
+        if matches is False:
+            return [line]
+        if "=\\s" in self.pattern and text.rstrip().endswith("="):
+            raise UnknownEdit  # The match continues in the next line.
+        result = self._substituted(text) + line.text.removeprefix(text)
+        lines = File.of_text(result, self.origin).lines
+        if matches and line.is_certain:
+            return lines
+        if matches is None and "=" in self.replacement and _key(self.replacement):
+            lines = (*File.of_text(f"{self.replacement}\n", self.origin).lines, *lines)
+        return [
+            either.doubted(self.origin) for either in (*terminated(File((line,))).lines, *lines)
+        ]
+
+    def _substituted(self, text: str) -> str:
+        try:
+            # A final `.*` cannot fail within a line, so it does not backtrack.
+            bounded = compile_bounded(_ANY_REST.sub("", self.pattern))
+            if len(text) > bounded.longest:
+                raise UnknownEdit
+            self.budget.write(len(text) * len(self.replacement))
+            return re.sub(self.pattern, self.replacement, text)
+        except (PatternError, re.error, IndexError):
+            raise UnknownEdit from None
 
 
 def terminated(file: File) -> File:

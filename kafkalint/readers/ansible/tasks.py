@@ -28,7 +28,8 @@ from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
 RoleDirectory = Literal["defaults", "files", "tasks", "templates", "vars"]
 
-EDITS = ("lineinfile", "blockinfile", "replace", "ini_file")
+LINE_EDITS = ("lineinfile", "replace")
+EDITS = (*LINE_EDITS, "blockinfile", "ini_file")
 SOURCE_DIRECTORIES: dict[str, RoleDirectory] = {"template": "templates", "copy": "files"}
 """The modules that install a file, and the directory of a role in which they find it."""
 SERVICE_MODULES = ("service", "systemd", "systemd_service", "sysvinit", "supervisorctl")

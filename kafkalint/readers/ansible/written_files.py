@@ -18,10 +18,11 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.knowledge.images.distribution import sample_files
 from kafkalint.readers.ansible.installation import source_paths
-from kafkalint.readers.ansible.lineinfile import LineInFile, terminated
+from kafkalint.readers.ansible.lineinfile import LineInFile, Replace, terminated
 from kafkalint.readers.ansible.tasks import (
     COMMANDS,
     EDITS,
+    LINE_EDITS,
     TRUE_WORDS,
     Step,
     Tasks,
@@ -259,7 +260,7 @@ class WrittenFiles:
         path = self._table.resolve(run.path("path", "dest", "destfile", "name"))
         if not (is_named_properties(path) or path.endswith("}}") or path in self._alternatives):
             return
-        is_evaluated = run.task.action == "lineinfile"
+        is_evaluated = run.task.action in LINE_EDITS
         by_name = not is_evaluated or (self._has_unknown_links and path not in self._alternatives)
         for other in list(self._alternatives):
             if may_be_same(other, path) or (by_name and basename(other) == basename(path)):
@@ -273,8 +274,9 @@ class WrittenFiles:
 
     def _edit_line(self, path: str, run: _Run) -> None:
         before = self._table.read(path)
+        parse = _replace_edit if run.task.action == "replace" else _line_edit
         try:
-            after = _line_edit(run, self._table.budget).applied(before, run.step)
+            after = parse(run, self._table.budget).applied(before, run.step)
         except UnknownEdit:
             self._make_unknown(path, run)
             return
@@ -283,7 +285,7 @@ class WrittenFiles:
             _update(settings, before, after)
 
     def _edit_otherwise(self, path: str, run: _Run) -> None:
-        """Make the settings unknown that a module other than `lineinfile` may change."""
+        """Make the settings unknown that a module which is not evaluated may change."""
         keys = _SETTING.findall(run.text("block"))
         if not keys:
             self._make_unknown(path, run)
@@ -335,6 +337,22 @@ def _line_edit(run: _Run, budget: Budget) -> LineInFile:
         backrefs=run.is_set("backrefs") and state == "present",
         firstmatch=run.is_set("firstmatch"),
     )
+
+
+def _replace_edit(run: _Run, budget: Budget) -> Replace:
+    """Return a `replace` task. Raises UnknownEdit if it may change any setting."""
+    pattern = run.text("regexp")
+    node = run.task.arguments.get("replace")
+    replacement = File()
+    if isinstance(node, Scalar):
+        with run.variables.bound(run.local):
+            replacement = render_file(node.embedded_text(), run.variables)
+    is_certain = all(line.is_certain for line in replacement.lines)
+    if not pattern or "{{" in pattern or run.has_escapes or not is_certain:
+        raise UnknownEdit
+    origin = replacement.lines[0].origin if replacement.lines else run.step.origin
+    has_section = bool(run.text("after") or run.text("before"))
+    return Replace(pattern, replacement.text, origin, budget, has_section)
 
 
 def _rendered_line(run: _Run) -> File:

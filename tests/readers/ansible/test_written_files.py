@@ -1,4 +1,4 @@
-"""The files that `copy` and `lineinfile` write, in comparison with ansible-core."""
+"""The files that `copy`, `lineinfile` and `replace` write, in comparison with ansible-core."""
 
 from __future__ import annotations
 
@@ -42,9 +42,19 @@ def edit(arguments: str, path: str = PATH) -> str:
     return f"- lineinfile: {{path: '{path}', {arguments}}}\n"
 
 
+def substitute(pattern: str, replacement: str, options: str = "") -> str:
+    return f"- replace: {{path: {PATH}, regexp: '{pattern}', replace: '{replacement}'{options}}}\n"
+
+
 SET_ISR = f"regexp: '^{ISR}=', line: {ISR}=2"
 EDITS: dict[str, tuple[str, dict[str, str | None]]] = {
     "regexp": (edit(SET_ISR), {ISR: "2"}),
+    "replace": (substitute(rf"^{ISR}\s*=\s*.*$", f"{ISR}={{{{ 1 + 1 }}}}"), {ISR: "2"}),
+    "replace-part": (substitute("/data/", "/srv/"), {"log.dirs": "/srv/mq"}),
+    "replace-group": (substitute(r"^#(broker\.rack)=.*", r"\1=a"), {"broker.rack": "a"}),
+    "replace-all": (substitute("^num.partitions=.*", ""), {"num.partitions": None}),
+    "replace-key": (substitute("^log.*", "broker.rack=a"), {"log.dirs": None, "broker.rack": "a"}),
+    "replace-nothing": (substitute("^num.io.threads=.*", "num.io.threads=4"), {}),
     "append": (edit(f"line: {ISR}=2"), {ISR: "2"}),
     "no-match": (edit("regexp: ^num.io, line: num.io.threads=4"), {"num.io.threads": "4"}),
     "present-earlier": (edit("line: num.partitions=2"), {}),
@@ -197,6 +207,8 @@ def test_edit_of_a_file_that_is_not_shown_is_not_checked(earlier: str) -> None:
     "tasks",
     [
         edit(SET_ISR) + UNDECIDED,
+        substitute("replicas=1", "replicas=2") + UNDECIDED,
+        substitute("replicas=1", "replicas=2", ", before: zookeeper"),
         edit("regexp: ^min, state: absent") + UNDECIDED,
         f"      {{% if ansible_local.large %}}\n      {ISR}=3\n      {{% endif %}}\n"
         + edit("regexp: replicas=1, state: absent"),
@@ -213,15 +225,20 @@ def test_uncertain_edit_makes_only_its_setting_unknown(tasks: str) -> None:
     assert unknown_keys(read_node(COPY + tasks)) == {ISR}
 
 
-def test_replace_may_remove_any_setting() -> None:
-    node = read_node(f"{COPY}- replace: {{path: {PATH}, regexp: '^log.*', replace: {ISR}=2}}\n")
-    assert "log.dirs" in unknown_keys(node)
+def test_replace_edits_a_partly_unknown_line() -> None:
+    listeners = edit("line: 'listeners=PLAINTEXT://{{ ansible_local.host }}:1'")
+    node = read_node(COPY + listeners + substitute("^listeners=.*", "listeners=SSL://:1"))
+    assert node.settings["listeners"].data == "SSL://:1"
+    assert not unknown_keys(node)
 
 
 @pytest.mark.parametrize(
     "tasks",
     [
         edit("line: '{{ ansible_local.line }}'"),
+        substitute("^log.dirs=[^#]*", ""),
+        substitute(r"^log.dirs=.*\s.*", ""),
+        substitute("^log.dirs=.*", "{{ ansible_local.line }}"),
         edit("regexp: '{{ ansible_local.key }}', state: absent"),
         f"- ini_file: {{path: {PATH}, option: {ISR}, value: 2}}\n",
         f"- copy: {{src: /tmp/new, remote_src: yes, dest: {PATH}}}\n",
