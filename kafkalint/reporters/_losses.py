@@ -9,7 +9,7 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import all_of, unknown
 from kafkalint.core.visible import visible
-from kafkalint.engine.requirements import Status
+from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.failure_outcomes import Outcome, outcomes
 from kafkalint.model.facts.availability.running_losses import Loss, losses
@@ -43,14 +43,14 @@ TABLE_HEAD = (
 )
 
 
-def summary(cluster: Cluster) -> list[tuple[str, Status, str]]:
+def summary(cluster: Cluster, checklist: Checklist) -> list[tuple[str, Status, str]]:
     """Return a label, a status and the worst effect for the loss of a broker, and of a zone.
 
     Unknown effects are left out, and two losses with the same effect share an item.
     """
     if not brokers(cluster):
         return []
-    effects = dict(_worst_effects(cluster))
+    effects = dict(_worst_effects(cluster, checklist))
     known = {name: effect for name, effect in effects.items() if effect[0] is not Status.UNKNOWN}
     if len(known) == len(effects) and len(set(known.values())) == 1:
         _, wider_failure = known
@@ -58,13 +58,13 @@ def summary(cluster: Cluster) -> list[tuple[str, Status, str]]:
     return [(localize(_LABEL[name]), *effect) for name, effect in known.items()]
 
 
-def _worst_effects(cluster: Cluster) -> Iterator[tuple[str, _Effect]]:
+def _worst_effects(cluster: Cluster, checklist: Checklist) -> Iterator[tuple[str, _Effect]]:
     if cluster.running is not None:
         for failure, kind in (("any broker", "broker"), ("any zone", "rack")):
             of_kind = [loss for loss in losses(cluster) if loss.kind == kind]
             yield failure, _observed_effect(cluster, of_kind)
         return
-    groups = _grouped(cluster)
+    groups = _grouped(cluster, checklist)
     for failure in ("any broker", "the machine" if "the machine" in groups else "any zone"):
         # A machine or zone takes at least one broker with it.
         group = [*groups.get(failure, ()), *groups.get("any broker", ())]
@@ -118,29 +118,32 @@ def _affected_partitions(loss: Loss) -> str:
     return ", ".join(shares)
 
 
-def _grouped(cluster: Cluster) -> dict[str, list[Outcome]]:
+def _grouped(cluster: Cluster, checklist: Checklist) -> dict[str, list[Outcome]]:
     if cluster.published_metrics and cluster.published_metrics.is_degraded:
         return {}  # The predictions assume that all replicas are in sync.
     groups: dict[str, list[Outcome]] = {}
     for outcome in outcomes(cluster):
-        groups.setdefault(outcome.failure, []).append(_with_caveats(outcome, cluster))
+        groups.setdefault(outcome.failure, []).append(_with_caveats(outcome, cluster, checklist))
     return groups
 
 
-def _with_caveats(outcome: Outcome, cluster: Cluster) -> Outcome:
-    """Return an outcome that promises no writes if a key or command may change what it rests on."""
+def _with_caveats(outcome: Outcome, cluster: Cluster, checklist: Checklist) -> Outcome:
+    """Return an outcome that promises no writes unless its premises are proven."""
     premises: set[RequirementId] = {"quorum", "replication", "min-isr"}
     if outcome.failure == "any zone":
         premises.add("zones")
     for caveat in cluster.gaps.caveats:
         if outcome.writes.is_true and not premises.isdisjoint(caveat.requirements):
             return outcome._replace(writes=unknown(caveat.reason))
+    has_quorum = "quorum" in checklist and checklist["quorum"].status is Status.MET
+    if outcome.writes.is_true and outcome.topic and outcome.durable.is_true and not has_quorum:
+        return outcome._replace(writes=unknown(phrase("loss.quorum-unproven")))
     return outcome
 
 
-def by_failure(cluster: Cluster) -> Iterator[tuple[str, list[_Effect]]]:
+def by_failure(cluster: Cluster, checklist: Checklist) -> Iterator[tuple[str, list[_Effect]]]:
     """Yield each failure with its effects on the topics and the quorum, the worst first."""
-    for failure, group in _grouped(cluster).items():
+    for failure, group in _grouped(cluster, checklist).items():
         yield localize(_LABEL[failure]), [*_effects(group)]
 
 

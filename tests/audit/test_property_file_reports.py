@@ -36,5 +36,6 @@ def test_unclean_election_loses_nothing_with_one_broker(tmp_path: Path) -> None:
         "unclean.leader.election.enable=true",
     )
 
-    _, _, effect = _losses.summary(report.clusters[0])[0]
+    cluster = report.clusters[0]
+    _, _, effect = _losses.summary(cluster, report.checklist_of(cluster))[0]
     assert effect == "reads and writes continue"

@@ -154,7 +154,7 @@ def _cluster_sections(report: Report, outline: _outline.Outline) -> Iterator[Pri
             "zones": _zones(cluster, above_low),
             "clients": [*_clients(cluster, part_report.active)],
             "canary": [*_state.canary_lines(cluster)],
-            "losses": [*_effects_of_losses(cluster)],
+            "losses": [*_effects_of_losses(report, cluster)],
         }
 
 
@@ -257,9 +257,11 @@ def _clients(cluster: Cluster, findings: Sequence[Finding]) -> Iterator[Printed]
         yield {"name": service.name, "role": role, "reached": reached, "problem": problem}
 
 
-def _effects_of_losses(cluster: Cluster) -> Iterator[tuple[str, list[tuple[Status, str]]]]:
+def _effects_of_losses(
+    report: Report, cluster: Cluster
+) -> Iterator[tuple[str, list[tuple[Status, str]]]]:
     if cluster.running is None:
-        yield from _losses.by_failure(cluster)
+        yield from _losses.by_failure(cluster, report.checklist_of(cluster))
         return
     for (lost, *cells), status in _losses.table_rows(cluster):
         pairs = zip(_losses.TABLE_HEAD[1:], cells, strict=True)

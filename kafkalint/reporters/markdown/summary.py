@@ -55,7 +55,7 @@ def _risks(report: Report, cluster: Cluster) -> Iterator[str]:
         return
     if exposure := _outline.exposed_listeners(cluster):
         yield exposure
-    for label, _, effect in _losses.summary(cluster):
+    for label, _, effect in _losses.summary(cluster, report.checklist_of(cluster)):
         yield f"{label}: {effect}"
 
 

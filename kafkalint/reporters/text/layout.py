@@ -124,10 +124,10 @@ class Layout:
         exposure = paint.wrap(_outline.exposed_listeners(cluster), 0, 2)
         if self._style.full:
             yield exposure
-            if losses := list(overview.losses_in_full(cluster, paint)):
+            if losses := list(overview.losses_in_full(report, cluster, paint)):
                 yield [paint(say("heading.failures"), "bold"), *losses]
         elif report.environment_of(cluster).is_production:
-            yield chain(exposure, overview.loss_summary(cluster, paint))
+            yield chain(exposure, overview.loss_summary(report, cluster, paint))
 
     def _effects(self, outline: Outline) -> _Block:
         paint = self._paint

@@ -66,18 +66,18 @@ def canary(cluster: Cluster, paint: Paint) -> Iterator[str]:
         yield from paint.wrap(line, 2, 4) if index else paint.wrap(paint.text(line, "bold"), 0)
 
 
-def loss_summary(cluster: Cluster, paint: Paint) -> Iterator[str]:
+def loss_summary(report: Report, cluster: Cluster, paint: Paint) -> Iterator[str]:
     """Yield what the loss of a broker and of a zone does, as far as it is known."""
-    for label, status, effect in _losses.summary(cluster):
+    for label, status, effect in _losses.summary(cluster, report.checklist_of(cluster)):
         yield from paint.wrap(Text(f"{label}: ") + paint.text(effect, status), 0, 2)
 
 
-def losses_in_full(cluster: Cluster, paint: Paint) -> Iterator[str]:
+def losses_in_full(report: Report, cluster: Cluster, paint: Paint) -> Iterator[str]:
     """Yield the effect of each failure on each topic and on the quorum."""
     if cluster.running is not None:
         yield from running_losses(cluster, paint)
         return
-    for failure, effects in _losses.by_failure(cluster):
+    for failure, effects in _losses.by_failure(cluster, report.checklist_of(cluster)):
         yield f"  {failure}"
         for status, text in effects:
             yield from paint.wrap(

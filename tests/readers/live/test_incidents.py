@@ -92,8 +92,8 @@ def test_hung_broker_makes_further_losses_unknown() -> None:
 
 def test_losing_the_only_broker_stops_a_cluster_without_topics() -> None:
     alone = cluster(brokers=BROKERS[:1], topics=())
-    assert _losses.summary(alone)[0][1:] == (Status.NOT_MET, "the cluster stops")
-    assert _losses.summary(cluster(topics=()))[0][1] is Status.MET
+    assert _losses.summary(alone, {})[0][1:] == (Status.NOT_MET, "the cluster stops")
+    assert _losses.summary(cluster(topics=()), {})[0][1] is Status.MET
 
 
 def test_defaults_stay_known_while_a_broker_is_down() -> None:

@@ -175,7 +175,7 @@ def test_hint_names_the_configuration_that_exists(cli: Cli) -> None:
 def test_unknown_loss_is_left_out(cli: Cli) -> None:
     text = cli.check({"server.properties": f"{BROKER}min.insync.replicas=2\nbroker.rack=a\n"})
 
-    assert re.findall(r"Losing.*", text) == ["Losing a broker: reads and writes continue"]
+    assert "Losing" not in text  # One file does not show that there are enough brokers.
 
 
 def test_verdict_names_the_findings_if_all_requirements_are_met(cli: Cli, checkout: Path) -> None:
