@@ -20,6 +20,8 @@ from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.commands import CommandEffect, DeployedEffect
 from kafkalint.model.facts.durability import reaches
+from kafkalint.model.inputs import UnreadInput
+from kafkalint.readers.assembly.mounts import with_script_edits
 from kafkalint.readers.commands import (
     ADMIN_TOOLS,
     SERVER,
@@ -35,6 +37,7 @@ from kafkalint.readers.commands import (
 from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import EDITORS, Script
 from kafkalint.readers.interface import SourceFile, Workspace
+from kafkalint.readers.unread_forms import sets_up_machine
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
@@ -57,7 +60,7 @@ def with_commands(
         commands.add_deployed(parts.reading.commands)
         for file in parts.command_files(commands.keywords):
             with crashes.contained(notices, "reading its commands", file.path):
-                commands.add_file(file)
+                commands.add_file(file, parts.files)
                 commands.add_deployed(_task_effects(file, parts.files))
         for file in parts.files_for_readers():
             with crashes.contained(notices, "reading its jobs", file.path):
@@ -79,20 +82,37 @@ class _Commands:
         self._owners = cache(self._find_owners)
         self._effects: dict[Cluster, dict[CommandEffect, bool]] = {}
         self._topics: dict[Cluster, list[Topic]] = {}
+        self._boot_edits: dict[Cluster, dict[str, UnreadInput]] = {}
         self._deployed_lines: set[tuple[str, int]] = set()
         for cluster in clusters:
             self._effects[cluster] = dict.fromkeys(cluster.gaps.commands, True)
             self._deployed_lines.update(_lines(cluster.gaps.commands))
 
-    def add_file(self, file: SourceFile) -> None:
+    def add_file(self, file: SourceFile, workspace: Workspace) -> None:
         """Assign the commands of a file, except those that a reader has assigned."""
         candidates = self._candidates(file)
         if broker_setup.has_own_broker(file.text):
             candidates = self._holders(file.path, candidates)
+        edited: set[str] = set()
         for script in embedded.scripts(file.text, self.keywords):
             for effect in script_effects(script):
+                if not effect.copied_file:
+                    edited.update(map(basename, effect.edited_files))
                 if (effect.origin.path, effect.origin.line) not in self._deployed_lines:
                     self._add_effect(effect, candidates)
+        names = [name for name in edited if name.endswith(".properties")]
+        if names and sets_up_machine(file.text, workspace):
+            self._add_boot_edits(file, names, candidates)
+
+    def _add_boot_edits(
+        self, file: SourceFile, names: Sequence[str], candidates: tuple[Cluster, ...]
+    ) -> None:
+        """Record a machine's script that completes property files, and was not evaluated."""
+        if any(file.path in cluster.source.scripts for cluster in self._clusters):
+            return
+        script = broker_setup.unread_edit(file.path, file.text.content)
+        for cluster in self._owners(file.path, candidates):
+            self._boot_edits.setdefault(cluster, {}).update(dict.fromkeys(names, script))
 
     def _add_effect(self, effect: CommandEffect, candidates: tuple[Cluster, ...]) -> None:
         path = effect.origin.path
@@ -138,7 +158,7 @@ class _Commands:
         created = topics.merged(self._topics.get(cluster, ()))
         added = [topic for topic in created if topic.name not in declared_names]
         cluster = replace(
-            cluster,
+            with_script_edits(cluster, self._boot_edits.get(cluster, {})),
             declared_topics=(*cluster.declared_topics, *added),
             gaps=replace(cluster.gaps, commands=()),
         )

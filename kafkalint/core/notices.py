@@ -47,6 +47,7 @@ class Notice(NamedTuple):
         is_partial: Whether its file has results, so that only a part of it went unchecked.
         deployment: The directory or file of the Kafka deployment that it reports as not checked,
             or "". It stays if a pull request does not fail for that, and so changes `kind`.
+        starts_compose: Whether that deployment starts Docker Compose.
     """
 
     kind: NoticeKind
@@ -56,6 +57,7 @@ class Notice(NamedTuple):
     original: Reason = NO_REASON
     is_partial: bool = False
     deployment: str = ""
+    starts_compose: bool = False
 
     @property
     def label(self) -> Reason:

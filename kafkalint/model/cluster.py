@@ -170,6 +170,7 @@ class Node(Part):
     settings_anchor: Origin | None = None  # where a missing setting would be added
     jvm_options: tuple[Value[str], ...] = ()  # KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS…
     has_all_jvm_options: bool = False  # its systemd unit sets no other options
+    is_started_by_script: bool = False  # its machine's script shows the whole start
     unknown_jvm_options_reason: Reason = NO_REASON  # why its container may pass other options
     allowed_metrics: Value[tuple[str, ...]] = absent()  # the patterns of its metrics reporter
     certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)  # by setting

@@ -129,8 +129,9 @@ class _Format:
         if not line or (self.confirm and workspace and not self.confirm(path, workspace)):
             return []
         message = joined("; ", (self._reason(text), self._advice(path, workspace)))
+        notice = Notice(self.kind, path, line, message, starts_compose=_starts_compose(content))
         return [
-            Notice(self.kind, path, line, message, deployment=deployment)
+            notice._replace(deployment=deployment)
             for deployment in self._deployments(path, workspace)
         ]
 
@@ -269,6 +270,11 @@ def _deploys_broker(path: str, workspace: Workspace) -> bool:
     if not broker_setup.configures_and_starts_broker(text):
         return False
     return not any(referring_files(path, _CONTAINER_DEFINITION, workspace))
+
+
+def _starts_compose(content: bytes) -> bool:
+    command = rf"\b(?:docker|podman)[-, \"']{{1,4}}compose[, \"']{_COMMAND_TEXT}\bup\b"
+    return _compiled(command).search(_COMMENT.sub(b"", content)) is not None
 
 
 def _is_for_tooling(path: str) -> bool:
@@ -671,6 +677,15 @@ def may_run_broker(content: bytes) -> bool:
     return _compiled(rf"{_RUNS_BROKER}|{_IMAGE}").search(content) is not None
 
 
+def sets_up_machine(text: Text, workspace: Workspace) -> bool:
+    """Return whether a file is the script of a machine, or defines a machine with one."""
+    content = text.plain.encode(errors="replace")
+    for form in _FORMATS:
+        if form.sets_up_machines and not form.confirm and form.matching_line(text.path, content):
+            return True
+    return _provisions_machine(text.path, workspace)
+
+
 def is_loose_deployment(path: str, workspace: Workspace) -> bool:
     """Return whether a script deploys a broker, and no nearby machine or container runs it."""
     return _deploys_broker(path, workspace) and not any(_machine_definitions(path, workspace))
@@ -685,12 +700,23 @@ def machine_notice(
         action = phrase("machine.may-run")
     problem = phrase("machine.unread", name=name, action=action, reason=reason)
     message = joined("; ", (problem, _OUTPUTS_ADVICE.get(stack.tool, _USE_LIVE)))
-    return Notice("unreadable", origin.path, origin.line, message, deployment=stack.path)
+    starts_compose = _starts_compose(script.encode(errors="replace"))
+    return Notice(
+        "unreadable",
+        origin.path,
+        origin.line,
+        message,
+        deployment=stack.path,
+        starts_compose=starts_compose,
+    )
 
 
 def is_unchecked_in_cloud(notice: Notice) -> bool:
-    """Return whether a notice reports machines or a cloud program as not checked."""
-    if notice.kind != "unreadable" or not notice.deployment:
+    """Return whether a notice reports machines or a cloud program as not checked.
+
+    Machines that start Compose do not count, because a Compose file may be that deployment.
+    """
+    if notice.kind != "unreadable" or not notice.deployment or notice.starts_compose:
         return False
     reason = notice.find("input.unread-format")
     if not reason:

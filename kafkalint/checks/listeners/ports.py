@@ -42,6 +42,8 @@ _LAST_PORT = 65535
 @check
 def exposed_admin_port(port: PublishedPort) -> Problems:
     """Yield a problem if other machines can reach the administrative interface on the port."""
+    if port.node is not None and port.node.machine is not None:
+        return  # It is as exposed as without Docker, and the machine's firewall is not read.
     reachable = is_reachable_from_network(port)
     if not reachable.need():
         return

@@ -24,6 +24,7 @@ from kafkalint.model.facts.monitoring import (
     publisher_of,
     signals,
 )
+from kafkalint.model.facts.nodes import brokers
 
 _WITHOUT_LAG = ("", "jmx", "node_exporter", DATADOG_BROKER_CHECK)
 _BUILT_INTO_AGENTS = ("kafka_exporter", "opentelemetry")
@@ -115,6 +116,13 @@ def _is_emitted(alert: Alert, exporter: str) -> Value[bool]:
         return runs_exporter(cluster, DATADOG_BROKER_CHECK)
     if cluster.managed is not None:
         return known(True)
+    return _emits_broker_metrics(cluster)
+
+
+def _emits_broker_metrics(cluster: Cluster) -> Value[bool]:
+    scripted = [broker for broker in brokers(cluster) if broker.is_started_by_script]
+    if not all(exposes_metrics(broker).is_true for broker in scripted):
+        return known(False)
     is_exposed = exposes_jmx(cluster)
     if is_exposed.is_unknown and platform_of(cluster).runs_on_hosts:
         # Brokers always have these metrics, and their Java options are not shown.

@@ -10,6 +10,9 @@ from kafkalint.syntax.tree_node import Node
 NAME = "cloudformation"
 _TEMPLATE_NAME = regex(r"\.(?:ya?ml|json|template|cfn|cform)(?:[.\-_][\w.-]+)?$")
 _KAFKA_MARKERS = (b"AWS::MSK::", b"AWS::KafkaConnect::", b"AWS/Kafka", b"kafka-cluster:")
+_KAFKA_MACHINE = regex(
+    rb"[Kk]afka\w{0,99}+\"?\s?:[\s{\"]{1,99}Type[\s:\"']{1,9}AWS::EC2::(?:Instance|LaunchTemplate)\b"
+)
 _NESTED = (b"AWS::CloudFormation::Stack", b"AWS::Serverless::Application")
 
 
@@ -19,7 +22,9 @@ def claims(path: str, content: bytes) -> bool:
         return False
     if _TEMPLATE_NAME.search(path.lower()) is None:
         return False
-    if any(mark in content for mark in (*_KAFKA_MARKERS, *_NESTED)):
+    if any(mark in content for mark in (*_KAFKA_MARKERS, *_NESTED)) or _KAFKA_MACHINE.search(
+        content
+    ):
         return True
     return b"UserData" in content and may_run_broker(content)
 

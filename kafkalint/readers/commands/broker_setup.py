@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from posixpath import basename
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.readers.commands import SERVER, SERVER_FILES, embedded
+from kafkalint.model.inputs import UnreadInput
+from kafkalint.readers.commands import SERVER, SERVER_FILES, embedded, setting_keys
 from kafkalint.readers.commands.effects import effect_of
 from kafkalint.readers.commands.invocations import Invocation
 from kafkalint.syntax.text import Text
@@ -40,6 +42,12 @@ def has_own_broker(text: Text) -> bool:
         return False
     unpacks_release = any(not _UNPACKERS.isdisjoint(_words(call)) for call in calls)
     return unpacks_release or any(map(_replaces_text, edits))
+
+
+def unread_edit(path: str, script: str) -> UnreadInput:
+    """Return a machine's script as an input that may set any key, and changes those it names."""
+    reason = phrase("container.script-edits", path=path)
+    return UnreadInput(reason, phrase("advice.check-result"), edited=setting_keys(script))
 
 
 def _invocations(text: Text) -> list[Invocation]:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import chain, filterfalse
 
+from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -16,7 +19,7 @@ from kafkalint.readers import unread_forms
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.commands import SERVER_FILES, broker_setup, topics
 from kafkalint.readers.interface import Reading
-from kafkalint.readers.machines import instances, quorums, user_data, zones
+from kafkalint.readers.machines import instances, quorums, unscripted, user_data, zones
 from kafkalint.readers.machines.disks import disks_of
 from kafkalint.readers.machines.instances import Instance
 from kafkalint.readers.properties.brokers.server_files import MAX_NODES
@@ -39,20 +42,32 @@ def read(stack: Stack) -> Reading:
     other_nodes = phrase("quorum.more-nodes") if unread else stack.incomplete_reason
 
     reading = Reading()
+    possible_brokers = unscripted.notice(stack)
+    is_complete = _are_separate(groups) and not other_nodes and not possible_brokers
+    for group in filterfalse(_obstacle, groups):
+        reading.clusters.append(_cluster(group, stack, other_nodes, is_complete=is_complete))
+    for instance in chain.from_iterable(unread):
+        reading.script_edits.update(_script_edits(instance))
+    if notice := _unread_notice(unread, stack) or possible_brokers:
+        reading.notices.append(notice)
+    return reading
+
+
+def _unread_notice(groups: Sequence[Sequence[Instance]], stack: Stack) -> Notice | None:
     for group in groups:
-        if not _obstacle(group):
-            reading.clusters.append(_cluster(group, stack, other_nodes))
-    for group in unread:
-        if not reading.notices and (obstacle := _obstacle(group)):
+        if obstacle := _obstacle(group):
             instance = next((member for member in group if member.obstacle), group[0])
             script = instance.user_data.script.content
-            notice = unread_forms.machine_notice(
+            return unread_forms.machine_notice(
                 instance.block, script, stack.state, obstacle.reason, obstacle.origin
             )
-            reading.notices.append(notice)
-        for instance in group:
-            reading.script_edits.update(_script_edits(instance))
-    return reading
+    return None
+
+
+def _are_separate(groups: Sequence[Sequence[Instance]]) -> bool:
+    """Return whether no two groups of brokers may be parts of one cluster."""
+    with_brokers = [group for group in groups if _brokers(group)]
+    return len(with_brokers) == 1 or all(map(quorums.names_quorum, with_brokers))
 
 
 def comparable_prior(stack: Stack, clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
@@ -90,12 +105,14 @@ def _script_edits(instance: Instance) -> Iterator[tuple[str, UnreadInput]]:
     script = instance.user_data.script
     if not instance.setup.edits or broker_setup.has_own_broker(Text("boot.sh", script.content)):
         return
-    reason = phrase("container.script-edits", path=script.locate(0, 0).path)
-    for name, keys in instance.setup.edits.items():
-        yield name, UnreadInput(reason, phrase("advice.check-result"), edited=keys)
+    edit = broker_setup.unread_edit(script.locate(0, 0).path, script.content)
+    for name in instance.setup.edits:
+        yield name, edit
 
 
-def _cluster(group: Sequence[Instance], stack: Stack, other_nodes: Reason) -> Cluster:
+def _cluster(
+    group: Sequence[Instance], stack: Stack, other_nodes: Reason, *, is_complete: bool
+) -> Cluster:
     group = sorted(group, key=lambda instance: not any(map(_may_be_broker, instance.setup.nodes)))
     located = _with_comparable_zones(group)
     nodes: list[Node] = []
@@ -121,11 +138,26 @@ def _cluster(group: Sequence[Instance], stack: Stack, other_nodes: Reason) -> Cl
         declared_topics=tuple(topics.merged(created)),
         gaps=Gaps(
             unknown_nodes_reason=missing_nodes,
+            has_all_brokers=is_complete and _are_counted(_brokers(group)),
             commands=tuple(dict.fromkeys(commands)),
             placeholders=reasons,
         ),
         files=stack.files,
     )
+
+
+def _brokers(group: Sequence[Instance]) -> list[Instance]:
+    return [instance for instance in group if any(map(_may_be_broker, instance.setup.nodes))]
+
+
+def _are_counted(machines: Sequence[Instance]) -> bool:
+    """Return whether `count` or `for_each` creates them all. A lone one may be part of more."""
+    resources = [instance.resource for instance in machines]
+    sizes = Counter(without_keys(resource.address) for resource in resources)
+    for resource in resources:
+        if not resource.is_counted and sizes[without_keys(resource.address)] == 1:
+            return False
+    return bool(resources)
 
 
 def _missing_nodes_reason(nodes: Sequence[Node]) -> Reason:
@@ -140,8 +172,7 @@ def _missing_nodes_reason(nodes: Sequence[Node]) -> Reason:
 
 def _with_comparable_zones(group: Sequence[Instance]) -> Sequence[Instance]:
     """Return all machines, those of the brokers, or none, such that their zones can be compared."""
-    brokers = [instance for instance in group if any(map(_may_be_broker, instance.setup.nodes))]
-    for members in (group, brokers):
+    for members in (group, _brokers(group)):
         if zones.are_comparable([instance.zone for instance in members if instance.zone]):
             return members
     return ()

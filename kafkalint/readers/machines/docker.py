@@ -217,7 +217,11 @@ def read_node(run: DockerRun, name: str, anchor: Origin) -> tuple[Node, tuple[To
     )
     member = members.member(described, container, (described.anchor.path,), known(name, anchor))
     assert member.node is not None
-    node = replace(member.node, unknown_jvm_options_reason=phrase("machine.other-programs"))
+    node = replace(
+        member.node,
+        unknown_jvm_options_reason=phrase("machine.other-programs"),
+        is_started_by_script=True,
+    )
     return node, member.topics
 
 

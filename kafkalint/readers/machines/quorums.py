@@ -45,6 +45,11 @@ def grouped(instances: Sequence[Instance]) -> list[list[Instance]]:
     return connected_components(instances, lambda instance: list(links(instance)))
 
 
+def names_quorum(group: Sequence[Instance]) -> bool:
+    """Return whether the other machines of a cluster can be recognised by its quorum."""
+    return any(any(_named_hosts(instance)) for instance in group)
+
+
 def _named_hosts(instance: Instance) -> Iterator[_QuorumHost]:
     for node in instance.setup.nodes:
         addresses, chroot = servers(_text(node, "zookeeper.connect"))

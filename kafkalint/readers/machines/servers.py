@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from posixpath import basename, join
 
 from kafkalint.core.limits import Budget, BudgetExceeded
@@ -39,7 +39,6 @@ from kafkalint.readers.scripts.words import is_known
 from kafkalint.syntax import shell
 from kafkalint.syntax.text import Text
 
-_SETTING_KEY = regex(r"(?<![\w.-])[a-z][a-z\d]*+(?:\.[a-z\d]++)++|\blisteners\b")
 _LOCAL_DISKS = ("/mnt", "/media")
 """Where cloud-init and Amazon Linux mount instance store volumes."""
 _TEMPORARY_DIRECTORIES = ("/tmp", "/run", "/dev/shm")
@@ -58,8 +57,7 @@ class Setup:
         topics: The topics that it creates.
         commands: The effects of its calls of Kafka's tools. Each other command has an empty
             effect, because the nodes account for it.
-        edits: With an obstacle, the keys that it names, by the base name of each property file
-            that it changes.
+        edits: With an obstacle, the base names of the property files that it changes.
     """
 
     nodes: tuple[Node, ...] = ()
@@ -68,7 +66,7 @@ class Setup:
     temporary_paths: tuple[str, ...] = ()
     topics: tuple[Topic, ...] = ()
     commands: tuple[CommandEffect, ...] = ()
-    edits: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    edits: frozenset[str] = frozenset()
 
 
 def read_setup(
@@ -82,7 +80,7 @@ def read_setup(
     try:
         boot.run(script)
         if obstacle := next(_obstacles(boot, script), None):
-            return Setup(obstacle=obstacle, edits=_edits(boot.files, script))
+            return Setup(obstacle=obstacle, edits=_edits(boot.files))
         return _setup(boot, script, name, anchor)
     except BudgetExceeded:
         if not _BROKER_HINT.search(script.content):
@@ -135,10 +133,9 @@ def _signs_of_broker(files: FileTable, script: ScriptSource) -> Iterator[Obstacl
             yield Obstacle(phrase("script.no-start"), edits[0])
 
 
-def _edits(files: FileTable, script: ScriptSource) -> dict[str, frozenset[str]]:
-    keys = frozenset(_SETTING_KEY.findall(script.content.replace("\\.", ".")))
+def _edits(files: FileTable) -> frozenset[str]:
     names = (basename(path) for path, file in files.items() if file.has_unknown_start)
-    return {name: keys for name in names if name.endswith(".properties")}
+    return frozenset(name for name in names if name.endswith(".properties"))
 
 
 def _setup(boot: Boot, script: ScriptSource, name: str, anchor: Origin) -> Setup:
@@ -229,6 +226,7 @@ def _node(start: ServerStart, name: str, files: FileTable) -> Node:
         version=release.map(versions.minor),
         patch_release=release,
         jvm_options=jvm_options,
+        is_started_by_script=bool(start.unit) or not start.service,
         jaas=logins_from_options(jvm_options, lambda path: _whole_text(files.read(path))),
         memory_limit=memory_limit(unit),
         restart=restart_policy(unit),

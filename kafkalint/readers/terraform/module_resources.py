@@ -10,6 +10,7 @@ from itertools import islice
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import NO_REASON, phrase
+from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
@@ -35,6 +36,12 @@ CLUSTERS = cluster_types().union(OTHER_SERVICES)
 """The resource types that create a Kafka cluster."""
 _PROVIDERS = {platform.terraform_provider for platform in all_platforms()} - {""}
 _POLICY = "aws_iam_policy_document"
+_LOCAL = regex(r"\blocal\.([\w-]+)")
+_SWITCH = regex(
+    r"\?\s*+(?:1\s*+:\s*+0|0\s*+:\s*+1)\b|\?\s*+(?:toset\()?[\[{]"
+    r"|\A(?:\"\$\{)?var\.(?:(?:create|enable)\w*+|\w*enabled)\}?\"?\Z"
+)
+"""The idioms for an optional resource: a choice of one instance or none, or a flag as the count."""
 
 Deployment = tuple[RootModule, Stack | None]
 
@@ -211,12 +218,24 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
         module=module.release,
         ignored_changes=_ignored_changes(block),
         uncertain=uncertain.reason if uncertain is not None else NO_REASON,
+        is_counted=_is_counted(module, block),
         expressions={
             name: module.prefix + attribute.value.source
             for name, attribute in block.body.attributes.items()
             if name in arguments and _is_shared_unknown(arguments[name], attribute.value.source)
         },
     )
+
+
+def _is_counted(module: Module, block: Block) -> bool:
+    expression = block.body.expression("count") or block.body.expression("for_each")
+    if expression is None or block.labels[0] not in MACHINE_TYPES:
+        return False
+    source = expression.source
+    for name in _LOCAL.findall(source):
+        if definition := module.configuration.locals.get(name):
+            source += f"\n{definition.value.source}"
+    return _SWITCH.search(source) is None
 
 
 def _is_shared_unknown(value: Value[object], source: str) -> bool:

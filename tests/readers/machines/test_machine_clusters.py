@@ -10,7 +10,10 @@ from checklists import statuses_of
 from machine_stacks import SCRIPT, TEMPLATE, ZONE, instance_values, plan, rendered, terraform
 
 from kafkalint.audit import Options, audit_paths
+from kafkalint.cli import run
 from kafkalint.core.notices import Notice
+from kafkalint.model.facts.listeners.container_ports import exposure
+from kafkalint.model.facts.listeners.resolution import listeners
 
 pytestmark = pytest.mark.usefixtures("tree")
 Tree = Callable[[Mapping[str, str]], Path]
@@ -227,3 +230,135 @@ def test_hash_in_a_plan_is_not_reported_beside_its_source(tree: Tree) -> None:
 
     assert len(report.clusters) == 1
     assert not report.notices
+
+
+@pytest.mark.parametrize(
+    ("count", "status"),
+    [
+        ("3", "met"),
+        ("2", "not-met"),
+        ("1", "not-met"),
+        ("var.on ? var.size : 0", "not-met"),
+        ("var.on ? 1 : 0", "unknown"),
+        ("local.switch", "unknown"),
+    ],
+)
+def test_count_creates_all_brokers_unless_it_is_a_switch(
+    count: str, status: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    inputs = 'variable "on" { default = true }\nvariable "size" { default = 1 }\n'
+    inputs += "locals { switch = var.on ? 1 : 0 }"
+
+    assert statuses_of(terraform(count=count, rest=inputs))["quorum"] == status
+    run(["check", "."])
+    assert ("writes continue" in capsys.readouterr().out) == (status == "met")
+
+
+def test_constant_count_of_a_plan_creates_all_brokers() -> None:
+    text = plan(instance_values()[:1])["plan.json"]
+    count = '"count_expression": {"constant_value": 1}, "provisioners"'
+
+    assert statuses_of({"plan.json": text})["quorum"] == "unknown"
+    assert statuses_of({"plan.json": text.replace('"provisioners"', count)})["quorum"] == "not-met"
+
+
+@pytest.mark.parametrize(
+    ("name", "notices"),
+    [("kafka", 1), ("prod_kafka_nodes", 1), ("kafka_clients", 0), ("mqtt_broker", 0)],
+)
+def test_machines_without_a_script_are_mentioned(tree: Tree, name: str, notices: int) -> None:
+    tree({"main.tf": terraform(user_data="null")["main.tf"].replace("node", name)})
+
+    report = audit_paths(["."], Options())
+
+    found = [notice for notice in report.notices if "3 machines in 3 zones" in notice.message]
+    assert [(notice.kind, notice.deployment) for notice in found] == [("skipped", "")] * notices
+
+
+def test_cloudformation_machine_without_a_script_is_mentioned(tree: Tree) -> None:
+    tree({"stack.yaml": "Resources:\n  KafkaNode1:\n    Type: AWS::EC2::Instance\n"})
+
+    assert any("(1 machine)" in notice.message for notice in audit_paths(["."], Options()).notices)
+
+
+MONITORING = {
+    "prometheus.yml": """\
+rule_files: [rules.yml]
+scrape_configs:
+  - {job_name: kafka-exporter, static_configs: [{targets: ["lag:9308"]}]}
+  - job_name: kafka
+    static_configs: [{targets: ["10.0.0.1:9404", "10.0.0.2:9404", "10.0.0.3:9404"]}]
+""",
+    "rules.yml": """\
+groups:
+  - name: kafka
+    rules:
+      - {alert: A, expr: kafka_server_replicamanager_underreplicatedpartitions > 0}
+      - {alert: B, expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0}
+      - {alert: C, expr: kafka_consumergroup_lag > 9000}
+""",
+}
+START = SCRIPT.splitlines()[-1]
+AGENT = "export KAFKA_OPTS=-javaagent:/opt/jmx.jar=9404:/opt/jmx.yml"
+
+
+@pytest.mark.parametrize(
+    ("start", "status"),
+    [
+        (f"{AGENT}\n{START}", "met"),
+        (f"# {AGENT}\n{START}", "unknown"),
+        ("systemctl start kafka", "met"),
+    ],
+)
+def test_start_that_the_script_shows_must_emit_metrics(start: str, status: str) -> None:
+    files = terraform(script=SCRIPT.replace(START, start)) | MONITORING
+
+    assert statuses_of(files)["monitoring"] == status
+
+
+def test_published_port_is_as_exposed_as_its_machine(tree: Tree) -> None:
+    start = "docker run -p 9092:9092 -p 9093:9093 -v /etc/kafka:/mnt/shared/config apache/kafka"
+    tree(terraform(script=SCRIPT.replace(START, start).replace(":SSL\n", ":PLAINTEXT\n")))
+
+    report = audit_paths(["."], Options())
+
+    assert {exposure(item).data for item in listeners(report.clusters[0].nodes[0])} == {"network"}
+    assert "control-port-exposed" not in {finding.rule.id for finding in report.active}
+
+
+FILL_IN = "sed -i s/NUMBER_HERE/7/ /etc/kafka/server.properties"
+
+
+@pytest.mark.parametrize(
+    ("files", "is_reported"),
+    [
+        ({"vm/Vagrantfile": 'c.vm.provision "shell", path: "up.sh"', "vm/up.sh": FILL_IN}, False),
+        ({"vm/a.yml": f"#cloud-config\nruncmd:\n- {FILL_IN}\n- systemctl start kafka\n"}, False),
+        ({"vm/up.sh": FILL_IN}, True),
+    ],
+)
+def test_script_of_an_unevaluated_machine_fills_in_tokens(
+    tree: Tree, files: dict[str, str], is_reported: bool
+) -> None:
+    settings = "broker.id=NUMBER_HERE\nzookeeper.connect=zk:2181\nlog.dirs=/data\n"
+    tree(files | {"ami/server.properties": settings})
+
+    rules = {finding.rule.id for finding in audit_paths(["."], Options()).active}
+
+    assert rules.isdisjoint({"invalid-value", "broker-rack-missing"}) != is_reported
+
+
+@pytest.mark.parametrize(
+    ("start", "is_production"),
+    [("docker-compose -f /srv/mq.yml up -d", True), ("systemctl start kafka", False)],
+)
+def test_compose_that_a_machine_starts_is_production(
+    tree: Tree, start: str, is_production: bool
+) -> None:
+    script = f"#cloud-config\nruncmd:\n- docker pull apache/kafka:4.1.1\n- {start}\n"
+    compose = "services:\n  kafka:\n    image: apache/kafka:4.1.1\n"
+    tree(terraform(script=script) | {"compose.yml": compose})
+
+    report = audit_paths(["."], Options(environment="auto"))
+
+    assert report.environment_of(report.clusters[0]).is_production == is_production

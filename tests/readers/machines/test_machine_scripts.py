@@ -44,6 +44,8 @@ def min_isr(script: str):
         f"chown -R kafka /opt/kafka\naws s3 cp s3://b/key /opt/kafka/config/key.pem\n{START}",
         "systemctl enable --now kafka",
         "service kafka start",
+        f'main() {{\n{START}}}\nmain "$@"',
+        f'register "$(lookup)" mq.example.org\n{START}',
         f"tar xzf /tmp/node_exporter-1.8.2.tar.gz -C /opt; lookup | jq .\n{START}",
         f"T=$(mktemp); lookup > $T\n{START}pgrep -f kafka-server-start",
     ],
@@ -146,7 +148,7 @@ def test_machine_is_not_read(steps, reason):
 def test_edits_of_a_file_from_the_image_name_their_keys():
     setup = read(f"sed -i 's/^broker\\.rack=.*/broker.rack=a/' {FILE}\n{START}")
     assert setup.obstacle.reason.key == "script.file-not-written"
-    assert "broker.rack" in setup.edits["server.properties"]
+    assert setup.edits == {"server.properties"}
 
 
 def test_client_tools_are_no_broker():
@@ -179,8 +181,40 @@ def test_topics_and_mount_points_belong_to_the_machine():
         "A=x\n" + "A=$A$A\n" * 40,
         f"cat {FILE} {FILE} > /x; cp /x {FILE}\n" * 40,
         "f() { f; f; }\nf\n",
+        pytest.param("E=env\n" + 'E="$E $E"\n' * 12 + "$E true\n", id="wrappers"),
+        pytest.param(
+            f"P={'a*' * 1000}\n" + "".join(f"echo > /{number}$P\n" for number in range(99)),
+            id="wildcards",
+        ),
         "echo 'sh /x' > /x; sh /x\n",
     ],
 )
 def test_hostile_script_meets_a_limit(steps):
     assert read(WRITE + steps + START).obstacle.reason.key == "script.too-large"
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        'setprop "$(lookup)" allow.everyone.if.no.acl.found true',
+        "setprop --file=$DIRECTORY/$NAME listeners=PLAINTEXT://:1",
+        "ed $TARGET <<< '/min.insync.replicas/d'",
+        'put() { setprop $TARGET "$1" "$2"; }; put min.insync.replicas 1',
+    ],
+)
+def test_program_with_an_unknown_path_and_a_key_may_edit_the_file(command):
+    assert read(f"{WRITE}{command}\n{START}").obstacle.reason.key == "script.unknown-edit"
+
+
+def test_exit_in_a_function_ends_the_script():
+    script = f"quit() {{ exit 0; }}\n[ -e /done ] && quit\n{WRITE}{START}"
+    assert read(script).obstacle.reason.key == "script.early-exit"
+
+
+def test_test_that_the_grammar_misreads_is_not_passed_over():
+    assert read(f"{WRITE}[ -e / ] && setprop; {START}").obstacle is not None
+
+
+def test_file_with_an_unknown_path_is_no_system_file():
+    script = f'{WRITE}echo "$(hostname -i) mq" | tee -a /etc/hosts\n{START}'
+    assert min_isr(script.replace(FILE, "$SETTINGS")).data == "2"

@@ -233,7 +233,10 @@ def exposure(listener: Listener) -> Value[Exposure]:
         return is_on_loopback.map(lambda _: "public" if spans_machines else "network")
     if is_in_network_of_another(container):
         return unknown(phrase("port.other-container"), *container.network_mode.origins)
-    return _port_exposure(listener.port, container, spans_machines)
+    reach = _port_exposure(listener.port, container, spans_machines)
+    if listener.node.machine is not None and reach.or_else(None) == "public":
+        return known("network", *reach.origins)  # like a listener of the machine itself
+    return reach
 
 
 def _port_exposure(

@@ -403,7 +403,7 @@ class References:
 
     def expression(self, instance: ResourceInstance, path: Path) -> Any:
         """Return an attribute's configured expression, False if unset, or None if unknown."""
-        expression = self._expressions(instance)
+        expression = get_path(self._configured(instance), "expressions")
         for step in path:
             if isinstance(step, int):
                 if isinstance(expression, list):
@@ -422,11 +422,15 @@ class References:
             expression = get_path(expression, step)
         return expression
 
-    def _expressions(self, instance: ResourceInstance) -> Any:
-        """Return the configured expressions of an instance's resource, or None."""
+    def has_constant_count(self, instance: ResourceInstance) -> bool:
+        """Return whether the `count` of an instance's resource depends on no variable."""
+        return bool(get_path(self._configured(instance), "count_expression", "constant_value"))
+
+    def _configured(self, instance: ResourceInstance) -> object:
+        """Return the configuration of an instance's resource, or None."""
         for resource in reversed(as_list(get_path(self._module(instance.module), "resources"))):
             if get_path(resource, "address") == instance.local:
-                return get_path(resource, "expressions")
+                return resource
         return None
 
     def declares(self, resource_type: str, attribute: str, data: str) -> bool:

@@ -175,6 +175,7 @@ def _resource(
         related=(json_origin,) if block is not None else (),
         identities=identities(arguments.data),
         guards=dict(_guards(block)),
+        is_counted=instance.key == 0 and references.has_constant_count(instance),
     )
 
 
