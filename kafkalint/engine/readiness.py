@@ -30,7 +30,7 @@ from kafkalint.engine.readiness_hints import general_hint, with_specific_hints
 from kafkalint.engine.readiness_sources import FROM_FILES, qualifiers, with_output_names
 from kafkalint.engine.requirements import Assessment, Checklist, EvidenceValue, Status
 from kafkalint.engine.violations import Violations, is_provided, lacks_brokers
-from kafkalint.knowledge.platforms import is_undocumented_default
+from kafkalint.knowledge.platforms import defaults_by_zones, is_undocumented_default
 from kafkalint.model import Cluster, Listener, Node, Quorum, Topic, platform_of
 from kafkalint.model.facts import authorization, nodes
 from kafkalint.model.facts.authentication import must_authenticate, requires_authentication
@@ -353,10 +353,36 @@ def _prove_replication(cluster: Cluster) -> Assessment:
         _assert_at_least(replication_factor(topic), _MIN_REPLICAS)
 
     _need_all(failure_outcomes.unseen_topics(cluster))
-    factors = {replication_factor(topic).need() for topic in topics}
+    factors: set[int] = set()
+    for topic in topics:
+        factors.update(_possible_replication_factors(topic))
+    if assessment := _too_few_brokers(cluster, topics):
+        return assessment
     if len(factors) == 1:
         return _met("lowest-replication", replicas=min(factors))
     return _met("lowest-replication-of-several", replicas=min(factors))
+
+
+def _possible_replication_factors(topic: Topic) -> set[int]:
+    """Return the factor, or the platform's default for each number of zones. Raises Undecided."""
+    replicas = replication_factor(topic)
+    if topic.cluster.source.outputs:  # What outputs omit is unknown, never a default.
+        return {replicas.need()}
+    defaults = defaults_by_zones(platform_of(topic.cluster), replicas.reason)
+    return set(map(int, defaults)) or {replicas.need()}
+
+
+def _too_few_brokers(cluster: Cluster, topics: Iterable[Topic]) -> Assessment | None:
+    """Return the status if a topic asks for more replicas than Kafka can place, or else None."""
+    count = nodes.shown_broker_count(cluster)
+    if not count.is_known or count.data == 0:  # A stopped cluster does not show its size.
+        return None
+    for topic in topics:
+        replicas = min(_possible_replication_factors(topic))
+        if replicas > count.data and not topic.placement.is_known:
+            shown = phrase("count.broker", count=count.data)
+            return _unknown("too-few-brokers", hint="add-brokers", replicas=replicas, brokers=shown)
+    return None
 
 
 class _Durability(NamedTuple):
@@ -380,6 +406,8 @@ def _prove_min_isr(cluster: Cluster) -> Assessment:
 
     _need_all(failure_outcomes.unseen_topics(cluster))
     weakest = min(_durability(topic) for topic in topics)
+    if assessment := _too_few_brokers(cluster, topics):
+        return assessment
     return _met("min-isr-with-spare", least=weakest.min_isr, replicas=weakest.replicas)
 
 

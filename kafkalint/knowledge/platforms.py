@@ -219,6 +219,14 @@ def is_undocumented_default(reason: Reason) -> bool:
     return reason.key == "default.undocumented"
 
 
+def defaults_by_zones(known: Platform, reason: Reason) -> tuple[str, ...]:
+    """Return the documented defaults of a value that is unknown for lack of the number of zones."""
+    cause = reason.find("default.by-zones")
+    if not cause:
+        return ()
+    return tuple(known.by_zones.get(str(cause.value("key")), {}).values())
+
+
 def is_unknown_default(reason: Reason, key: str) -> bool:
     """Return whether the setting `key` is unknown because the platform's default for it is."""
     for part in reason.walk():

@@ -83,6 +83,7 @@ evidence:
   racks-share-machine: "같은 주소에 바인딩하지만 rack이 서로 다름: {names}"
   rack-is-no-zone: rack 기준 레이블({label})이 가용 영역이 아닐 수 있음
   no-topics: 이 파일들에 토픽이나 브로커 기본값이 없음
+  too-few-brokers: "{brokers}에는 복제본 {replicas}개를 배치할 수 없음"
   lowest-replication: 복제 계수 {replicas}
   lowest-replication-of-several: 복제 계수 {replicas} 이상
   min-isr-with-spare: "{least} (복제 계수 {replicas})"
@@ -133,6 +134,7 @@ hints:
   validator: JWKS URL과 함께 BrokerJwtValidator 사용 또는 `--kafka-version X.Y.Z` 지정
   remove-setting: 값이 false(기본값)이면 설정을 제거하거나 .kafkalint.yaml에 `{declaration}` 설정
   against-or-remove: --against PATH 추가 또는 값이 false(기본값)이면 설정 제거
+  add-brokers: 브로커를 복제 계수 이상으로 실행
   rack-per-machine: broker.rack을 각 브로커 머신의 가용 영역으로 설정
   spread: 가용 영역 분산을 필수로 하거나 `kafkalint live` 실행
   alerts: ".kafkalint.yaml에 `alerts: [DIR]` 또는 `{declaration}` 설정"

@@ -220,6 +220,7 @@ evidence:
   rack-is-no-zone: racks follow the label {label}, which may not be a zone
 
   no-topics: no topics or broker defaults in these files
+  too-few-brokers: RF {replicas} cannot be placed on {brokers}
   lowest-replication: RF {replicas}
   lowest-replication-of-several: RF {replicas} or more
   min-isr-with-spare: "{least}, with RF {replicas}"
@@ -278,6 +279,7 @@ hints:
   validator: use BrokerJwtValidator with a JWKS URL, or pass `--kafka-version X.Y.Z`
   remove-setting: remove it if it is false (the default), or set `{declaration}` in .kafkalint.yaml
   against-or-remove: add --against PATH, or remove it if it is false (the default)
+  add-brokers: run at least as many brokers as replicas
   rack-per-machine: set broker.rack to the zone of each broker's machine
   spread: require a spread over zones, or run `kafkalint live`
   alerts: "set `alerts: [DIR]` or `{declaration}` in .kafkalint.yaml"

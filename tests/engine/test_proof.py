@@ -159,7 +159,8 @@ metadata:
   annotations: {{helm.sh/hook: "{hook}"}}
 spec: {{replicas: 1}}
 """
-    assert audit({**CHART, "bus/templates/topic.yaml": topic})[0]["replication"] == status
+    files = {"bus/values.yaml": "tls: true\nsize: 3\n", "bus/templates/topic.yaml": topic}
+    assert audit(CHART | files)[0]["replication"] == status
 
 
 def test_harmful_default_on_one_broker_is_reported() -> None:

@@ -162,6 +162,7 @@ VIOLATIONS: dict[str, tuple[str, list[Edit], list[str]]] = {
     "pods in two zones": ("strimzi", [pinned_to("a, b")], ["zones"]),
     "ephemeral pods": ("strimzi", [("kafka.yaml", "persistent-claim", "ephemeral")], ["storage"]),
 }
+UNPROVEN = {"MSK with two brokers": ("replication", "min-isr")}
 
 
 @pytest.mark.slow
@@ -171,7 +172,8 @@ def test_violation_is_not_met_and_has_a_serious_finding(name: str, check: Check)
 
     result = check(example, *edits)
 
-    assert result.deviations() == dict.fromkeys(violated, "not-met")
+    unproven = dict.fromkeys(UNPROVEN.get(name, ()), "unknown")
+    assert result.deviations() == dict.fromkeys(violated, "not-met") | unproven
     assert (result.cluster()["verdict"], result.exit_status) == ("not-ready", 1)
     for requirement in map(result.requirement, violated):
         assert not requirement["accepted"]
