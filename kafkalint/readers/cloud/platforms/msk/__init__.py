@@ -20,7 +20,7 @@ from kafkalint.readers.cloud.platforms.msk import (
     network,
     storage,
 )
-from kafkalint.readers.cloud.platforms.msk.broker_settings import Access
+from kafkalint.readers.cloud.platforms.msk.broker_settings import Access, Configuration
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
 from kafkalint.readers.cloud.typed_arguments import boolean, integer, paths, switch, text
 
@@ -70,6 +70,8 @@ def _provisioned_cluster(stack: Stack, resource: Resource, is_only_cluster: bool
     configuration = broker_settings.read_configuration(
         stack, resource, platform, zone_count, tiered
     )
+    if instance.is_unknown and _allows_express(resource, zone_count):
+        configuration = _for_either_broker_type(configuration, instance.reason)
     access = broker_settings.client_access(resource)
     parts = attached.cluster_parts(stack, resource, is_only_cluster)
     nodes = tuple(_nodes(resource, platform, brokers, zones, configuration, access))
@@ -145,6 +147,26 @@ def _provisioned_cluster(stack: Stack, resource: Resource, is_only_cluster: bool
     )
 
 
+def _allows_express(resource: Resource, zone_count: Value[int]) -> bool:
+    """Return whether no known argument rules out Express brokers."""
+    express = platforms.platform("msk-express")
+    version = text(resource.value("kafka_version"))
+    if versions.at_least(version, express.versions[0]).is_false:
+        return False
+    has_storage = any(storage.explicit_arguments(resource))
+    return not has_storage and zone_count.or_else(express.zones) == express.zones
+
+
+def _for_either_broker_type(configuration: Configuration, reason: Reason) -> Configuration:
+    """Make the defaults of Standard brokers unknown where Express brokers have another value."""
+    settings = dict(configuration.settings)
+    for key, fixed in platforms.platform("msk-express").fixed.items():
+        value = settings.get(key, absent())
+        if value.is_default and value.data != fixed:
+            settings[key] = unknown(reason, *value.origins)
+    return configuration._replace(settings=settings)
+
+
 def _source(stack: Stack, name: Value[str]) -> Source:
     if name.is_default or name.sensitive or not stack.defaults.isdisjoint(name.origins):
         return Source()
@@ -166,7 +188,7 @@ def _nodes(
     platform: platforms.Platform,
     brokers: Value[int],
     zones: Value[tuple[str, ...]],
-    configuration: broker_settings.Configuration,
+    configuration: Configuration,
     access: Access,
 ) -> Iterator[Node]:
     """Yield one node per broker, spread over the zones, or one per zone in a large cluster."""

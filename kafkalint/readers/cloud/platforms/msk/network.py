@@ -25,6 +25,7 @@ _RULES = ("aws_security_group_rule", "aws_vpc_security_group_ingress_rule")
 _RANGES = ("cidr_blocks", "ipv6_cidr_blocks", "cidr_ipv4", "cidr_ipv6")
 # Masked IDs such as "subnet-xxxx" may be equal without meaning the same subnet.
 _MASKED_ID = regex(r"[xX]{3}|[<>]|\.\.|\?\?")
+_ZONE_ARGUMENTS = ("availability_zone", "availability_zone_id")
 _MIN_PORT = 0
 _MAX_PORT = 65535
 _BOOTSTRAP_PREFIX = ".bootstrap_brokers"
@@ -49,14 +50,21 @@ def zones(
 ) -> Value[tuple[str, ...]]:
     """Return the zone of each client subnet, in order.
 
-    MSK needs one subnet per zone, so a subnet with an unknown zone counts as a zone of its own.
+    MSK needs one subnet per zone, so a subnet with an unknown zone counts as a zone of its own,
+    unless another subnet gets its zone from the same source.
     """
     subnet_ids = cluster.value(*path)
     has_length = subnet_ids.is_known and not isinstance(subnet_ids.data, Reference)
     if not has_length or subnet_ids.data == ():  # an empty default is meant to be overridden
         return _from_broker_count(brokers, subnet_ids)
-    subnets = enumerate(items(subnet_ids) or (), 1)
-    return known(tuple(_zone(stack, item, number) for number, item in subnets), *subnet_ids.origins)
+    names = []
+    names_by_source: dict[str, str] = {}
+    for number, item in enumerate(items(subnet_ids) or (), 1):
+        name = _zone(stack, item, number)
+        if source := _zone_source(stack, item):
+            name = names_by_source.setdefault(source, name)
+        names.append(name)
+    return known(tuple(names), *subnet_ids.origins)
 
 
 def zone_caveats(subnets: Value[object]) -> Iterator[Caveat]:
@@ -83,7 +91,7 @@ def _from_broker_count(brokers: Value[int], subnet_ids: Value[object]) -> Value[
 def _zone(stack: Stack, item: Value[object], number: int) -> str:
     subnet = stack.find(item, "aws_subnet")
     if subnet is not None:
-        for argument in ("availability_zone", "availability_zone_id"):
+        for argument in _ZONE_ARGUMENTS:
             zone = subnet.value(argument)
             if zone.is_known and isinstance(zone.data, str):
                 return zone.data
@@ -93,6 +101,26 @@ def _zone(stack: Stack, item: Value[object], number: int) -> str:
     if item.is_known and not _MASKED_ID.search(str(item.data)):
         return str(item.data)
     return f"the zone of subnet {number}"
+
+
+def _zone_source(stack: Stack, item: Value[object]) -> str:
+    """Return the lookup or variable that gives a subnet its zone; "" if none is shown."""
+    subnet = stack.find(item, "aws_subnet")
+    if subnet is None:
+        return ""
+    for argument in _ZONE_ARGUMENTS:
+        lookup = subnet.value(argument).or_else(None)
+        if isinstance(lookup, Reference) and _is_one_zone(lookup):
+            return str(lookup)
+        if expression := subnet.expressions.get(argument):
+            return expression
+    return ""
+
+
+def _is_one_zone(lookup: Reference) -> bool:
+    # Plans and previews refer to a whole list or resource where the source selects an item.
+    is_single = lookup.attribute.endswith("]") or lookup.attribute in _ZONE_ARGUMENTS
+    return is_single and "[*]" not in str(lookup)
 
 
 def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
