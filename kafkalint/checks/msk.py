@@ -15,6 +15,7 @@ from kafkalint.knowledge.definitions import unknown_keys
 from kafkalint.knowledge.platforms import ENCODED
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.model import Cluster, Setting, Topic, platform_of
+from kafkalint.model.data_coverage import unknown_definitions_reason
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.managed import has_authentication, managed_settings
 from kafkalint.model.facts.monitoring import monitored_elsewhere, watched_signals
@@ -22,7 +23,7 @@ from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.offered_versions import offered_versions
 from kafkalint.model.facts.topics import replication_factor
 from kafkalint.model.managed import Connector, Credential, Grant
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import literal, placeholder
 from kafkalint.syntax.scalar import whole_number
 
 _WITHOUT_PROVISIONED_THROUGHPUT = regex(r"\.(?:t3|m5\.(?:2?x)?large|m7g\.x?large)")
@@ -104,7 +105,7 @@ def names(cluster: Cluster) -> Problems:
 def offering(cluster: Cluster) -> Problems:
     """Yield the instance type, release and storage options that MSK does not offer."""
     managed = managed_settings(cluster)
-    instance = managed.tier
+    instance = literal(managed.tier)
     size = managed.storage_size
     throughput = managed.storage_throughput
     if instance.is_known and (
@@ -112,7 +113,7 @@ def offering(cluster: Cluster) -> Problems:
         or _NO_SUCH_SIZE.fullmatch(instance.data)
     ):
         yield Problem("instance-type-unknown", instance.origins, instance=instance)
-    if nearest := _nearest_release(cluster, managed.release.or_else("")):
+    if nearest := _nearest_release(cluster, literal(managed.release).or_else("")):
         yield Problem(
             "version-unknown", managed.release.origins, version=managed.release, nearest=nearest
         )
@@ -168,7 +169,7 @@ def express_arguments(cluster: Cluster) -> Problems:
         yield Problem("storage-configured", origins, argument)
     for key, value in managed.overridden_settings.items():
         fixed = platform.fixed[key]
-        if value.or_else(fixed).strip().lower() != fixed.lower():
+        if literal(value).or_else(fixed).strip().lower() != fixed.lower():
             yield Problem("setting-fixed", value.origins, key, value=value, fixed=fixed)
 
 
@@ -200,6 +201,8 @@ def broker_setting(setting: Setting) -> Problems:
         yield Problem("encoded-twice", value.origins)
     elif key in platform.managed_keys:
         yield Problem("key-managed", value.origins)
+    elif key not in platform.keys and (reason := unknown_definitions_reason(setting.node)):
+        yield unknown(reason, *value.origins)
     elif key not in platform.keys and kafka_settings.exists_in_any_version(key):
         yield Problem("key-undocumented", value.origins, date=platform.as_of)
     elif key not in platform.keys:

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.settings.hazards import topic_hazards
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
@@ -28,6 +28,7 @@ from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings, unknown_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Entity, Node, RelatedService, Topic
+from kafkalint.model.data_coverage import unknown_definitions_reason
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.health.partition_state import partitions_sharing_racks, racks
 from kafkalint.model.facts.nodes import brokers, depends_on_version, possible_versions
@@ -48,7 +49,7 @@ from kafkalint.model.facts.topics import (
     replication_factor,
     topic_setting,
 )
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import literal, placeholder, placeholder_reason
 
 _MIN_LAG = "min.compaction.lag.ms"
 _MAX_LAG = "max.compaction.lag.ms"
@@ -97,10 +98,20 @@ def invalid_definition(topic: Topic) -> Problems:
         yield Problem("replicas-invalid")
     if topic.cluster.running is None:
         for key, value in topic.settings.items():
-            if not key.startswith(_VENDOR_PREFIXES) and not unknown_keys.owner(key):
+            if reason := _unchecked_reason(topic, key):
+                yield unknown(reason, *value.origins)
+            elif not key.startswith(_VENDOR_PREFIXES) and not unknown_keys.owner(key):
                 yield from _setting(topic, key, value)
         yield from _compaction_lags(topic)
         yield from _remote_storage(topic)
+
+
+def _unchecked_reason(topic: Topic, key: str) -> Reason:
+    """Return why the definition of a topic's setting is unknown, or else no reason."""
+    if reason := placeholder_reason(key):
+        return reason
+    members = brokers(topic.cluster)
+    return unknown_definitions_reason(members[0]) if members else NO_REASON
 
 
 def _broker_versions(topic: Topic) -> tuple[str, ...]:
@@ -229,10 +240,9 @@ def delayed_deletion(topic: Topic) -> Problems:
     Kafka deletes whole segments (UnifiedLog.deleteOldSegments), looks for them every
     log.retention.check.interval.ms, and closes a segment by size or time.
     """
-    policy = cleanup_policy(topic)
     age = retention_ms(topic)
     size = retention_bytes(topic)
-    if policy.is_known and "delete" not in policy.data:
+    if "delete" not in cleanup_policy(topic).need():
         return
     interval = common_broker_value(topic.cluster, _CHECK_INTERVAL)
     roll = segment_ms(topic)
@@ -262,7 +272,7 @@ def delayed_deletion(topic: Topic) -> Problems:
             advised=age.data // 4,
             is_minor=roll.is_default,
         )
-    yield from (value for value in (policy, age, size, roll) if value.is_unknown)
+    yield from (value for value in (age, size, roll) if value.is_unknown)
 
 
 def _is_above(value: Value[int], limit: Value[int]) -> bool:
@@ -327,7 +337,7 @@ def shared_connect_topics(service: RelatedService) -> Problems:
 
 
 def _group_id(service: RelatedService) -> str:
-    return service.settings.get("group.id", absent()).or_else("")
+    return literal(service.settings.get("group.id", absent())).or_else("")
 
 
 @fact

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.family import family
-from kafkalint.model import Cluster, Entity, Node
+from kafkalint.model import Cluster, Entity, Node, Setting
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.model.kubernetes.strimzi import OperatedResource
 
@@ -27,7 +27,17 @@ def uncovered_program(entity: Entity) -> str:
     image = node.container.image if isinstance(node, Node) and node.container else None
     if image and image.family and not family(image.family).covers(image.tag.or_else("")):
         return f"{image.repository}:{image.tag.data}"
+    if isinstance(entity, Setting) and _is_later(entity.node.version.or_else(""), versions.NEWEST):
+        return f"Kafka {entity.node.version.data}"
     return ""
+
+
+def unknown_definitions_reason(node: Node) -> Reason:
+    """Return why the node may accept keys and values that the data lacks, or else no reason."""
+    if not any(_newer_kafka(node)):
+        return NO_REASON
+    program = uncovered_program(node) or f"Kafka {node.version.data}"
+    return phrase("version.outside-data", program=program)
 
 
 def uncovered_version_notices(clusters: Iterable[Cluster]) -> list[Notice]:

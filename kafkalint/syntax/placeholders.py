@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple, TypeVar
 
 from kafkalint.core.missing_inputs import InputKind, MissingInput
-from kafkalint.core.phrases import Argument, Reason, phrase
+from kafkalint.core.phrases import NO_REASON, Argument, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import unrendered
 from kafkalint.core.values import Value, unknown
@@ -137,6 +137,12 @@ def variables_in(text: str) -> list[MissingInput]:
 def no_value(text: str, subject: Argument = "") -> Reason:
     """Return the reason why a text with placeholders is unknown; `subject` replaces the text."""
     return unrendered(phrase("unknown.no-value", name=subject or text), variables_in(text))
+
+
+def placeholder_reason(text: str) -> Reason:
+    """Return why a text is unknown, or no reason if it has no placeholder."""
+    unresolved = placeholder(text)
+    return no_value(unresolved) if unresolved else NO_REASON
 
 
 def blank_to_fill_in(text: str) -> str | None:

@@ -140,14 +140,17 @@ def removable(hazardous_setting: HazardousSetting) -> str:
 @once
 def topic_hazards(topic: Topic) -> dict[str, Hazard]:
     """Return the hazards of the topic's settings by key; cleaner hazards need compaction."""
-    is_compacted = "compact" in cleanup_policy(topic).or_else(("compact",))
-    return {
-        key: hazard
-        for key, raw_value in topic.settings.items()
-        for broker_key in kafka_settings.synonyms(key)
-        if is_compacted or not broker_key.startswith("log.cleaner.")
-        for hazard in reversed(_hazards().get(broker_key, ()))  # the first of a key is the worst
-        if hazard.holds_for(
-            kafka_settings.parse(key, raw_value, "topic").or_else(hazard.least), topic
-        )
-    }
+    is_compacted = "compact" in cleanup_policy(topic).or_else(())
+    hazards: dict[str, Hazard] = {}
+    for key in topic.settings:
+        for hazard in _hazards_of_topic_key(key, is_compacted):
+            value = topic_setting(topic, key)
+            if value.is_known and hazard.holds_for(value.data, topic):
+                hazards.setdefault(key, hazard)  # the first of a key is the worst
+    return hazards
+
+
+def _hazards_of_topic_key(key: str, is_compacted: bool) -> Iterator[Hazard]:
+    for broker_key in kafka_settings.synonyms(key):
+        if is_compacted or not broker_key.startswith("log.cleaner."):
+            yield from _hazards().get(broker_key, ())

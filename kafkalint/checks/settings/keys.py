@@ -25,11 +25,13 @@ from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.definitions import unknown_keys, validation
 from kafkalint.model import Cluster, Node, Setting, Variable, platform_of
+from kafkalint.model.data_coverage import unknown_definitions_reason
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import combine_version_results, is_kraft, possible_versions
 from kafkalint.model.facts.offered_versions import upgrade_to_at_least
 from kafkalint.model.facts.releases import possible_backport, possible_versions_for
 from kafkalint.model.facts.settings import is_set
+from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.scalar import whole_number
 
 _REPORTED_BY_OTHER_RULES = frozenset({"controller.quorum.bootstrap.servers"})
@@ -221,7 +223,11 @@ def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
     key = setting.name
     node = setting.node
     variable = variable_of(setting)
-    if _similar_key(setting) or unknown_keys.clients(key) or _OPTION.match(key):
+    if _OPTION.match(key):
+        return known(False, setting.anchor)
+    if reason := unknown_definitions_reason(node):
+        return unknown(reason, setting.anchor)
+    if _similar_key(setting) or unknown_keys.clients(key):
         return known(False, setting.anchor)
     other = phrase("setting.other-reader", name=variable.name) if variable else NO_REASON
     if reason := other or _reading_plugin(node) or node.incomplete_reason:
@@ -234,7 +240,10 @@ def _reading_plugin(node: Node) -> Reason:
     """Return why a plug-in, which sees all settings, may read them; "" without plug-ins."""
     for key, value in node.settings.items():
         if key.endswith(_PLUGIN_SUFFIXES):
-            for name in map(str.strip, (value.or_else("") or "").split(",")):
+            classes = literal(value)
+            if classes.is_unknown:
+                return classes.reason
+            for name in map(str.strip, classes.or_else("").split(",")):
                 if "." in name and not name.startswith(_BUILT_IN_PACKAGES):
                     return phrase("setting.plug-in-reader", name=name, key=key)
     return phrase("setting.confluent-server") if is_of_confluent(node) else NO_REASON

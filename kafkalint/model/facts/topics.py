@@ -27,6 +27,7 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.settings import effective, is_set
 from kafkalint.model.kinds import TopicKind
+from kafkalint.syntax.placeholders import literal
 
 USE_BROKER_DEFAULT = -1
 """The replication factor or partition count with which a topic asks for the cluster's default."""
@@ -80,9 +81,27 @@ def topics(cluster: Cluster) -> tuple[Topic, ...]:
     implicit = [_implicit_topic(cluster, DEFAULT_TOPIC, "default")]
     existing = {topic.name for topic in cluster.declared_topics if topic.kind == "internal"}
     for name in INTERNAL:
-        if name not in existing and _supports_internal_topic(cluster, name):
+        if name in existing or _is_created_as_declared(cluster, name):
+            continue
+        if _supports_internal_topic(cluster, name):
             implicit.append(_implicit_topic(cluster, name, "internal"))
     return (*explicit, *implicit)
+
+
+def _is_created_as_declared(cluster: Cluster, name: str) -> bool:
+    """Return whether the files create an internal topic for which Kafka has too few brokers.
+
+    With enough brokers, a client may make Kafka create it first, so their settings still count.
+    """
+    declared = topics_by_name(cluster).get(name)
+    if declared is None or declared.replicas.reason.find("topic.created-elsewhere"):
+        return False
+    key = INTERNAL[name].replication_factor
+    if cluster.platform == "strimzi" and is_set_on_any_broker(cluster, key):
+        return False  # The operator rejects the setting itself (KafkaCluster.fromCrd).
+    configured = common_broker_value(cluster, key)
+    count = broker_count(cluster)
+    return configured.is_known and count.is_known and configured.data > count.data
 
 
 @fact
@@ -195,7 +214,7 @@ def replication_factor(topic: Topic) -> Value[int]:
     For a diskless topic it is unknown: brokers create one replica but store no records.
     """
     for key in _DISKLESS_KEYS:
-        diskless = topic.settings.get(key, absent())
+        diskless = literal(topic.settings.get(key, absent()))
         if diskless.is_unknown or diskless.or_else("").strip().lower() == "true":
             reason = diskless.reason or phrase("topic.diskless")
             return unknown(reason, *diskless.origins)

@@ -21,7 +21,7 @@ from kafkalint.readers.containers import jobs, nodes
 from kafkalint.readers.containers.jobs import ContainerCommand
 from kafkalint.readers.containers.roles import DescribedContainer
 from kafkalint.readers.containers.server_file import WrittenFile
-from kafkalint.syntax.placeholders import no_value
+from kafkalint.syntax.placeholders import no_value, placeholder_reason
 
 MAX_SERVERS = 200
 """The maximum number of servers per deployment; the rules take milliseconds for each."""
@@ -108,6 +108,7 @@ def member(
                 partitions=topic.partitions,
                 replicas=topic.replicas,
                 settings=topic.settings,
+                unnamed=placeholder_reason(topic.name),
             )
             for topic in applied.topics
         ),

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.record import replace
-from kafkalint.core.values import Value, absent, known
+from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import charts
 from kafkalint.model import Cluster, Container, Node, Pod, RelatedService, Topic
 from kafkalint.model.inputs import Caveat
@@ -27,7 +27,7 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.key_tables import key_table
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import ListenerSpec, supplied
-from kafkalint.syntax.tree_node import nested
+from kafkalint.syntax.tree_node import Scalar, nested
 
 _ROLES_SINCE = (24, 0, 0)
 """The first chart of bitnami/kafka with a server.properties and pods for each role."""
@@ -121,16 +121,31 @@ def _exporters(values: ChartValues) -> Iterator[RelatedService]:
 
 def _topics(values: ChartValues) -> Iterator[Topic]:
     """Yield the topics that the bitnami/kafka provisioning job creates."""
-    if not values.flag("provisioning.enabled").or_else(False):
+    is_enabled = values.flag("provisioning.enabled")
+    if is_enabled.is_false or is_enabled.is_absent:
         return
     for item in values.field("provisioning.topics").items():
+        name = item.get("name")
+        title = name.node.text.strip() if isinstance(name.node, Scalar) else "?"
+        if is_enabled.is_unknown:
+            yield _possible_topic(title, item.place, is_enabled.reason)
+            continue
         yield Topic(
-            item.get("name").text().or_else("?"),
+            title,
             item.place,
+            unnamed=name.reason,
             partitions=_count(values, item, "partitions", "numPartitions"),
             replicas=_count(values, item, "replicationFactor", "replicationFactor"),
             settings={key: field.text() for key, field in item.get("config").entries()},
         )
+
+
+def _possible_topic(title: str, origin: Origin, reason: Reason) -> Topic:
+    """Return a topic that may not be created, so that none of its values proves anything."""
+    count = unknown(reason, origin)
+    return Topic(
+        title, origin, partitions=count, replicas=count, incomplete_reason=reason, unnamed=reason
+    )
 
 
 def _count(values: ChartValues, item: Field, key: str, default: str) -> Value[int]:

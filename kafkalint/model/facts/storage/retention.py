@@ -21,6 +21,7 @@ from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.amounts import format_duration
 from kafkalint.model.facts.topics import common_broker_value, is_set_on_any_broker, topic_setting
+from kafkalint.syntax.placeholders import literal
 
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")
 _DAY = 86_400_000
@@ -133,5 +134,5 @@ def is_offloaded(topic: Topic) -> Value[bool]:
     """Return whether tiered storage and a local retention limit bound the topic's disk use."""
     tiered = topic.settings.get("remote.storage.enable", known("false", topic.anchor))
     limits = (topic_setting(topic, f"local.{key}").map(lambda limit: limit >= 0) for key in _LIMITS)
-    is_tiered = tiered.map(lambda text: text.strip().lower() == "true")
+    is_tiered = literal(tiered).map(lambda text: text.strip().lower() == "true")
     return all_of([is_tiered, any_of(limits)]) if is_tiered.or_else(True) else is_tiered

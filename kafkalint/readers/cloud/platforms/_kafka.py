@@ -27,6 +27,7 @@ from kafkalint.readers.cloud.typed_arguments import (
     text,
 )
 from kafkalint.readers.connector_topics import connector_topics
+from kafkalint.syntax.placeholders import literal
 
 T = TypeVar("T")
 
@@ -52,7 +53,7 @@ def topic(
 ) -> Topic:
     """Build a topic from resource arguments; `settings` is a map or JSON text."""
     config = read_settings(read_json(settings), phrase("part.its-settings"))
-    known_name = text(topic_name)
+    known_name = literal(text(topic_name))
     return Topic(
         str(known_name.or_else(resource.address)),
         resource.anchor,

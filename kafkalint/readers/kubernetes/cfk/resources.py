@@ -25,7 +25,7 @@ from kafkalint.readers.kubernetes.node_parts import (
     ListenerSpec,
     supplied,
 )
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import literal, placeholder, placeholder_reason
 
 _GROUP = "platform.confluent.io"
 _CONTROLLER = ("dependencies", "kRaftController", "clusterRef", "name")
@@ -163,9 +163,11 @@ def _topic(resource: KubernetesObject) -> Topic:
     origin = root(resource).place
     spec = root(resource).get("spec")
     replicas = spec.get("replicas").integer()
+    name = spec.get("name").word or resource.name
     return Topic(
-        spec.get("name").word or resource.name,
+        name,
         origin,
+        unnamed=spec.get("name").reason or placeholder_reason(name),
         partitions=spec.get("partitionCount").integer(),
         replicas=known(-1, *replicas.origins) if replicas.is_absent else replicas,
         settings=spec.get("configs").texts(),
@@ -226,7 +228,9 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
         zone_placement=node_parts.zone_placement(
             spec.get("podTemplate"),
             _pod_labels(resource),
-            node_parts.comma_separated(label.text() for label in racks.get("nodeLabels").items()),
+            node_parts.comma_separated(
+                literal(label.text()) for label in racks.get("nodeLabels").items()
+            ),
         ),
         settings_anchor=spec.get("configOverrides").place,
         jvm_options=(unknown(phrase("monitoring.confluent-reporter"), spec.place),),
