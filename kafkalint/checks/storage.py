@@ -154,7 +154,7 @@ def ownership(directory: Directory) -> Problems:
         return
 
     if node.pod is not None:
-        if mount.kind == "volume" and mount.source.is_known and not mount.file_server.or_else(None):
+        if mount.kind == "volume" and mount.source.is_known and mount.file_server.is_absent:
             yield Problem("fs-group-missing", [mount.origin], user=user)
     elif mount.kind == "bind":
         if _is_plain_host_path(mount.source.or_else("")):
@@ -280,7 +280,10 @@ def is_volume_root(directory: Directory) -> Value[bool]:
     is_whole_volume = "/" not in source.data
     is_in_pod = directory.node.pod is not None
     has_lost_and_found = is_in_pod or bool(_LOST_AND_FOUND_FILE_SYSTEM.fullmatch(mount.file_system))
-    return source.with_data(is_mount_point and is_whole_volume and has_lost_and_found)
+    is_root = is_mount_point and is_whole_volume and has_lost_and_found
+    if is_root and mount.file_server.is_unknown:
+        return mount.file_server.propagate()
+    return source.with_data(is_root)
 
 
 @fact

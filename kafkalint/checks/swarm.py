@@ -12,6 +12,7 @@ from kafkalint.model.facts.nodes import copies
 from kafkalint.model.facts.orchestrators import is_pinned, share_host
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
 from kafkalint.model.facts.storage.volumes import is_local
+from kafkalint.syntax.placeholders import literal
 
 
 @check
@@ -27,8 +28,8 @@ def _has_one_replica_per_host(node: Node) -> bool:
     container = node.container
     if container is None or node.cluster.platform != "swarm":
         return False
-    is_global = container.deploy_mode.or_else("") == "global"
-    return is_global or container.max_replicas_per_node.or_else(0) == 1
+    is_global = literal(container.deploy_mode).get() == "global"
+    return is_global or container.max_replicas_per_node.get() == 1
 
 
 @check
@@ -41,6 +42,7 @@ def unpinned_volume(node: Node) -> Problems:
     local = [mount for mount in _data_mounts(node) if is_local(mount).need()]
     if local:
         pinned.need()
+        literal(container.deploy_mode).get()  # It may be global.
         volumes = tuple(
             dict.fromkeys(mount.source.or_else("") or mount.target.data for mount in local)
         )

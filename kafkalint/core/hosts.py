@@ -112,5 +112,7 @@ _FILE_SERVER = regex(r"(?i)nfs|efs|cephfs|gluster|azure-?file|smb|cifs|sshfs")
 
 def file_server(name: Value[str]) -> Value[str]:
     """Return the network file system that the name of a storage class or volume driver implies."""
-    kind = _FILE_SERVER.search(name.or_else("") or "")
+    if name.is_unknown:
+        return name.propagate()
+    kind = _FILE_SERVER.search(name.or_else(""))
     return known(kind[0].lower(), *name.origins) if kind else absent()

@@ -36,6 +36,7 @@ class Mount(Record):
         source: The volume name with its project scope resolved, the host path, or "".
         shared_storage: Whether all hosts see the same data (NFS, a cluster driver).
         file_server: The network file system, such as "nfs".
+        has_unknown_kind: Whether a "volume" may be of any kind. `source` then has the reason.
         size: The size of a dedicated volume in bytes.
     """
 
@@ -48,6 +49,7 @@ class Mount(Record):
     driver: str = "local"
     shared_storage: bool = False
     file_server: Value[str] = absent()
+    has_unknown_kind: bool = False
     size: Value[int] = absent()
     file_system: str = ""  # "ext4" where the volume is a disk of its own
     is_scoped: bool = False  # `source` is prefixed with an unknown project name

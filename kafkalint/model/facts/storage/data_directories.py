@@ -210,6 +210,8 @@ def _mounted_storage(
     is_image_volume_deeper = len(image_volume) > len(normalize_path(mount.target.data))
     if is_image_volume_deeper:
         return known("hidden", mount.origin, directory.node.anchor)
+    if mount.has_unknown_kind:
+        return mount.source.propagate()
     if mount.kind == "tmpfs":
         return known("memory", mount.origin)
     if mount.kind in ("anonymous", "pod"):
@@ -267,7 +269,7 @@ def _contains_generated_hostname(directory: Directory, container: Container) -> 
         return False
     if not platform_of(node.cluster).runs_on_docker:
         return False
-    return container.hostname.is_absent and container.network_mode.or_else("") != "host"
+    return container.hostname.is_absent and container.network_mode.get() != "host"
 
 
 def _parent_decides_mount(directory: Directory, container: Container) -> bool:

@@ -106,6 +106,7 @@ class _Volume(NamedTuple):
     file_server: Value[str] = absent()
     size: Value[int] = absent()
     is_read_only: bool = False
+    has_unknown_kind: bool = False
     files: Mapping[str, DataEntry] = MappingProxyType({})
     missing: Reason = NO_REASON
     unknown_edits: Mapping[str, Origin] = MappingProxyType({})
@@ -148,8 +149,8 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
         elif name in declared:
             volume = _declared_volume(name, declared[name], pod, resources)
         else:
-            source = unknown(phrase("volume.missing", name=name), volume_mount.place)
-            volume = _Volume("volume", source)
+            reason = volume_mount.get("name").reason or phrase("volume.missing", name=name)
+            volume = _unknown_volume(reason, volume_mount.place)
         if volume.kind in _EMPTY_KINDS:
             writers = _writers(name, container, pod, resources)
             volume = _with_copies(volume, volume_mount, writers, pod)
@@ -157,10 +158,9 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
         mount = _mount(volume_mount, volume)
         mounts.append(mount)
         files.entries.update(volume.files)
+        missing.update(_unavailable_files(mount, volume))
         if not mount.target.is_known:
             continue
-        if volume.missing:
-            missing[mount.target.data] = volume.missing
         for relative, origin in volume.unknown_edits.items():
             unknown_edits[posixpath.join(mount.target.data, relative)] = origin
         if name not in mounted_by_others or volume.kind not in _EMPTY_KINDS:
@@ -169,6 +169,17 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
         if not any(map(_CONFIGURATION.search, volume.files)):
             shared.append(mount.target.data)
     return Volumes(tuple(mounts), files, missing, tuple(shared), tuple(written), unknown_edits)
+
+
+def _unavailable_files(mount: Mount, volume: _Volume) -> dict[str, Reason]:
+    """Return why a mount's files cannot be read, by its path, or by their names without one."""
+    if not mount.target.is_known:
+        return dict.fromkeys(map(posixpath.basename, volume.files), mount.target.reason)
+    if volume.missing:
+        return {mount.target.data: volume.missing}
+    if volume.files and mount.source.is_unknown:
+        return {mount.target.data: mount.source.reason}
+    return {}
 
 
 def _declared_volumes(pod: Pod) -> dict[str, Field]:
@@ -180,6 +191,10 @@ def _claim_templates(pod: Pod) -> dict[str, Field]:
         return {}
     templates = pod.workload.root.get("spec", "volumeClaimTemplates").items()
     return {template.get("metadata", "name").word: template for template in templates}
+
+
+def _unknown_volume(reason: Reason, origin: Origin) -> _Volume:
+    return _Volume("volume", unknown(reason, origin), has_unknown_kind=True)
 
 
 def _claimed_volume(name: str, template: Field, pod: Pod, resources: Resources) -> _Volume:
@@ -201,9 +216,11 @@ def _declared_volume(name: str, declaration: Field, pod: Pod, resources: Resourc
 
 def _mount(volume_mount: Field, volume: _Volume) -> Mount:
     source = volume.source
-    sub_path = volume_mount.get("subPath").word
-    if sub_path and source.is_known:
-        source = source.with_data(posixpath.join(source.data, sub_path))
+    sub_path = volume_mount.get("subPath")
+    if sub_path.reason and source.is_known:
+        source = unknown(sub_path.reason, sub_path.place)
+    elif sub_path.word and source.is_known:
+        source = source.with_data(posixpath.join(source.data, sub_path.word))
     return Mount(
         volume.kind,
         source,
@@ -212,6 +229,7 @@ def _mount(volume_mount: Field, volume: _Volume) -> Mount:
         read_only=volume_mount.get("readOnly").boolean().is_true or volume.is_read_only,
         file_server=volume.file_server,
         size=volume.size,
+        has_unknown_kind=volume.has_unknown_kind,
     )
 
 
@@ -345,12 +363,12 @@ def _storage(name: str, declaration: Field, pod: Pod) -> _Volume:
     origin = declaration.place
     if declaration.is_open or any(source.is_open for _, source in declaration.entries()):
         # a template or an overlay chooses between a claim and an empty directory
-        return _Volume("volume", unknown(phrase("volume.templated"), origin))
+        return _unknown_volume(phrase("volume.templated"), origin)
 
     empty_dir = declaration.get("emptyDir")
     if isinstance(empty_dir.node, Scalar) and placeholder(empty_dir.node.text):
         reason = phrase("volume.variable", text=empty_dir.node.text)
-        return _Volume("volume", unknown(reason, origin))
+        return _unknown_volume(reason, origin)
     if not empty_dir.is_absent or declaration.node is None:
         is_in_memory = empty_dir.get("medium").word == "Memory"
         return _Volume("tmpfs" if is_in_memory else "pod", known("", origin))
