@@ -18,6 +18,7 @@ from kafkalint.model.facts.nodes import is_controller, is_kraft, process_count
 from kafkalint.model.facts.orchestrators import lacks_node_pools
 from kafkalint.model.facts.settings import text_of
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
+from kafkalint.syntax.placeholders import literal
 
 # Our lower estimate: log recovery after a crash takes minutes, and grows with the data.
 _MIN_RECOVERY_SECONDS = 180
@@ -53,6 +54,8 @@ def dns_name(node: Node) -> Problems:
     if pod is None or not host or pod.undeclared_service.is_absent or not pod.headless_services:
         return
     service = pod.undeclared_service
+    for name in pod.headless_services:
+        literal(name).need()  # It may be the one that serviceName refers to.
     headless = pod.headless_services[0]
     pod_name = re.compile(rf"(?<![\w.-]){re.escape(host)}\.\w")
     for value in (value for other in node.cluster.nodes for value in other.settings.values()):
@@ -103,7 +106,7 @@ def liveness_probe(node: Node) -> Problems:
     probe = node.pod.startup_probe if node.pod else None
     if probe is None or not _is_broker_port(node, probe.port):
         return
-    if is_kraft(node).or_else(False) and not versions.at_least(node.version, "3.5").or_else(False):
+    if is_kraft(node).or_else(True) and not versions.at_least(node.version, "3.5").or_else(False):
         return
     if probe.timeout.or_else(_MIN_RECOVERY_SECONDS) < _MIN_RECOVERY_SECONDS:
         yield Problem("interrupts-recovery", probe.timeout.origins, seconds=probe.timeout.data)

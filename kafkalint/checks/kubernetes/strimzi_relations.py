@@ -121,7 +121,7 @@ def _connector(connector: StrimziConnector) -> Problems:
     worker = connector.worker
     index = connector.index
     label = connector.manifest.labels.get(CLUSTER_LABEL, "")
-    if placeholder(label):
+    if placeholder(label) or (label and placeholder(worker.name)):
         return
     if not may_be_same_name(label, worker.name):
         if all(other.name == worker.name for other in index.of_kind("KafkaConnect")):

@@ -33,7 +33,7 @@ def _has_label(labels: Mapping[str, str], key: str, wanted: Field) -> Value[bool
 def _holds(expression: Field, labels: Mapping[str, str]) -> Value[bool]:
     key = expression.get("key")
     values = expression.get("values")
-    if reason := key.reason or values.reason:
+    if reason := key.reason or values.reason or expression.get("operator").reason:
         return unknown(reason, expression.place)
     operator: str = expression.get("operator").text().or_else("In")
     if operator in ("Exists", "DoesNotExist"):

@@ -92,6 +92,16 @@ class StrimziIndex:
         """Yield the node pools, topics and users that no `Kafka` in these files selects."""
         return (member for member in self.of_kind(*_LABELLED) if not self._owners[id(member)])
 
+    def possible_members(self, kafka: KubernetesObject, kind: str) -> list[KubernetesObject]:
+        """Return the resources near `kafka` that may be its own, since their label is unknown."""
+        possible = []
+        for member in self.unowned():
+            if member.kind != kind or not placeholder(member.labels.get(CLUSTER_LABEL, "")):
+                continue
+            if share_namespace(member, kafka) and distance(member, kafka) <= NEARBY_DISTANCE:
+                possible.append(member)
+        return possible
+
     def external_cluster_members(self) -> list[list[KubernetesObject]]:
         """Group topics and users by unit and cluster label if no file describes that cluster."""
         result: dict[tuple[str, Unit | None], list[KubernetesObject]] = {}
@@ -310,6 +320,9 @@ class DescribedKafka(NamedTuple):
         """The number of brokers in these files."""
         if self.lacks_node_pools:
             return self.kafka.get("replicas").integer()
+        for pool in self.pools:
+            if pool.roles.is_unknown:
+                return pool.roles.propagate()
         counts = [pool.replicas for pool in self.pools if "broker" in pool.roles.or_else(())]
         if not counts:
             return unknown(phrase("unknown.no-brokers"), self.spec.place)

@@ -317,6 +317,9 @@ def zone_placement(
 
 
 def _spreads_evenly(constraint: Field) -> Value[bool]:
+    policy = constraint.get("whenUnsatisfiable")
+    if policy.reason:
+        return unknown(policy.reason, policy.place)
     max_skew = constraint.get("maxSkew")
     if max_skew.is_absent:
         return known(True, constraint.place)
@@ -377,7 +380,7 @@ def _zones_of_term(term: Field) -> Value[tuple[str, ...]]:
             values = expression.get("values")
             if values.is_open or not values.items():
                 return unknown(values.reason or phrase("placement.zone-list"), values.place)
-            return collect(item.text() for item in values.items()).map(tuple)
+            return collect(literal(item.text()) for item in values.items()).map(tuple)
     return absent(term.place)
 
 

@@ -6,10 +6,23 @@ import json
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from ipaddress import IPv4Network
+from operator import eq
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
-from kafkalint.core.values import Origin, Provenance, Value, absent, derive, known, unknown
+from kafkalint.core.values import (
+    Origin,
+    Provenance,
+    Value,
+    absent,
+    all_of,
+    any_of,
+    collect,
+    derive,
+    known,
+    negate,
+    unknown,
+)
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.model.container import Definition
@@ -28,6 +41,7 @@ from kafkalint.readers.kubernetes.node_parts import (
     ListenerSpec,
     supplied,
 )
+from kafkalint.syntax.placeholders import literal
 
 _ZOOKEEPER_SETTINGS = {
     "admin.enableServer": "false",
@@ -81,10 +95,8 @@ def read_pool(owner: KubernetesObject) -> Pool:
     if roles.reason:
         value = unknown(roles.reason, roles.place)
     elif not roles.is_absent:
-        names = derive(
-            lambda *texts: tuple(sorted(texts)), *(item.text() for item in roles.items())
-        )
-        value = names.at((roles.place,))
+        names = collect(literal(item.text()) for item in roles.items())
+        value = names.map(lambda texts: tuple(sorted(texts))).at((roles.place,))
     labels = {**owner.labels, "strimzi.io/pool-name": owner.name}
     return Pool(f"pool {owner.name}", spec, value, labels)
 
@@ -197,6 +209,8 @@ def _pod_labels(
     role_labels = {
         f"strimzi.io/{role}-role": str(role in roles).lower() for role in ("broker", "controller")
     }
+    if pool.roles.is_unknown:
+        role_labels = dict.fromkeys(role_labels, "${role}")
     return {
         **cluster.resource.labels,
         **pool.labels,
@@ -383,24 +397,33 @@ def _read_listeners(listeners: Field) -> list[StrimziListener]:
 
 def _is_external(listener: StrimziListener) -> Value[bool]:
     """Return whether it is reachable from outside, and not only from private networks."""
-    is_load_balancer = listener.kind.or_else("") == "loadbalancer"
-    if is_load_balancer and _is_private(listener.field.get("configuration")):
-        return known(False, *listener.kind.origins)
+    if listener.kind.or_else("") == "loadbalancer":
+        is_private = _is_private(listener.field.get("configuration"))
+        if not is_private.is_false:
+            return negate(is_private).at(listener.kind.origins)
     return listener.kind.map(lambda kind: kind not in _INTERNAL)
 
 
-def _is_private(configuration: Field) -> bool:
+def _is_private(configuration: Field) -> Value[bool]:
     """Return whether the bootstrap and broker load balancers serve only private networks."""
-    ranges = [item.word for item in configuration.get("loadBalancerSourceRanges").items()]
-    if ranges:
-        return all(map(_is_private_range, ranges))
+    ranges = configuration.get("loadBalancerSourceRanges")
+    if ranges.reason:
+        return unknown(ranges.reason, ranges.place)
+    if ranges.items():
+        return all_of(literal(item.text()).map(_is_private_range) for item in ranges.items())
     services = [configuration.get("bootstrap"), *configuration.get("brokers").items()]
-    return len(services) > 1 and all(map(_has_private_annotation, services))
+    if len(services) == 1:
+        return known(False)
+    return all_of(map(_has_private_annotation, services))
 
 
-def _has_private_annotation(service: Field) -> bool:
-    annotations = service.get("annotations")
-    return any(annotations.get(key).word.lower() == word for key, word in _PRIVATE.items())
+def _has_private_annotation(service: Field) -> Value[bool]:
+    matches = []
+    for key, word in _PRIVATE.items():
+        annotation = service.get("annotations", key).text()
+        if not annotation.is_absent:
+            matches.append(derive(eq, annotation.map(str.lower), known(word)))
+    return any_of(matches)
 
 
 def _is_private_range(text: str) -> bool:

@@ -21,6 +21,7 @@ from kafkalint.model import (
     Unit,
 )
 from kafkalint.model.cluster import TOPIC_ATTRIBUTES, Surroundings
+from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes import objects as fields
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
@@ -59,7 +60,7 @@ from kafkalint.readers.strimzi.node_pools import (
     read_pool,
     zookeeper_node,
 )
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import literal, placeholder_reason
 
 _MORE_ACLS = phrase("operator.more-acls")
 
@@ -249,7 +250,8 @@ def _topic_manager(kafka: DescribedKafka) -> str:
 
 def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
     pool_resources = index.members(resource, "KafkaNodePool")
-    pools = tuple(map(read_pool, pool_resources))
+    possible_pools = index.possible_members(resource, "KafkaNodePool")
+    pools = (*map(read_pool, pool_resources), *map(_possible_pool, possible_pools))
     described = describe_kafka(resource, pools, operator_releases.operator_of(resource, index))
     kafka = described.kafka
     exporter = described.spec.get("kafkaExporter")
@@ -294,12 +296,7 @@ def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
         related_services=tuple(services),
         client_users=strimzi_clients.users(resource.name, resource, index),
         surroundings=Surroundings(lambda: strimzi_clients.referrers(resource, index)),
-        gaps=Gaps(
-            unknown_nodes_reason=NO_REASON
-            if pools or described.has_inline_brokers
-            else phrase("operator.pools-missing"),
-            unknown_acls_reason=_MORE_ACLS,
-        ),
+        gaps=_gaps(described, index),
         files=tuple(dict.fromkeys((*_files(manifests), *connector_files))),
         acls=tuple(_user_acls(users)),
         quotas=dict(_user_quotas(users)),
@@ -310,20 +307,41 @@ def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
     )
 
 
+def _cluster_label(member: KubernetesObject) -> Field:
+    return root(member).get("metadata", "labels", CLUSTER_LABEL)
+
+
+def _possible_pool(resource: KubernetesObject) -> Pool:
+    """Return a pool that may belong to another cluster, so that its size proves nothing."""
+    pool = read_pool(resource)
+    return pool._replace(field=pool.field._replace(reason=_cluster_label(resource).reason))
+
+
+def _gaps(kafka: DescribedKafka, index: StrimziIndex) -> Gaps:
+    has_nodes = kafka.pools or kafka.has_inline_brokers
+    caveats = [
+        Caveat(CLUSTER_LABEL, _cluster_label(topic).place, ("replication", "min-isr"))
+        for topic in index.possible_members(kafka.resource, "KafkaTopic")
+    ]
+    return Gaps(
+        unknown_nodes_reason=NO_REASON if has_nodes else phrase("operator.pools-missing"),
+        unknown_acls_reason=_MORE_ACLS,
+        caveats=tuple(caveats),
+    )
+
+
 def _declared_topic(resource: KubernetesObject, manager: str = "") -> Topic:
     """Build the topic that a `KafkaTopic` declares."""
     field = root(resource)
     spec = field.get("spec")
     topic_name = spec.get("topicName").text()
     name = topic_name.or_else("") or resource.name
-    unresolved = placeholder(name)
     config = spec.get("config")
     is_paused = resource.annotations.get("strimzi.io/pause-reconciliation") == "true"
     return Topic(
         name,
         field.place,
-        unnamed=topic_name.reason
-        or (phrase("unknown.no-value", name=unresolved) if unresolved else NO_REASON),
+        unnamed=topic_name.reason or placeholder_reason(name),
         partitions=spec.get("partitions").integer(),
         replicas=spec.get("replicas").integer(),
         settings=config.texts(),
@@ -359,7 +377,7 @@ def _operations(rule: Field) -> list[Value[str]]:
     """Return an ACL rule's `operations` or v1beta2 `operation`, by default All."""
     operations = rule.get("operations")
     if operations.items():
-        return [item.text() for item in operations.items()]
+        return [literal(item.text()) for item in operations.items()]
     operation = rule.get("operation").text()
     return [known("All", rule.place) if operation.is_absent else operation]
 

@@ -23,6 +23,7 @@ from kafkalint.readers.kubernetes.node_parts import (
     ListenerSpec,
     supplied,
 )
+from kafkalint.syntax.placeholders import literal
 
 _GROUP = "kafka.banzaicloud.io"
 _SET_BY_OPERATOR = phrase("platform.sets", source="koperator")
@@ -87,14 +88,16 @@ def _node(entry: Field, spec: Field, resource: KubernetesObject) -> Node:
     broker = _Broker(entry, entry.get("brokerConfig"), group)
     is_kraft = spec.get("kRaft").boolean().or_else(False)
     listeners = [_listener(field, purpose) for field, purpose in _fields(spec, is_kraft)]
-    roles = [role.word for role in broker.option("processRoles").items()] or ["broker"]
+    # The listeners are those of the whole cluster, so a node that may be a broker shows them.
+    written_roles = broker.option("processRoles").items()
+    roles = [literal(role.text()).or_else("broker") for role in written_roles] or ["broker"]
 
     settings = _settings(broker, spec, is_kraft)
     settings.update(_client_auth_settings(listeners))
     rack_awareness = spec.get("rackAwareness")
     if not rack_awareness.is_absent:
         settings["broker.rack"] = unknown(phrase("placement.zone-from-host"), rack_awareness.place)
-    rack_labels = (label.text() for label in rack_awareness.get("labels").items())
+    rack_labels = (literal(label.text()) for label in rack_awareness.get("labels").items())
 
     parts = {key: spec.get(key) for key in ("clusterImage", "listenersConfig", "envs")}
     parts.update((*broker.group.entries(), *broker.config.entries()))
@@ -131,9 +134,15 @@ def _settings(broker: _Broker, spec: Field, is_kraft: bool) -> dict[str, Value[s
             broker.config.get("config"),
         )
     )
-    if is_kraft:
+    mode = spec.get("kRaft")
+    if mode.reason:
+        settings["broker.id"] = broker.id
+        settings["process.roles"] = unknown(mode.reason, mode.place)
+    elif is_kraft:
         roles = broker.option("processRoles")
         role_list = node_parts.comma_separated(role.text() for role in roles.items())
+        if roles.reason:
+            role_list = unknown(roles.reason)
         settings["node.id"] = broker.id
         settings["process.roles"] = role_list.map(lambda text: text or "broker").at((roles.place,))
     else:

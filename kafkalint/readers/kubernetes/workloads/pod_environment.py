@@ -130,7 +130,9 @@ def read(container: Field, pod: Pod, resources: Resources) -> Environment:
         missing = UNRENDERED_VARIABLES
     for item in listed.items():
         name = item.node.word("name").strip() if item.node else ""
-        if name and placeholder(name) is None:
+        if placeholder(name):
+            missing = UNRENDERED_VARIABLES
+        elif name:
             value = _value(item, pod, resources)
             if item.reason:  # a condition leaves the variable out, or gives it another value
                 value = unknown(item.reason, item.place)
