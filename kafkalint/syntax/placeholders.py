@@ -60,6 +60,7 @@ _BLANK = (
 _WORDS = regex(
     r"""
       (?<![\w$])\$[A-Z_][A-Z0-9_]{1,63}      # $BROKER_ID, for envsubst
+    | (?<![A-Za-z0-9])\$\$[A-Z][A-Z0-9_.-]{1,63}\$\$  # $$BROKER_ID$$, but not PA$$WORD$$
     | %(?![0-9A-F]{2}%)[A-Z][A-Z0-9_]{1,63}% # %BROKER_ID%, but not %AB%CD, an encoded URL
     | @[A-Za-z_][A-Za-z0-9_.-]{0,63}@        # @broker.id@
     | (?<!\w)__[A-Z][A-Z0-9_]{0,63}__(?!\w)  # __BROKER_ID__
@@ -165,6 +166,43 @@ def may_be_same_name(one: str, other: str) -> bool:
     before, _, after = pattern.partition(RELEASE_NAME)
     # By convention, a chart omits its own name if the release name contains it.
     return name.startswith(before) and all(word in name for word in after.split("-"))
+
+
+def may_stand_for(text: str, name: str) -> bool:
+    """Return whether a text has placeholders that may make it equal to `name`, ignoring case."""
+    gap = placeholder(text)
+    if gap is None:
+        return False
+    before, _, after = text.partition(gap)
+    suffix = "" if placeholder(after) else after
+    return name.lower().startswith(before.lower()) and name.lower().endswith(suffix.lower())
+
+
+def is_placeholder(text: str) -> bool:
+    """Return whether a text is nothing but a placeholder, which may stand for a whole list."""
+    return placeholder(text) == text.strip()
+
+
+def mentions(value: Value[str], *words: str) -> Value[bool]:
+    """Return whether a text contains one of the words; unknown if a placeholder may supply one.
+
+    A placeholder in the address of a listener stands only for a host or a port.
+    """
+    if not value.is_known:
+        return value.propagate()
+    written = _BRACED.sub("{}", value.data)
+    if any(word in written for word in words):
+        return value.with_data(True)
+    names = ",".join(entry.partition("://")[0] for entry in split_list(value.data))
+    return literal(value.with_data(names)).map(lambda _: False)
+
+
+def may_set_option(options: Value[str], name: str) -> bool:
+    """Return whether a command line has the option, or a placeholder in place of an option."""
+    if not options.is_known:
+        return options.is_unknown
+    words = _BRACED.sub("{_}", options.data).split()
+    return name in options.data or any(map(is_placeholder, words))
 
 
 def typed(value: Value[str], parse: Callable[[str], T | None], type_name: Reason) -> Value[T]:

@@ -22,6 +22,7 @@ from kafkalint.syntax.placeholders import partition, placeholder, split_list
         "%BROKER_ID%",
         "@broker.id@",
         "__BROKER_ID__",
+        "$$BROKER_ID$$",
         "<#if x>",
         "<%= id %>",
         "#{id}",
