@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Container, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
@@ -11,14 +12,14 @@ from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
+from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.family import Family
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.knowledge.startup import StartupError, StartupErrorKind
 from kafkalint.syntax import properties
-from kafkalint.syntax.placeholders import no_value, placeholder
+from kafkalint.syntax.placeholders import is_placeholder, literal, no_value, placeholder
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.text import Text
@@ -97,10 +98,15 @@ class ImageConfiguration:
             return otherwise
         return value.data.strip() if value.is_known else f"${{{names[-1]}}}"
 
-    def is_on(self, name: str) -> bool:
+    def first_literal(self, *names: str) -> Value[str] | None:
+        """Return `first_set` for a comparison: unknown if it has a placeholder."""
+        value = self.first_set(*names)
+        return None if value is None else literal(value)
+
+    def switch(self, name: str) -> Value[bool]:
         """Return whether a variable is set to a true value."""
-        value = self.first_set(name)
-        return value is not None and value.is_known and value.data.lower() in _YES
+        value = self.first_literal(name)
+        return known(False) if value is None else value.map(lambda text: text.lower() in _YES)
 
     @property
     def mounted_file(self) -> list[Property] | None:
@@ -166,8 +172,8 @@ class ImageConfiguration:
     def check_myid_location(self, directory: str, variable: str) -> None:
         """Record a startup error if an ensemble member's myid is written outside `dataDir`."""
         myid = self.first_set(variable)
-        data_dir = self.settings.get("dataDir")
-        if myid is None or data_dir is None or not data_dir.is_known:
+        data_dir = literal(self.settings.get("dataDir", absent()))
+        if myid is None or not data_dir.is_known or placeholder(directory):
             return
         servers = [key for key in self.settings if key.startswith("server.")]
         if len(servers) > 1 and data_dir.data.rstrip("/") != directory.rstrip("/"):
@@ -232,6 +238,16 @@ class ImageTopic:
     settings: dict[str, Value[str]]
 
 
+def split_entries(value: Value[str], separators: str) -> Value[list[str]]:
+    """Split a list at any of the characters; unknown if a placeholder may be several entries."""
+    pattern = rf"(?:\{{[^{{}}]*\}}|[^{re.escape(separators)}])+"
+    entries = value.map(lambda text: re.findall(pattern, text))
+    for entry in entries.or_else([]):
+        if is_placeholder(entry):
+            return unknown(no_value(entry), *value.origins)
+    return entries
+
+
 def parse_topics(value: Value[str], anchor: Origin, separator: str = ",") -> list[ImageTopic]:
     """Parse topics from "name:partitions:replicas[:cleanup.policy],…"; empty if unknown.
 
@@ -245,6 +261,8 @@ def parse_topics(value: Value[str], anchor: Origin, separator: str = ",") -> lis
 
 def _topic(value: Value[str], anchor: Origin, parts: list[str]) -> ImageTopic:
     name, partitions, replicas, policy, *_ = [part.strip() for part in (*parts, "", "", "")]
+    if len(parts) == 1 and placeholder(name):  # It stands for the numbers too.
+        partitions = replicas = name
     origins = value.origins
     return ImageTopic(
         name,

@@ -7,15 +7,12 @@ of listeners; a listener called EXTERNAL never counts, whatever its protocol is.
 
 from __future__ import annotations
 
-import re
-
 from kafkalint.core.phrases import phrase
-from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, unknown
+from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.syntax.placeholders import mentions
 
 SECRETS = "/etc/kafka/secrets/"
-_CONTROLLER = regex("CONTROLLER:(SSL|SASL_SSL)")
 
 
 def read_files(draft: ImageConfiguration, also_for_controllers: bool = False) -> None:
@@ -24,17 +21,28 @@ def read_files(draft: ImageConfiguration, also_for_controllers: bool = False) ->
     With `also_for_controllers`, a TLS controller listener is enough to enable this from Kafka 4.0.
     """
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
-    enabled = advertised is not None and advertised.is_known and "SSL://" in advertised.data
+    enabled = mentions(advertised or known(""), "SSL://")
     if also_for_controllers and draft.at_least("4.0").or_else(False):
-        mapped = draft.first_set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")
-        enabled = enabled or bool(mapped and mapped.is_known and _CONTROLLER.search(mapped.data))
-    if not enabled:
-        return
-    _read_store(draft, "KEYSTORE", advertised)
-    _read_password(draft, "ssl.key.password", "KAFKA_SSL_KEY_CREDENTIALS", advertised)
-    wanted = draft.first_set("KAFKA_SSL_CLIENT_AUTH")
-    if wanted is not None and wanted.is_known and re.search("required|requested", wanted.data):
+        mapped = draft.first_set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP") or known("")
+        enabled = any_of([enabled, mentions(mapped, "CONTROLLER:SSL", "CONTROLLER:SASL_SSL")])
+    if enabled.is_true:
+        _read_store(draft, "KEYSTORE", advertised)
+        _read_password(draft, "ssl.key.password", "KAFKA_SSL_KEY_CREDENTIALS", advertised)
+    elif enabled.is_unknown:
+        _mark_store_unknown(draft, "KEYSTORE", enabled)
+
+    wanted = draft.first_set("KAFKA_SSL_CLIENT_AUTH") or known("")
+    verifies_clients = all_of([enabled, mentions(wanted, "required", "requested")])
+    if verifies_clients.is_true:
         _read_store(draft, "TRUSTSTORE", wanted)
+    elif verifies_clients.is_unknown:
+        _mark_store_unknown(draft, "TRUSTSTORE", verifies_clients)
+
+
+def _mark_store_unknown(draft: ImageConfiguration, store: str, is_read: Value[bool]) -> None:
+    for suffix, key in (("FILENAME", "location"), ("CREDENTIALS", "password")):
+        if draft.first_set(f"KAFKA_SSL_{store}_{suffix}") is not None:
+            draft.settings[f"ssl.{store.lower()}.{key}"] = is_read.propagate()
 
 
 def _read_store(draft: ImageConfiguration, store: str, cause: Value[str] | None) -> None:
@@ -65,6 +73,6 @@ def require_sasl_options(draft: ImageConfiguration) -> None:
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is None or not advertised.is_known or draft.first_set("KAFKA_OPTS") is not None:
         return
-    _, sasl, behind = advertised.data.partition("SASL_")
-    if sasl and "://" in behind:
+    _, _, behind = advertised.data.partition("SASL_")
+    if mentions(advertised, "SASL_").is_true and "://" in behind:
         draft.fail_missing_variable("KAFKA_OPTS", advertised)

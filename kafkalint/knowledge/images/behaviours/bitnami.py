@@ -14,7 +14,6 @@ overrides. They reject plaintext listeners unless ALLOW_PLAINTEXT_LISTENER allow
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 
 from kafkalint.core.phrases import phrase
@@ -24,6 +23,7 @@ from kafkalint.core.values import (
     Provenance,
     Value,
     all_origins,
+    any_of,
     collect,
     known,
     unknown,
@@ -33,6 +33,7 @@ from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import distribution, jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.knowledge.images.family import Family
+from kafkalint.syntax.placeholders import literal, mentions
 from kafkalint.syntax.properties import Property
 
 _PREFIX = "KAFKA_CFG_"
@@ -209,18 +210,18 @@ def _validate(draft: ImageConfiguration) -> None:
         draft.refuse("mode-conflict", "", roles, zookeeper)
     if setting(draft, "NODE_ID") is None and draft.first_set("KAFKA_NODE_ID_COMMAND") is None:
         draft.fail_missing_variable("KAFKA_CFG_NODE_ID", roles)
-    if roles.is_known and "controller" in roles.data:
+    if mentions(roles, "controller").is_true:
         _validate_controller(draft, roles)
 
 
 def _validate_controller(draft: ImageConfiguration, roles: Value[str]) -> None:
-    names = draft.first_set("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
+    names = draft.first_literal("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
     listeners = setting(draft, "LISTENERS")
     if names is None:
         draft.fail_missing_variable("KAFKA_CFG_CONTROLLER_LISTENER_NAMES", roles)
     elif listeners is None:
         draft.fail_missing_variable("KAFKA_CFG_LISTENERS", roles)
-    elif listeners.is_known and names.is_known and names.data not in listeners.data:
+    elif names.is_known and mentions(listeners, names.data).is_false:
         draft.refuse("controller-listener-missing", names.data, listeners, names)
     voters = setting(draft, "CONTROLLER_QUORUM_VOTERS") or draft.first_set(
         "KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND"
@@ -236,17 +237,12 @@ def _configure_legacy(draft: ImageConfiguration) -> None:
     if is_kraft:
         _refuse_zookeeper(draft)
 
-    listener_settings = _listener_settings(draft)
-    listeners = " ".join(value.data for value in listener_settings if value.is_known)
-    # The scripts search the whole text, so the name of a listener counts like a protocol.
-    if "SSL" in listeners:
-        _configure_tls(draft)
+    _configure_tls(draft, _mentions_protocol(draft, "SSL"))
     _write_logins(draft)
     if draft.at_least("2.5").is_false or _EARLY_2_5.search(draft.tag):
-        _secure_brokers(draft, listeners)
+        _secure_brokers(draft)
     _validate_legacy_zookeeper_tls(draft)
-    if not any(value.is_unknown for value in listener_settings):
-        _refuse_plaintext(draft, listeners, is_kraft)
+    _refuse_plaintext(draft, is_kraft)
 
 
 def _supply_legacy_defaults(draft: ImageConfiguration, is_kraft: bool) -> None:
@@ -264,14 +260,14 @@ def _supply_legacy_defaults(draft: ImageConfiguration, is_kraft: bool) -> None:
         draft.supply("zookeeper.connect", "localhost:2181")
 
 
-def _listener_settings(draft: ImageConfiguration) -> list[Value[str]]:
-    """Return the variables in which the legacy scripts look for security protocols."""
+def _mentions_protocol(draft: ImageConfiguration, *protocols: str) -> Value[bool]:
+    """Return whether the legacy scripts find a protocol, for which a listener's name suffices."""
     values = (setting(draft, "LISTENERS"), setting(draft, "LISTENER_SECURITY_PROTOCOL_MAP"))
-    return [value for value in values if value is not None]
+    return any_of(mentions(value, *protocols) for value in values if value is not None)
 
 
 def _validate_legacy_zookeeper_tls(draft: ImageConfiguration) -> None:
-    protocol = draft.first_set(_PROTOCOL)
+    protocol = draft.first_literal(_PROTOCOL)
     if protocol is None or "SSL" not in protocol.or_else(""):
         return
     _need_truststore_for_zookeeper(draft, protocol)
@@ -281,14 +277,14 @@ def _validate_legacy_zookeeper_tls(draft: ImageConfiguration) -> None:
         draft.fail_missing_variable(variable, protocol)
 
 
-def _refuse_plaintext(draft: ImageConfiguration, listeners: str, is_kraft: bool) -> None:
+def _refuse_plaintext(draft: ImageConfiguration, is_kraft: bool) -> None:
     """Record an error for plaintext listeners or ZooKeeper connections, unless they are allowed."""
-    allowed = draft.first_set("ALLOW_PLAINTEXT_LISTENER")
+    allowed = draft.first_literal("ALLOW_PLAINTEXT_LISTENER")
     if allowed is not None and (allowed.is_unknown or _YES.match(allowed.data)):
         return
 
     secure_protocols = ("SASL_SSL",) if draft.at_least("2.5").is_false else ("SSL", "SASL")
-    if not any(protocol in listeners for protocol in secure_protocols):
+    if _mentions_protocol(draft, *secure_protocols).is_false:
         cause = allowed or setting(draft, "LISTENERS")
         draft.refuse("plaintext-not-allowed", "KAFKA_CFG_LISTENERS", cause)
     elif not is_kraft and _rejects_zookeeper_protocol(draft):
@@ -303,24 +299,26 @@ def _rejects_zookeeper_protocol(draft: ImageConfiguration) -> bool:
     protocol = draft.first_set(_PROTOCOL)
     if protocol is None:
         return True
-    return protocol.is_known and not re.search("SSL|SASL", protocol.data)
+    return mentions(protocol, "SSL", "SASL").is_false
 
 
 def _refuse_zookeeper(draft: ImageConfiguration) -> None:
     """Record an error if KRaft is on by default but the listeners are meant for ZooKeeper."""
     listeners = setting(draft, "LISTENERS")
     connect = setting(draft, "ZOOKEEPER_CONNECT")
-    if listeners is None or connect is None or "CONTROLLER" in listeners.or_else(""):
+    if listeners is None or connect is None:
         return
-    if listeners.is_known and draft.first_set("KAFKA_ENABLE_KRAFT") is None:
+    if mentions(listeners, "CONTROLLER").is_false and draft.first_set("KAFKA_ENABLE_KRAFT") is None:
         draft.refuse("kraft-by-default", "", connect, listeners)
 
 
 def _is_kraft(draft: ImageConfiguration) -> bool:
     """Return whether KRaft is enabled, which is the default in later builds from 3.3 on."""
-    enabled = draft.first_set("KAFKA_ENABLE_KRAFT")
+    enabled = draft.first_literal("KAFKA_ENABLE_KRAFT")
     if enabled is not None and enabled.is_known:
         return bool(_YES.match(enabled.data))
+    if enabled is not None:  # The other variables show the mode in which the container starts.
+        return bool(setting(draft, "PROCESS_ROLES")) or not setting(draft, "ZOOKEEPER_CONNECT")
     if _BEFORE_KRAFT.match(draft.tag):
         return False
     return bool(draft.at_least("3.3").or_else(True))
@@ -330,8 +328,7 @@ def _configure_security(draft: ImageConfiguration) -> None:
     """Write ssl.*, sasl.* and the JAAS lines, which variables may override later."""
     _configure_zookeeper(draft)
     draft.supply("sasl.enabled.mechanisms", MECHANISMS)
-    if _has_listener(draft, "SSL", "SASL_SSL").or_else(False):
-        _configure_tls(draft)
+    _configure_tls(draft, _has_listener(draft, "SSL", "SASL_SSL"))
     for listener, protocol in _protocols(draft):
         if protocol in ("SSL", "SASL_SSL"):
             client_auth = draft.first_set(f"KAFKA_TLS_{listener.upper()}_CLIENT_AUTH")
@@ -343,7 +340,7 @@ def _configure_security(draft: ImageConfiguration) -> None:
 
 def _configure_zookeeper(draft: ImageConfiguration) -> None:
     """Enable TLS to ZooKeeper if KAFKA_ZOOKEEPER_PROTOCOL requests it."""
-    protocol = draft.first_set("KAFKA_ZOOKEEPER_PROTOCOL")
+    protocol = draft.first_literal(_PROTOCOL)
     if protocol is None or setting(draft, "ZOOKEEPER_CONNECT") is None:
         return
     if protocol.is_unknown or "SSL" in protocol.data:
@@ -357,7 +354,7 @@ def _configure_zookeeper(draft: ImageConfiguration) -> None:
 
 def _need_truststore_for_zookeeper(draft: ImageConfiguration, protocol: Value[str]) -> None:
     """Record the truststore file that TLS to ZooKeeper requires."""
-    store_type = draft.first_set("KAFKA_ZOOKEEPER_TLS_TYPE")
+    store_type = draft.first_literal("KAFKA_ZOOKEEPER_TLS_TYPE")
     if protocol.is_known and not (store_type and store_type.is_unknown):
         name = (store_type.data if store_type else "JKS").lower()
         draft.need_file(f"zookeeper.truststore.{name}", protocol)
@@ -383,19 +380,21 @@ def _has_listener(draft: ImageConfiguration, *protocols: str) -> Value[bool]:
         return known(False)
     mapped = setting(draft, "LISTENER_SECURITY_PROTOCOL_MAP")
     if mapped is None:
-        return listeners.map(lambda text: any(f"{name}:" in text for name in protocols))
+        return mentions(listeners, *(f"{name}:" for name in protocols))
     if mapped.is_unknown:
         return unknown(mapped.reason, *mapped.origins)
     names = [name for name, protocol in _protocols(draft) if protocol in protocols]
-    return listeners.map(lambda text: any(name in text for name in names))
+    return mentions(listeners, *names) if names else known(False)
 
 
-def _configure_tls(draft: ImageConfiguration) -> None:
+def _configure_tls(draft: ImageConfiguration, has_tls: Value[bool]) -> None:
     """Write the image's keystore and truststore settings, and require client certificates."""
+    if has_tls.is_false:  # If it is unknown, the settings hold for any listener that has TLS.
+        return
     draft.write_or("required", "ssl.client.auth", "KAFKA_TLS_CLIENT_AUTH")
     draft.write_or("JKS", "ssl.keystore.type", "KAFKA_TLS_TYPE")
     draft.write_or("JKS", "ssl.truststore.type", "KAFKA_TLS_TYPE")
-    store_type = draft.settings["ssl.keystore.type"]
+    store_type = literal(draft.settings["ssl.keystore.type"])
     password = draft.first_set("KAFKA_CERTIFICATE_PASSWORD")
     if password is not None:
         draft.write("ssl.key.password", password)
@@ -408,7 +407,7 @@ def _configure_tls(draft: ImageConfiguration) -> None:
             "ssl.truststore.certificates", phrase("image.from-file"), *store_type.origins
         )
         return
-    if store_type.is_known:
+    if store_type.is_known and has_tls.is_true:
         listeners = setting(draft, "LISTENERS") or setting(draft, "LISTENER_SECURITY_PROTOCOL_MAP")
         draft.need_file("kafka.keystore.jks", listeners)
     draft.supply("ssl.keystore.location", f"{CERTIFICATES}kafka.keystore.jks")
@@ -426,7 +425,7 @@ def _configure_tls(draft: ImageConfiguration) -> None:
 
 def _configure_sasl(draft: ImageConfiguration, listener: str) -> None:
     inter_broker = setting(draft, "INTER_BROKER_LISTENER_NAME")
-    controllers = draft.first_set("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
+    controllers = draft.first_literal("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
     prefix = f"listener.name.{listener.lower()}"
     if listener == (inter_broker.or_else(None) if inter_broker else "INTERNAL"):
         mechanism = draft.first_set("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
@@ -435,7 +434,10 @@ def _configure_sasl(draft: ImageConfiguration, listener: str) -> None:
         else:
             draft.write("sasl.mechanism.inter.broker.protocol", mechanism)
         _write_users(draft, prefix, _mechanisms(draft), _CLIENTS, _BROKERS)
-    elif listener in (controllers.or_else("") if controllers else "CONTROLLER"):
+    elif controllers is not None and controllers.is_unknown:
+        for name in _mechanisms(draft):
+            draft.settings[f"{prefix}.{name.lower()}.sasl.jaas.config"] = controllers
+    elif listener in (controllers.data if controllers else "CONTROLLER"):
         _configure_controllers(draft, prefix)
     else:
         _write_users(draft, prefix, _mechanisms(draft), _CLIENTS)
@@ -456,9 +458,10 @@ def _write_logins(draft: ImageConfiguration) -> None:
                 draft.set_unknown(key, phrase("image.writes-jaas", image=draft.family.title))
 
 
-def _secure_brokers(draft: ImageConfiguration, listeners: str) -> None:
+def _secure_brokers(draft: ImageConfiguration) -> None:
     """Enable inter-broker SASL if any listener uses SASL, as builds up to July 2020 do."""
-    protocol = next((name for name in ("SASL_SSL", "SASL_PLAINTEXT") if name in listeners), "")
+    protocols = ("SASL_SSL", "SASL_PLAINTEXT")
+    protocol = next((name for name in protocols if _mentions_protocol(draft, name).is_true), "")
     if not protocol:
         return
     draft.supply("sasl.mechanism.inter.broker.protocol", "PLAIN")

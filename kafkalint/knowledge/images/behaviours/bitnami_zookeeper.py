@@ -9,13 +9,12 @@ from __future__ import annotations
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.configuration import ImageConfiguration, split_entries
 from kafkalint.knowledge.images.family import Family
 
 _PREFIX = "ZOO_CFG_"
 _SWITCHES = ("ZOO_RECONFIG_ENABLED", "ZOO_LISTEN_ALLIPS_ENABLED", "ZOO_ENABLE_ADMIN_SERVER")
 _YES = regex("(?i)(1|yes|true)$")
-_BETWEEN = regex("[;, ]+")
 _STORES = {
     "KEYSTORE_FILE": "keyStore.location",
     "KEYSTORE_PASSWORD": "keyStore.password",
@@ -42,7 +41,10 @@ def apply(draft: ImageConfiguration) -> None:
     flags = draft.first_set("JVMFLAGS")
     if flags is not None:
         draft.jvm_options.append(flags)
-    if draft.first_set("ALLOW_ANONYMOUS_LOGIN") is None and not draft.is_on("ZOO_ENABLE_AUTH"):
+    if (
+        draft.first_set("ALLOW_ANONYMOUS_LOGIN") is None
+        and draft.switch("ZOO_ENABLE_AUTH").is_false
+    ):
         draft.refuse("anonymous-not-allowed", "")
 
 
@@ -53,16 +55,16 @@ def _generate(draft: ImageConfiguration) -> None:
         draft.supply(draft.family.keys[variable], switched)
     draft.map_environment()
     for variable in _SWITCHES:
-        value = draft.first_set(variable)
+        value = draft.first_literal(variable)
         if value is not None:
             draft.settings[draft.family.keys[variable]] = value.map(_switched)
     _list_servers(draft)
     _configure_tls(draft)
-    if draft.is_on("ZOO_ENABLE_AUTH"):
+    if not draft.switch("ZOO_ENABLE_AUTH").is_false:
         provider = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider"
         _switch(draft, "ZOO_ENABLE_AUTH", "authProvider.1", provider)
         _switch(draft, "ZOO_ENABLE_AUTH", "sessionRequireClientSASLAuth", "true")
-    if draft.is_on("ZOO_ENABLE_QUORUM_AUTH"):
+    if not draft.switch("ZOO_ENABLE_QUORUM_AUTH").is_false:
         for key in ("enableSasl", "learnerRequireSasl", "serverRequireSasl"):
             _switch(draft, "ZOO_ENABLE_QUORUM_AUTH", f"quorum.auth.{key}", "true")
 
@@ -72,14 +74,14 @@ def _list_servers(draft: ImageConfiguration) -> None:
     servers = draft.first_set("ZOO_SERVERS")
     if servers is None:
         return
-    if not servers.is_known:
-        draft.settings["server.1"] = servers
+    entries = split_entries(servers, ";, ")
+    if not entries.is_known:
+        draft.settings["server.1"] = entries.propagate()
         return
-    entries = [entry for entry in _BETWEEN.split(servers.data) if entry]
-    port = draft.settings["clientPort"].data
-    for index, entry in enumerate(entries, start=1):
+    port = draft.settings["clientPort"].or_else("${ZOO_PORT_NUMBER}")
+    for index, entry in enumerate(entries.data, start=1):
         address, _, server_id = entry.partition("::")
-        if len(entries) > 1:
+        if len(entries.data) > 1:
             draft.settings[f"server.{server_id or index}"] = Value(
                 f"{address};{port}", servers.origins
             )
@@ -88,7 +90,7 @@ def _list_servers(draft: ImageConfiguration) -> None:
 def _configure_tls(draft: ImageConfiguration) -> None:
     for side, prefix in (("CLIENT", "ssl"), ("QUORUM", "ssl.quorum")):
         enable = f"ZOO_TLS_{side}_ENABLE"
-        if not draft.is_on(enable):
+        if draft.switch(enable).is_false:
             continue
         for name, key in _STORES.items():
             value = draft.first_set(f"ZOO_TLS_{side}_{name}")
@@ -98,14 +100,15 @@ def _configure_tls(draft: ImageConfiguration) -> None:
         draft.write_or("need", f"{prefix}.clientAuth", wanted)
         if side == "QUORUM":
             _switch(draft, enable, "sslQuorum", "true")
-            continue
-        draft.settings.pop("clientPort", None)
-        draft.write_or("3181", "secureClientPort", "ZOO_TLS_PORT_NUMBER")
+        elif draft.switch(enable).is_unknown:
+            draft.settings["secureClientPort"] = draft.switch(enable).propagate()
+        else:
+            draft.settings.pop("clientPort", None)
+            draft.write_or("3181", "secureClientPort", "ZOO_TLS_PORT_NUMBER")
 
 
 def _switch(draft: ImageConfiguration, name: str, key: str, text: str) -> None:
-    value = draft.environment[name]
-    draft.settings[key] = Value(text, value.origins)
+    draft.settings[key] = draft.switch(name).map(lambda _: text)
 
 
 def _switched(text: str) -> str:

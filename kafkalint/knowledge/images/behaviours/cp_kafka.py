@@ -14,6 +14,7 @@ from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import confluent_security, jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration, listen_everywhere
 from kafkalint.knowledge.images.family import Family
+from kafkalint.syntax.placeholders import literal
 
 _REMOVED = ("KAFKA_ADVERTISED_PORT", "KAFKA_ADVERTISED_HOST", "KAFKA_HOST", "KAFKA_PORT")
 """Deprecated variables: `configure` exits if one of them is set."""
@@ -107,7 +108,7 @@ def identify(draft: ImageConfiguration) -> None:
 
 
 def _validate(draft: ImageConfiguration) -> None:
-    roles = draft.settings.get("process.roles", absent())
+    roles = literal(draft.settings.get("process.roles", absent()))
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if roles.is_known and roles.data == "controller":
         if advertised is not None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from kafkalint.core.values import Value
 from kafkalint.knowledge.images import jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration
-from kafkalint.syntax.placeholders import literal, placeholder
+from kafkalint.syntax.placeholders import is_placeholder, literal
 
 _TEMPLATE = "/etc/confluent/docker/zookeeper.properties.template"
 _NUMBERED = {
@@ -45,7 +45,7 @@ def _generate(draft: ImageConfiguration) -> None:
 def _number(draft: ImageConfiguration, key: str, value: Value[str]) -> None:
     """Write semicolon-separated entries as `key.1`, `key.2` and so on."""
     text = value.or_else("") or ""
-    if not value.is_known or placeholder(text) == text.strip():
+    if not value.is_known or any(map(is_placeholder, text.split(";"))):
         draft.settings[f"{key}.1"] = literal(value)
         return
     for index, entry in enumerate(text.split(";"), start=1):

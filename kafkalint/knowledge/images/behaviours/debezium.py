@@ -45,6 +45,8 @@ def apply(draft: ImageConfiguration) -> None:
         draft.settings.pop("zookeeper.connect", None)
         _set_cluster_id(draft)
     _listen(draft, role)
+    if role:
+        _mark_unknown_role(draft)
     created = draft.first_set("CREATE_TOPICS")
     if created is not None:
         draft.topics += configuration.parse_topics(created, draft.anchor)
@@ -67,6 +69,16 @@ def _role(draft: ImageConfiguration) -> str:
     role = draft.first_set("NODE_ROLE")
     named = role is not None and role.is_known and role.data in ("broker", "controller")
     return str(role.data) if role and named else "server"
+
+
+def _mark_unknown_role(draft: ImageConfiguration) -> None:
+    """Mark the defaults that depend on NODE_ROLE as unknown, if that is."""
+    role = draft.first_literal("NODE_ROLE")
+    if role is None or role.is_known:
+        return
+    for key in ("process.roles", "listeners"):
+        if key not in draft.settings or draft.settings[key].is_default:
+            draft.settings[key] = role
 
 
 def _start_from(draft: ImageConfiguration, role: str) -> None:

@@ -90,7 +90,7 @@ def _advertise(draft: ImageConfiguration, port: str) -> None:
 
 def _encrypt(draft: ImageConfiguration) -> None:
     """Add an SSL listener with a generated certificate if ENABLE_SSL is set."""
-    if not draft.is_on("ENABLE_SSL"):
+    if not draft.switch("ENABLE_SSL").is_true:
         return
     number = draft.text("9093", "BROKER_SSL_PORT")
     listeners = draft.settings["listeners"]

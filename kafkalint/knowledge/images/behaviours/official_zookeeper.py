@@ -6,9 +6,10 @@ Source: 31z4/zookeeper-docker, docker-entrypoint.sh and Dockerfile of 3.4.14 and
 from __future__ import annotations
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Value, unknown
+from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
-from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.configuration import ImageConfiguration, split_entries
+from kafkalint.syntax.placeholders import placeholder
 
 _SINCE_3_5 = ("ZOO_STANDALONE_ENABLED", "ZOO_ADMINSERVER_ENABLED", "ZOO_4LW_COMMANDS_WHITELIST")
 
@@ -54,12 +55,13 @@ def _list_servers(draft: ImageConfiguration, old: bool) -> None:
 
 def _append(draft: ImageConfiguration, lines: Value[str]) -> None:
     """Add whitespace-separated `key=value` entries to the settings."""
-    if not lines.is_known:
-        draft.incomplete_reason = lines.reason
-        draft.settings["server.1"] = unknown(lines.reason, *lines.origins)
+    entries = split_entries(lines, " \t\r\n")
+    if not entries.is_known:
+        draft.incomplete_reason = entries.reason
+        draft.settings["server.1"] = entries.propagate()
         return
-    for line in lines.data.split():
+    for line in entries.data:
         key, equals, text = line.partition("=")
-        if not equals and ":" in key:
+        if not equals and ":" in key and not placeholder(key):
             draft.refuse("server-prefix-missing", "ZOO_SERVERS", lines, entry=key)
         draft.settings[key] = Value(text, lines.origins)
