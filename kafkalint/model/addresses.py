@@ -18,6 +18,8 @@ _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
 VOTERS_KEY: Final = "controller.quorum.voters"
 BOOTSTRAP_SERVERS_KEY: Final = "controller.quorum.bootstrap.servers"
 QUORUM_KEYS = (VOTERS_KEY, BOOTSTRAP_SERVERS_KEY)
+MEMBERSHIP_KEYS = (*QUORUM_KEYS, "zookeeper.connect")
+"""The settings that decide which cluster a node joins."""
 
 
 class Address(NamedTuple):

@@ -97,8 +97,10 @@ def number(node: Node) -> str:
 def zookeeper_addresses(cluster: Cluster) -> frozenset[Address]:
     """Return the known servers in zookeeper.connect of any node, with "" for localhost."""
     addresses = set()
-    for node in cluster.nodes:
-        listed, _ = servers(_text(node, "zookeeper.connect").lower())
+    texts = [_text(node, "zookeeper.connect") for node in cluster.nodes]
+    resolved = [text for text in texts if text and not placeholder(text)]
+    for text in resolved or texts:  # The nodes of a cluster use one ensemble.
+        listed, _ = servers(text.lower())
         for server in listed:
             addresses.add(Address(_unless_local(server.host), server.port or _CLIENT_PORT))
     return frozenset(addresses)

@@ -26,7 +26,7 @@ from kafkalint.readers.compose.trees import (
 )
 from kafkalint.readers.containers.image_references import parse_image, repository_of
 from kafkalint.syntax import tree_node
-from kafkalint.syntax.placeholders import literal, placeholder, typed
+from kafkalint.syntax.placeholders import is_placeholder, literal, may_stand_for, placeholder, typed
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
 
@@ -200,7 +200,8 @@ def _deploy(reader: Reader) -> dict[str, Any]:
 def _constraints(reader: Reader) -> Iterator[Value[str]]:
     logical = f"services.{reader.name}.deploy.placement.constraints"
     for item in scalars(reader.node.get("deploy", "placement", "constraints")):
-        yield literal(reader.project.value(item, logical))
+        written = reader.project.value(item, logical)
+        yield literal(written).with_known_part(written.or_else(""))
 
 
 def _other_hosts(reader: Reader) -> dict[str, Any]:
@@ -323,7 +324,9 @@ def _port_mapping(project: Project, item: Node, logical: str) -> Iterator[Port]:
 
 def short_ports(value: Value[str]) -> Iterator[Port]:
     """Yield the ports of Compose's short syntax, which is that of `docker run -p`."""
-    if not value.is_known:  # It depends on a statement of a template.
+    if is_placeholder(value.or_else("")):  # It may include the host's address and port.
+        value = literal(value)
+    if not value.is_known:
         any_port = _PortRange(None, value.reason)
         any_address = unknown(value.reason, *value.origins)
         yield from _ports(any_port, any_port, any_address, value.origins, "tcp")
@@ -426,9 +429,11 @@ def _resolvable_names(reader: Reader) -> frozenset[str] | None:
     if mode not in ("", _BRIDGE) or "external_links" in node or _has_external_networks(project):
         return None
     if mode == _BRIDGE:
-        return frozenset({project.plain(node.get("hostname")).lower()})
-    names = _names_in_networks(project, _networks(node))
-    return None if any(map(placeholder, names)) else names
+        names = frozenset({project.plain(node.get("hostname")).lower()})
+    else:
+        names = _names_in_networks(project, _networks(node))
+    other_hosts = _other_hosts(reader)["other_hosts"]
+    return None if any(map(placeholder, (*names, *other_hosts))) else names
 
 
 def _may_have_more_services(project: Project) -> bool:
@@ -441,14 +446,20 @@ def _may_have_more_services(project: Project) -> bool:
 
 
 def _names_in_networks(project: Project, networks: frozenset[str]) -> frozenset[str]:
-    """Return the lower-case names of the services that join any of the networks."""
+    """Return the lower-case names of the services that may join any of the networks."""
     if networks not in project.names_in:
         names: set[str] = set()
         for service in project.services.values():
-            if isinstance(service.value, Mapping) and networks & _networks(service.value):
+            if isinstance(service.value, Mapping) and _may_overlap(
+                networks, _networks(service.value)
+            ):
                 names.update(map(str.lower, _network_names(Reader(project, service))))
         project.names_in[networks] = frozenset(names)
     return project.names_in[networks]
+
+
+def _may_overlap(networks: frozenset[str], others: frozenset[str]) -> bool:
+    return bool(networks & others) or any(map(placeholder, networks | others))
 
 
 def _network_names(reader: Reader) -> Iterator[str]:
@@ -474,10 +485,18 @@ def _virtual_names(reader: Reader) -> frozenset[str]:
     The hostname is excluded: Docker maps it to the container's address in /etc/hosts.
     """
     mode = reader.text("deploy", "endpoint_mode")
-    if not (mode.is_absent or mode.or_else("") == "vip"):
+    if not (mode.is_absent or mode.or_else("") == "vip") or _may_name_itself(reader):
         return frozenset()
     excluded = {reader.project.plain(reader.node.get("hostname")).lower(), ""}
     return frozenset(map(str.lower, _network_names(reader))) - excluded
+
+
+def _may_name_itself(reader: Reader) -> bool:
+    """Return whether an unresolved hostname may be the name of the service."""
+    hostname = reader.node.get("hostname")
+    return not _has_task_template(hostname) and may_stand_for(
+        reader.project.plain(hostname), reader.name
+    )
 
 
 def _networks(node: Mapping) -> frozenset[str]:
@@ -519,7 +538,8 @@ def is_stack(project: Project, services: Sequence[Mapping]) -> bool:
 def _is_overlay_network(project: Project, network: object, uses_deploy: bool) -> bool:
     if not isinstance(network, Mapping) or project.plain(network.get("driver")) != "overlay":
         return False
-    return uses_deploy or boolean(project.plain(network.get("attachable"))) is not True
+    attachable = project.plain(network.get("attachable"))
+    return uses_deploy or not (boolean(attachable) or placeholder(attachable))
 
 
 def _has_task_template(node: tree_node.Node | None) -> bool:

@@ -17,7 +17,7 @@ from kafkalint.model.kinds import MountKind
 from kafkalint.readers.compose.project import Project
 from kafkalint.readers.compose.trees import boolean, scalars
 from kafkalint.syntax import properties
-from kafkalint.syntax.placeholders import literal, placeholder
+from kafkalint.syntax.placeholders import is_placeholder, literal, placeholder
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
@@ -88,7 +88,9 @@ def _items(node: Node | None) -> list[Node]:
 
 def _short_syntax(project: Project, value: Value[str], node: Scalar) -> Mount:
     """Parse a volume in the short syntax, `source:target:mode`."""
-    if value.is_unknown:  # It depends on a condition of a template.
+    if is_placeholder(value.or_else("")):  # It may include the source.
+        value = literal(value)
+    if value.is_unknown:
         return Mount("volume", value, value, value.origins[0])
     parts = _split(value.data.strip())
     modes = set(parts.pop().split(",")) if len(parts) > 2 else set()

@@ -14,7 +14,14 @@ from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, Node, Topic, Variable
-from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voter_host, voters
+from kafkalint.model.addresses import (
+    MEMBERSHIP_KEYS,
+    QUORUM_KEYS,
+    Address,
+    servers,
+    voter_host,
+    voters,
+)
 from kafkalint.model.kinds import SOFTWARE, Software
 from kafkalint.readers.assembly.identity import external_ensemble_reason, listener_addresses
 from kafkalint.readers.containers import jobs, nodes
@@ -313,11 +320,45 @@ def _kafka_groups(
             else:
                 standalone.append(Group([member]))
 
+    linked = _with_unresolved_joined(linked, names)
     if len(linked) == 1:
         linked[0].members.extend(undetermined)
     elif undetermined:
         linked.append(Group(undetermined))
     return [*linked, *standalone]
+
+
+def _with_unresolved_joined(groups: list[Group], names: NetworkNames) -> list[Group]:
+    """Add the groups whose quorum is unresolved to the only other one, if their IDs allow it."""
+    resolved = [
+        group for group in groups if any(_shows_quorum(member, names) for member in group.members)
+    ]
+    if len(resolved) != 1:
+        return groups
+    main = resolved[0]
+    kept = []
+    for group in groups:
+        if group is not main and _may_be_one_cluster([*main.members, *group.members]):
+            main.members.extend(group.members)
+        else:
+            kept.append(group)
+    return kept
+
+
+def _shows_quorum(member: ContainerMember, names: NetworkNames) -> bool:
+    addresses = [*_quorum_addresses(member), *_zookeeper_addresses(member)]
+    if member.workload or not (addresses or _has_unknown_membership(member)):
+        return True
+    return any(address.is_literal or names.find(address, member) for address in addresses)
+
+
+def _may_be_one_cluster(members: list[ContainerMember]) -> bool:
+    """Return whether the nodes have one mode, one cluster ID and different node IDs."""
+    node_ids = [text_of(member, "node.id") or text_of(member, "broker.id") for member in members]
+    chosen_ids = [node_id for node_id in node_ids if node_id.isdecimal()]
+    cluster_ids = set(map(_explicit_cluster_id, members)) - {None}
+    modes = {_setting(member, "process.roles") is None for member in members}
+    return len(set(chosen_ids)) == len(chosen_ids) and len(cluster_ids) <= 1 and len(modes) == 1
 
 
 def _keys_by_name(
@@ -365,9 +406,8 @@ def _has_unknown_membership(member: ContainerMember) -> bool:
     """Return whether unknown settings could determine the node's cluster."""
     node = member.node
     assert node is not None
-    keys = (*QUORUM_KEYS, "zookeeper.connect")
     return bool(node.incomplete_reason) or any(
-        key in node.settings and node.settings[key].is_unknown for key in keys
+        key in node.settings and node.settings[key].is_unknown for key in MEMBERSHIP_KEYS
     )
 
 

@@ -16,7 +16,7 @@ from kafkalint.knowledge import jaas, versions
 from kafkalint.knowledge.images import confluent_security
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.readers.containers.roles import DescribedContainer
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import literal, placeholder
 
 # Deliberately broad: a mount that may replace a start script leaves a startup error unproven.
 _SCRIPTS = regex(
@@ -87,9 +87,7 @@ def mount_errors(described: DescribedContainer) -> Iterator[StartupError]:
     if not described.read_only.or_else(False) or not directory or "(" in directory:
         return
     writable = tuple(
-        f"{mount.target.data}/"
-        for mount in described.mounts
-        if mount.target.is_known and not mount.read_only
+        mount.target.or_else("") + "/" for mount in described.mounts if not mount.read_only
     )
     if not f"{directory}/".startswith(writable):
         yield StartupError("filesystem-read-only", directory, described.read_only.origins)
@@ -182,7 +180,7 @@ def missing_class_errors(
     family = described.family
     reporters = settings.get("metric.reporters")
     has_classes = family is not None and family.name in ("cp-server", "cp-enterprise-kafka")
-    targets = " ".join(str(mount.target.or_else("")) for mount in described.mounts)
+    targets = " ".join(mount.target.or_else("/libs") for mount in described.mounts)
     if has_classes or "CLASSPATH" in described.environment or _JARS.search(targets):
         return
     if reporters and (reporter := _REPORTER.search(str(reporters.or_else("")))):
@@ -205,10 +203,11 @@ def zookeeper_jaas_errors(
     if options is None or "login.config" not in (text := str(options.or_else(""))):
         return
     is_sasl_disabled = (
-        sasl_enabled is not None and str(sasl_enabled.or_else("false")).strip().lower() == "false"
+        sasl_enabled is not None
+        and literal(sasl_enabled).or_else("false").strip().lower() == "false"
     )
     is_skipped = "process.roles" in settings or (
-        zookeeper_tls and zookeeper_tls.or_else("true") == "true"
+        zookeeper_tls and literal(zookeeper_tls).or_else("true") == "true"
     )
     has_client_section = "sasl.clientconfig" in text or "Client" in jaas.sections(
         jaas_text.or_else("Client{}")

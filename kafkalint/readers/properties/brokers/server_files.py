@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import ChainMap
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import cached_property
-from posixpath import basename
+from posixpath import basename, dirname, splitext
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
@@ -16,6 +16,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Gaps, Node, RelatedService
+from kafkalint.model.addresses import MEMBERSHIP_KEYS
 from kafkalint.readers.ansible.host_services import RoleServices
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties import brokers, file_grouping
@@ -74,7 +75,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     nearby_zookeeper = NearbyZooKeeper(members, workspace)
     host = HostFiles(workspace)
     roles = RoleServices(workspace, host)
-    for group in file_grouping.grouped(members):
+    for group in _with_unresolved_joined(file_grouping.grouped(members)):
         if len(group) > MAX_NODES:
             message = phrase("limit.first-nodes-of-cluster", limit=MAX_NODES)
             reading.notices.append(Notice("unreadable", group[MAX_NODES].path, 0, message))
@@ -87,6 +88,20 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         reading.consumed.update(program.anchor.path for program in programs)
     reading.consumed.update(host.units())
     return reading
+
+
+def _with_unresolved_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:
+    """Add each lone file whose ID or quorum is unresolved to the only cluster that it fits."""
+    clusters = [group for group in groups if len(group) > 1]
+    kept = []
+    for group in groups:
+        candidates = clusters if len(group) == 1 and group[0].is_unresolved else []
+        matches = list(filter(group[0].may_join, candidates))
+        if len(matches) == 1:
+            matches[0].extend(group)
+        else:
+            kept.append(group)
+    return kept
 
 
 def _replacing_template(path: str, workspace: Workspace) -> str:
@@ -302,6 +317,39 @@ class BrokerFile(Member):
                     yield (kind, addresses, "beside", self.directory.rpartition("/")[0], self.name)
                     if masked_path:
                         yield (kind, "of brokers", masked_path, *map(_mask_host_number, addresses))
+
+    @property
+    def is_unresolved(self) -> bool:
+        """Whether it is the file of one node, whose ID or quorum is supplied elsewhere."""
+        values = (self.file.settings.get(key) for key in ("node.id", "broker.id", *MEMBERSHIP_KEYS))
+        return not self.file.is_rendered and not all(map(_is_literal, filter(None, values)))
+
+    def may_join(self, group: Sequence[BrokerFile]) -> bool:
+        """Return whether it may be a further node of a cluster whose files are beside it."""
+        if self.id and any(self.id == other.id for other in group):
+            return False
+        return any(self._is_sibling(other) and self._may_share_quorum(other) for other in group)
+
+    def _is_sibling(self, other: BrokerFile) -> bool:
+        if mask_numbers(self.path) == mask_numbers(other.path):
+            return True
+        if not self.id and placeholder(self.footprint.address):
+            return False  # It is probably the template of the others.
+        if self.directory == other.directory:
+            is_distinct = bool(self.id) or self.footprint.address not in (
+                "",
+                other.footprint.address,
+            )
+            return is_distinct and splitext(self.name)[1] == splitext(other.name)[1]
+        return self.name == other.name and dirname(self.directory) == dirname(other.directory)
+
+    def _may_share_quorum(self, other: BrokerFile) -> bool:
+        quorum = (self.peers, self.bootstrap, self.zookeeper)
+        if any(quorum):
+            return quorum == (other.peers, other.bootstrap, other.zookeeper)
+        return any(
+            key in self.file.settings and key in other.file.settings for key in MEMBERSHIP_KEYS
+        )
 
     @property
     def _shared(self) -> frozenset[tuple[str, str]]:
