@@ -438,8 +438,9 @@ def _prove_tls(cluster: Cluster) -> Assessment:
     listeners_use_tls = []
     exempt = set()
     for listener in all_listeners(cluster):
-        if not (serves_only_its_node(listener) or is_exempt_loopback(listener)):
-            listeners_use_tls.append(uses_tls(listener))
+        is_private = serves_only_its_node(listener)
+        if not (is_private.is_true or is_exempt_loopback(listener)):
+            listeners_use_tls.append(any_of([uses_tls(listener), is_private]))
         elif not uses_tls(listener).is_true:
             exempt.add(listener.name)
     unencrypted = [unencrypted_controller_listeners(broker) for broker in brokers(cluster)]

@@ -17,7 +17,7 @@ from kafkalint.knowledge import jaas
 from kafkalint.knowledge.definitions import settings as definitions
 from kafkalint.knowledge.definitions import unknown_keys
 from kafkalint.model import Container, RelatedService, Variable
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import is_placeholder, placeholder
 
 _PUBLISHED = regex(
     r"(?:\A|/)(?:provectuslabs|kafbat|obsidiandynamics|tchiotludo|redpandadata|cloudhut|debezium"
@@ -29,6 +29,7 @@ _PUBLISHED = regex(
 _SECURES = regex(
     r"(?i)sasl|ssl|tls|secur|jaas|propert(?!ies_(?:client|request))|config_?file|vault"
 )
+_ANY_SETTING = regex(r"(?:(?<!HEAP)(?<!JMX)_OPTS|_CONFIGURATION|_APPLICATION_JSON)\Z")
 _STORE = regex(r"(?:TRUST|KEY)STORE_LOCATION\Z")
 # Images ship the JDK's and the system's trust stores, so these paths need no mount.
 _SYSTEM_STORE = regex(r"cacerts|\A/(?:etc/(?:ssl|pki)|usr|opt/java)/")
@@ -43,7 +44,17 @@ def is_unsecured(container: Container) -> bool:
     """Return whether the container provably configures neither TLS nor authentication."""
     texts = (f"{variable.name}={variable.value.or_else('')}" for variable in container.variables)
     has_only_variables = _starts_as_published(container) and not container.mounts
-    return has_only_variables and not any(map(_SECURES.search, texts))
+    if not has_only_variables or has_unknown_options(container):
+        return False
+    return not any(map(_SECURES.search, texts))
+
+
+def has_unknown_options(container: Container) -> bool:
+    """Return whether a variable that can hold any setting is supplied elsewhere."""
+    values = (
+        variable.value for variable in container.variables if _ANY_SETTING.search(variable.name)
+    )
+    return any(value.is_unknown or is_placeholder(value.or_else("")) for value in values)
 
 
 def _starts_as_published(container: Container) -> bool:
@@ -73,7 +84,7 @@ def _is_malformed_jaas(variable: Variable) -> bool:
     """Return whether `JaasConfig` rejects the value and no trailing variable can complete it."""
     text = str(variable.value.or_else("") or "").strip()
     is_login = variable.name.endswith("SASL_JAAS_CONFIG") and "LoginModule" in text
-    return is_login and not text.endswith("}") and not jaas.is_valid(text)
+    return is_login and not text.rstrip("; ").endswith("}") and not jaas.is_valid(text)
 
 
 def _store(path: str, origins: tuple[Origin, ...], container: Container) -> Iterator[Problem]:

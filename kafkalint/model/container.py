@@ -10,6 +10,7 @@ from kafkalint.core.record import Record, field
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.kinds import DefinitionKind, MountKind
 from kafkalint.syntax import tree_node
+from kafkalint.syntax.placeholders import may_stand_for
 
 
 class Image(Record):
@@ -121,6 +122,10 @@ class Container(Record):
     compose_options: tuple[str, ...] = ()  # select its files from the working directory
     labels: dict[str, Value[str]] = field(default_factory=dict)
     volumes_from_image: tuple[str, ...] = ()  # VOLUME paths that the image declares
+
+    def may_be_named(self, host: str) -> bool:
+        """Return whether a name or static address with a placeholder may stand for `host`."""
+        return any(may_stand_for(name, host) for name in self.names)
 
 
 class PortProbe(Record):

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: low}
 escalate:
   - when: listener.is_exempt_loopback
     severity: {production: low, test: off, development: off}
-  - when: listener.serves_only_its_node
+  - when: "!listener.serves_other_nodes"
     severity: {production: medium, test: off, development: off}
 for: listener
 when: listener.is_controller

@@ -104,7 +104,7 @@ requirements:
       client-listener-plaintext: "!listener.is_exempt_loopback"
       sasl-over-plaintext: "!listener.is_exempt_loopback"
       inter-broker-plaintext/unencrypted: "!listener.is_exempt_loopback"
-      controller-listener-plaintext: "!listener.is_exempt_loopback && !listener.serves_only_its_node"
+      controller-listener-plaintext: "!listener.is_exempt_loopback && listener.serves_other_nodes"
       controller-connection-plaintext: true
 
   authentication:

@@ -327,5 +327,7 @@ def _covers(acl: Acl, permission: str, resource_type: str, operation: str) -> Va
         conditions.append(acl.host.map(lambda host: host == "*"))
     if resource_type != "cluster":
         conditions.append(acl.resource_name.map(lambda name: name == "*"))
+        if acl.pattern.is_unknown:
+            conditions.append(acl.pattern.propagate())
         conditions.append(known(acl.pattern.or_else("") != "prefixed"))  # Then * is no wildcard.
     return all_of(conditions)

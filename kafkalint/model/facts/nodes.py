@@ -24,14 +24,14 @@ from kafkalint.knowledge.charts import Chart
 from kafkalint.knowledge.images import distribution
 from kafkalint.knowledge.strimzi_operator import Operator
 from kafkalint.model import Cluster, Container, Entity, Node, platform_of
-from kafkalint.model.addresses import QUORUM_KEYS, VOTERS_KEY, voter_host
+from kafkalint.model.addresses import MEMBERSHIP_KEYS, QUORUM_KEYS, VOTERS_KEY, voter_host
 from kafkalint.model.cluster import SCALED_TO_ZERO
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.model.kinds import NODE_ROLES, NodeRole
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.model.kubernetes.strimzi import OperatedResource, StrimziKafka
-from kafkalint.syntax.placeholders import partition, split_list
+from kafkalint.syntax.placeholders import literal, partition, split_list
 
 _DISCOVERY_KEYS = ("zookeeper.connect", "advertised.listeners")
 """If both settings use localhost, no broker on another host can join."""
@@ -71,6 +71,8 @@ def _implied_roles(node: Node) -> Value[tuple[NodeRole, ...]] | None:
     """
     if "zookeeper.connect" in node.settings:
         return known(("broker",), *_zookeeper_connect(node).origins)
+    if _has_only_controller_listeners(node):
+        return known(("controller",), *node.settings["listeners"].origins)
     is_voter = _is_voter(node)
     if is_voter.is_true:
         if _must_be_broker(node):
@@ -81,6 +83,14 @@ def _implied_roles(node: Node) -> Value[tuple[NodeRole, ...]] | None:
     if "broker.id" in node.settings or node.cluster.source.outputs:  # Outputs describe brokers.
         return known(("broker",), node.anchor)
     return None
+
+
+def _has_only_controller_listeners(node: Node) -> bool:
+    """Return whether it lacks the listener that a broker needs to start."""
+    controller_names = effective(node, "controller.listener.names").or_else(())
+    entries = split_list(setting_text(node, "listeners"))
+    names = {entry.partition("://")[0].strip() for entry in entries}
+    return is_set(node, "listeners") and names.issubset(controller_names)
 
 
 def has_explicit_id(node: Node) -> bool:
@@ -219,6 +229,11 @@ def all_containers(cluster: Cluster) -> list[Container]:
     return containers
 
 
+def may_name_container(host: str, cluster: Cluster) -> bool:
+    """Return whether a container has a name with a placeholder that may stand for `host`."""
+    return any(container.may_be_named(host) for container in all_containers(cluster))
+
+
 def may_run_together(one: Node, other: Node) -> bool:
     """Return whether no Compose profiles keep the two nodes from running together."""
     if one.container is None or other.container is None:
@@ -275,7 +290,7 @@ def broker_count(cluster: Cluster) -> Value[int]:
     if gaps.unknown_nodes_reason and not gaps.has_all_brokers and not is_fully_described(cluster):
         return unknown(gaps.unknown_nodes_reason, *anchors_of(nodes))
     for node in nodes:
-        is_broker(node).need()  # A node with unknown roles may not be a broker.
+        _counts_as_broker(node).need()
     count = process_count(nodes)
     if not count.is_known:
         return count
@@ -287,6 +302,27 @@ def broker_count(cluster: Cluster) -> Value[int]:
         else:
             origins.extend(copies(node).origins)
     return count.at(tuple(dict.fromkeys(origins)))
+
+
+def _counts_as_broker(node: Node) -> Value[bool]:
+    """Return `is_broker`; unknown too if only the other brokers show which cluster they join."""
+    if node.cluster.managed is not None:
+        return known(True, node.anchor)
+    membership = _membership(node)
+    if membership.is_unknown and is_controller(node).is_false and _shows_membership(node.cluster):
+        return membership.propagate()
+    return is_broker(node)
+
+
+def _membership(node: Node) -> Value[list[str]]:
+    return collect(literal(node.settings[key]) for key in MEMBERSHIP_KEYS if is_set(node, key))
+
+
+@once
+def _shows_membership(cluster: Cluster) -> bool:
+    return cluster.running is None and any(
+        _membership(node).or_else([]) for node in brokers(cluster)
+    )
 
 
 @fact
@@ -305,7 +341,7 @@ def shown_broker_count(cluster: Cluster) -> Value[int]:
         if len(voters) > len(controllers(cluster)):
             return count  # The voters without a file may be brokers too.
     for node in nodes:
-        if not effective(node, "node.id").is_known or not is_broker(node).is_known:
+        if not effective(node, "node.id").is_known or not _counts_as_broker(node).is_known:
             return count
     return process_count(nodes).at(anchors_of(nodes))
 
@@ -318,9 +354,17 @@ def proven_broker_count(cluster: Cluster) -> Value[int]:
         return count
     if cluster.managed and cluster.managed.min_brokers >= _REQUIRED_BROKERS:
         return known(cluster.managed.min_brokers, cluster.anchor)
-    if described_brokers(cluster) >= _REQUIRED_BROKERS:
-        return known(described_brokers(cluster), cluster.anchor)
-    return count
+    fewest = sum(
+        _fewest_copies(node) for node in brokers(cluster) if _counts_as_broker(node).is_true
+    )
+    return known(fewest, cluster.anchor) if fewest >= _REQUIRED_BROKERS else count
+
+
+def _fewest_copies(node: Node) -> int:
+    """Return a lower bound: the replicas of a workload may be zero, unless it is global."""
+    is_global = node.container is not None and node.container.deploy_mode.or_else("") == "global"
+    is_scaled = node.cluster.managed is None and not platform_of(node.cluster).runs_on_hosts
+    return copies(node).or_else(0 if is_scaled and not is_global else 1)
 
 
 @fact

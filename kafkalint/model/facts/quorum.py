@@ -11,7 +11,7 @@ from kafkalint.core.unknown_reasons import not_set_here
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Listener, Node, Quorum, Running, Voter
-from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, VOTERS_KEY, servers
+from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, QUORUM_KEYS, VOTERS_KEY, servers
 from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.listeners.container_ports import host_name
@@ -33,7 +33,7 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.model.kinds import QuorumKind
-from kafkalint.syntax.placeholders import no_value, placeholder, split_list
+from kafkalint.syntax.placeholders import is_placeholder, no_value, placeholder, split_list
 
 UNSET_ID = -1
 """Kafka's default for node.id and broker.id."""
@@ -98,10 +98,18 @@ def _operated_quorum(cluster: Cluster) -> Quorum | None:
     if not members:
         return None
     anchor = members[0].anchor
-    size = process_count(members)
+    size = _controller_count(cluster)
     if cluster.gaps.unknown_nodes_reason:
         size = unknown(cluster.gaps.unknown_nodes_reason, anchor)
     return _build_quorum(cluster, "kraft-static", size, anchor=anchor)
+
+
+def _controller_count(cluster: Cluster) -> Value[int]:
+    """Count the described controllers; unknown if another node may be one."""
+    for node in cluster.nodes:
+        if is_controller(node).is_unknown:
+            return is_controller(node).propagate()
+    return process_count(controllers(cluster))
 
 
 def _kraft_quorum(cluster: Cluster) -> Quorum | None:
@@ -148,7 +156,7 @@ def _dynamic_quorum(cluster: Cluster, node: Node, setting: Value[tuple[str, ...]
     has_all_nodes = not cluster.gaps.unknown_nodes_reason or is_fully_described(cluster)
     if members and has_all_nodes:
         origins = dict.fromkeys(setting.origins + anchors_of(members))
-        size = process_count(members).at(tuple(origins))
+        size = _controller_count(cluster).at(tuple(origins))
     else:
         reason = phrase("quorum.bootstrap-only")
         size = unknown(reason, *setting.origins)
@@ -199,7 +207,7 @@ def _ensemble_size(lines: list[Value[str]]) -> Value[int]:
         if line.is_unknown:
             return line.propagate()
         text = line.or_else("")
-        if text and placeholder(text) == text.strip():
+        if is_placeholder(text):
             return unknown(phrase("quorum.several-servers", text=text), *origins)
     return known(len(lines), *origins)
 
@@ -224,7 +232,7 @@ def may_list_servers(node: Node) -> bool:
         return True
     if any("SERVERS" in variable.name for variable in container.variables):
         return True
-    return any("conf" in mount.target.or_else("") for mount in container.mounts)
+    return any("conf" in mount.target.or_else("conf") for mount in container.mounts)
 
 
 def _parse_server(server_id: int, line: Value[str]) -> Voter:
@@ -348,12 +356,27 @@ def reachable_voters(node: Node) -> str:
 
 
 @fact
-def serves_only_its_node(listener: Listener) -> bool:
+def serves_only_its_node(listener: Listener) -> Value[bool]:
     """Return whether it is the controller listener of a cluster that consists of one node."""
-    cluster = listener.node.cluster
-    if not listener.is_controller.is_true:
-        return False
-    if described_brokers(cluster) != 1 or listener.node not in brokers(cluster):
-        return False
-    cluster_quorum = quorum(cluster)
-    return cluster_quorum is not None and cluster_quorum.size.or_else(None) == 1
+    node = listener.node
+    cluster_quorum = quorum(node.cluster)
+    if not listener.is_controller.is_true or cluster_quorum is None:
+        return known(False)
+    if described_brokers(node.cluster) != 1 or node not in brokers(node.cluster):
+        return known(False)
+    size = cluster_quorum.size
+    if size.is_unknown and _suggests_other_nodes(node):
+        return known(False)
+    return size.map(lambda voters: voters == 1)
+
+
+def _suggests_other_nodes(node: Node) -> bool:
+    """Return whether it is a template for several nodes, or has other controllers beside it."""
+    lists_several = any(len(split_list(setting_text(node, key))) > 1 for key in QUORUM_KEYS)
+    return lists_several or copies(node).is_unknown or len(controllers(node.cluster)) > 1
+
+
+@fact
+def serves_other_nodes(listener: Listener) -> bool:
+    """Return whether it is certainly not the controller listener of a single node."""
+    return serves_only_its_node(listener).is_false

@@ -110,11 +110,14 @@ def accepts_unsigned_tokens(listener: Listener) -> Value[bool]:
     """Return whether the listener offers OAUTHBEARER without verifying signatures.
 
     That is so with Kafka's handler for tests, the default, and with some validators of Kafka 4.1
-    and later. A listener whose mechanisms are unknown is not assumed to offer it.
+    and later. A listener whose mechanisms are unknown may offer it only if it has settings for it.
     """
     offered = mechanisms(listener)
-    if "OAUTHBEARER" not in offered.or_else(()) or not uses_sasl(listener).need():
+    prefix = f"{listener.prefix}oauthbearer."
+    may_offer = offered.is_unknown and any(key.startswith(prefix) for key in listener.node.settings)
+    if not (may_offer or "OAUTHBEARER" in offered.or_else(())) or not uses_sasl(listener).need():
         return known(False)
+    offered.need()
     handler = token_handler(listener)
     if not handler.get():
         return known(True, *offered.origins)

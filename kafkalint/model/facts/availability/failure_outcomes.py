@@ -259,7 +259,7 @@ def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
     # A placeholder that several voters share may stand for a different host each time.
     shared_hosts = [host for host, count in votes.items() if count > 1]
     lists_all_voters = len(quorum.voters) == quorum.size.or_else(None)
-    if any(map(placeholder, shared_hosts)) or not lists_all_voters:
+    if "" in shared_hosts or any(map(placeholder, shared_hosts)) or not lists_all_voters:
         return unknown(phrase("placement.voter-hosts"), quorum.anchor)
     origins = dict.fromkeys(voter.origin for voter in quorum.voters)
     return known(dict(votes), *origins)

@@ -28,9 +28,11 @@ from kafkalint.model.facts.nodes import (
     copies,
     described_process_count,
     is_fully_described,
+    proven_broker_count,
     shown_broker_count,
 )
 from kafkalint.model.facts.settings import effective
+from kafkalint.syntax.placeholders import placeholder
 
 REQUIRED_ZONES = 3
 """The fewest zones over which replicas or voters can be spread so that none has a majority."""
@@ -60,7 +62,9 @@ def allowed_zones(node: Node) -> Value[tuple[str, ...]]:
     """Return the zones to which Kubernetes or Swarm confines it; absent if it can run in any."""
     if node.container is not None:
         for constraint in node.container.constraints:
-            label, equals, name = constraint.or_else("").partition("==")
+            label, equals, name = (constraint.known_part or "").partition("==")
+            if constraint.is_unknown and (placeholder(label) or is_zone_label(label.strip())):
+                return unknown(constraint.reason, *constraint.origins)
             if equals and is_zone_label(label.strip()):
                 return constraint.with_data((name.strip(),))
     return node.zone_placement.allowed
@@ -78,6 +82,8 @@ def zone(node: Node) -> Value[str]:
     allowed = allowed_zones(node)
     if allowed.is_known and len(allowed.data) == 1:
         return allowed.with_data(allowed.data[0])
+    if allowed.is_unknown and node.cluster.platform == "swarm":
+        return allowed.propagate()
     if node.software == "kafka":
         return rack(node)
     return absent(node.anchor)
@@ -199,6 +205,8 @@ def zone_count(cluster: Cluster) -> Value[int]:
             return machines
         if racks.is_known and racks.data < zones.data:
             return _pointing_at_shared_zone(racks, cluster, rack)
+        if zones.data >= REQUIRED_ZONES:
+            proven_broker_count(cluster).need()  # The node in the third zone may be no broker.
         return _pointing_at_shared_zone(zones, cluster, zone)
     if zones.is_known and zones.data < REQUIRED_ZONES:
         return zones  # An upper bound, because the scheduler chooses among these zones.

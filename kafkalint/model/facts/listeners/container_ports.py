@@ -231,6 +231,8 @@ def exposure(listener: Listener) -> Value[Exposure]:
     spans_machines = platform_of(listener.node.cluster).has_scheduler
     if is_on_host_network(container):
         return is_on_loopback.map(lambda _: "public" if spans_machines else "network")
+    if container.network_mode.is_unknown:
+        return container.network_mode.propagate()
     if is_in_network_of_another(container):
         return unknown(phrase("port.other-container"), *container.network_mode.origins)
     reach = _port_exposure(listener.port, container, spans_machines)
@@ -288,11 +290,11 @@ def is_of_known_image(port: PublishedPort) -> bool:
 
 def _are_all_ports_closed(port: PublishedPort, related_service: RelatedService) -> bool:
     """Return whether all published ports are closed; a single closed one may be for a debugger."""
-    answers = [
-        service_listens_on(related_service, mapping.target.or_else(0))
+    return all(
+        mapping.target.is_known
+        and service_listens_on(related_service, mapping.target.data).is_false
         for mapping in port.container.ports
-    ]
-    return not any(answer.or_else(True) for answer in answers)
+    )
 
 
 def listens_on(node: Node, number: int) -> Value[bool]:
@@ -344,9 +346,10 @@ def _texts(node: Node) -> Iterator[Value[str]]:
 
 def _unresolved_port(node: Node) -> Value[object] | None:
     """Return a value that may name a port and is not known."""
-    keys = ("port", "clientPort")
+    keys = ("port", "clientPort", "secureClientPort")
     values: list[Value[object]] = [node.settings[key] for key in keys if key in node.settings]
     values += [bound.port for bound in listeners(node)]  # only the ports: a host may be unknown
+    values += _listed_client_ports(node)
     for variable in _variables(node):
         if may_name_port(variable.name):
             values.append(variable.value)
@@ -354,6 +357,13 @@ def _unresolved_port(node: Node) -> Value[object] | None:
         if value.is_unknown or (value.is_known and placeholder(str(value.data))):
             return value if value.is_unknown else unknown(NO_REASON, *value.origins)
     return None
+
+
+def _listed_client_ports(node: Node) -> Iterator[Value[str]]:
+    """Yield the last port of each `server.N` line, unless clientPort decides."""
+    for key, line in node.settings.items():
+        if key.startswith("server.") and "clientPort" not in node.settings:
+            yield line.map(lambda text: text.rpartition(":")[2])
 
 
 @fact
@@ -429,7 +439,7 @@ def _is_customized(container: Container) -> bool:
     """Return whether it has a custom command, or a mounted configuration, script or agent."""
     if not container.command.is_absent or not container.entrypoint.is_absent:
         return True
-    return any(_CONFIG.search(mount.target.or_else("") or "") for mount in container.mounts)
+    return any(_CONFIG.search(mount.target.or_else("conf")) for mount in container.mounts)
 
 
 def _binds_loopback(listener_list: Value[str], number: int) -> bool:
@@ -517,15 +527,17 @@ def is_virtual_host(node: Node, host: str) -> bool:
 
 def binds_foreign_address(node: Node, endpoint: Endpoint) -> bool:
     """Return whether the listener binds an address of another machine or container."""
-    container_names = {name.lower() for name in node.container.names} if node.container else set()
+    if node.container is None:
+        return False
+    container_names = {name.lower() for name in node.container.names}
     host = endpoint.host.lower()
     if host in container_names or host == "0.0.0.0" or is_loopback(host):
         return is_virtual_host(node, host)
-    if node.pod is not None:
+    if node.pod is not None or node.container.may_be_named(host):
         return False
     if not _ADDRESS.match(host):
         others = (other.container for other in node.cluster.nodes if other is not node)
         return any(host in map(str.lower, container.names) for container in others if container)
-    ports = node.container.ports if node.container else ()
+    ports = node.container.ports
     is_published = endpoint.port in {port.target.map(str).or_else("") for port in ports}
     return is_published and not _DOCKER_ADDRESS.match(host)  # the host's address is for clients

@@ -25,10 +25,10 @@ from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node
 from kafkalint.model.cluster import Listener
 from kafkalint.model.facts import fact, subject
-from kafkalint.model.facts.nodes import is_broker, is_kraft, roles
+from kafkalint.model.facts.nodes import is_broker, is_controller, is_kraft, roles
 from kafkalint.model.facts.releases import exact_release
 from kafkalint.model.facts.settings import effective, is_set
-from kafkalint.syntax.placeholders import no_value, partition, placeholder, split_list
+from kafkalint.syntax.placeholders import literal, no_value, partition, placeholder, split_list
 from kafkalint.syntax.scalar import whole_number
 
 _ENDPOINT = regex(
@@ -127,7 +127,7 @@ def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
     Every listener has an entry there, so at least one of them exists.
     """
     mapping = protocol_map(node)
-    if not mapping.is_known or mapping.is_default:
+    if not mapping.is_known or mapping.is_default or is_broker(node).is_false:
         return ()
     controllers = controller_listener_names(node).or_else(()) or ()
     names = [name for name in mapping.data if name not in controllers and "CONTROLLER" not in name]
@@ -135,7 +135,11 @@ def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
     if len(protocols) != 1 or any(map(placeholder, (*names, *protocols))):
         return ()
     parts = (_UNKNOWN_PART, _UNKNOWN_PART)
-    return tuple(_listener(node, Endpoint(name, *parts), bound, names) for name in names)
+    inferred = tuple(_listener(node, Endpoint(name, *parts), bound, names) for name in names)
+    if is_controller(node).is_false or protocols == set(mapping.data.values()):
+        return inferred
+    # A controller listener has another protocol.
+    return (*inferred, _unknown_listener(node, literal(bound)))
 
 
 @fact
@@ -214,7 +218,7 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
     for other in endpoints(advertised.data):
         if other.name == point.name:
             return _part(other.host, advertised), _port(other.port, advertised)
-    unresolved = unresolved_entry(advertised.data)
+    unresolved = placeholder(point.name) or unresolved_name(advertised.data)
     if unresolved:
         reason = no_value(unresolved, phrase("part.in-advertised", text=unresolved))
         return unknown(reason, *advertised.origins), unknown(reason, *advertised.origins)
@@ -227,6 +231,8 @@ def _is_controller_listener(node: Node, name: str) -> Value[bool]:
         return known(False, *node.settings["advertised.listeners"].origins)
     if name == "?" or names.is_unknown:
         return unknown(names.reason, *names.origins)
+    if names.data and placeholder(name) and not _is_advertised_to_clients(node, name):
+        return unknown(no_value(name), *names.origins)
     return known(name in names.data, *names.origins)
 
 
@@ -359,7 +365,12 @@ def endpoints(text: str | None) -> tuple[Endpoint, ...]:
 def unresolved_entry(text: str) -> str | None:
     """Return a placeholder that may stand for more listeners: `${MORE}` in `A://:9092,${MORE}`."""
     parts = (part.strip() for part in split_list(text))
-    return next((placeholder(part) for part in parts if not _ENDPOINT.match(part)), None)
+    return placeholder(",".join(part for part in parts if not _ENDPOINT.match(part)))
+
+
+def unresolved_name(text: str) -> str | None:
+    """Return a placeholder that may stand for the name of a listener, or for more listeners."""
+    return unresolved_entry(text) or placeholder(",".join(point.name for point in endpoints(text)))
 
 
 def _text_value(node: Node, key: str) -> Value[str] | None:
@@ -450,7 +461,16 @@ def protocol_of(node: Node, name: str, bound: Value[object], names: Sequence[str
     if name in _plaintext_by_default(node, names):
         reason = defaults_to("Kafka", f"{name}:PLAINTEXT")
         return Value("PLAINTEXT", bound.origins, Provenance.KAFKA, reason)
+    if _may_be_controller_listener(node, name):
+        return effective(node, "controller.listener.names").propagate()
     return unknown(_unmapped_reason(name), *bound.origins)
+
+
+def _may_be_controller_listener(node: Node, name: str) -> bool:
+    """Return whether unknown controller.listener.names may give it the default protocol."""
+    if is_kraft(node).is_false or name == inter_broker_listener(node).or_else(None):
+        return False
+    return effective(node, "controller.listener.names").is_unknown
 
 
 def _unmapped_reason(name: str) -> Reason:
@@ -521,7 +541,7 @@ def rejected_wildcards(node: Node) -> list[str]:
     if not _rejects_wildcard(node):
         return []
     advertised = advertised_setting(node)
-    if advertised.is_unknown:
+    if advertised.is_unknown or unresolved_name(advertised.or_else("")):
         return []
     names = {*controller_listener_names(node).or_else(())}
     names -= {point.name for point in endpoints(advertised.or_else(None))}
@@ -575,6 +595,7 @@ def has_protocol(node: Node, name: str, bound: Value[object], names: list[str]) 
     mapping = protocol_map(node)
     keys = mapping.data if mapping.is_known else {}
     is_open = mapping.is_unknown or any(placeholder(text) for text in (name, *keys))
-    if is_open or name in keys or (mapping.is_absent and not is_kraft(node).is_known):
+    may_have_default = not is_kraft(node).is_known or _may_be_controller_listener(node, name)
+    if is_open or name in keys or (mapping.is_absent and may_have_default):
         return unknown(protocol.reason, *protocol.origins)
     return known(False, *protocol.origins)
