@@ -48,7 +48,14 @@ from kafkalint.model.facts.listeners.resolution import (
     listeners,
     protocol_map,
 )
-from kafkalint.model.facts.nodes import anchors_of, brokers, is_kraft, kafka_nodes, runs
+from kafkalint.model.facts.nodes import (
+    anchors_of,
+    brokers,
+    is_controller,
+    is_kraft,
+    kafka_nodes,
+    runs,
+)
 from kafkalint.model.facts.settings import is_set
 from kafkalint.model.facts.tool_options import admin_options
 
@@ -196,15 +203,21 @@ def broker_access(node: Node) -> Problems:
             rejected.append(connection)
     if rejected:
         yield from _rejected_connections(node, rejected)
+    if any(connection.listener.is_controller.is_true for connection in rejected):
         return
 
     principal = broker_principal(node)
-    if principal.is_known:
-        return
-    if not users and is_kraft(node).is_true:
-        yield Problem("no-super-users", _access_origins(node, principal))
-    else:
+    needs_super_user = is_controller(node).is_true or not principal.is_known
+    if needs_super_user and is_kraft(node).is_true and all(map(_matches_nobody, users)):
+        code = "no-valid-super-users" if users else "no-super-users"
+        yield Problem(code, _access_origins(node, principal))
+    elif not principal.is_known:
         yield principal
+
+
+def _matches_nobody(entry: str) -> bool:
+    """Return whether a super user is a wildcard or a list, which Kafka takes as a name."""
+    return entry == EVERY_CLIENT or len(split_principals(entry)) > 1
 
 
 def _broker_connections(node: Node) -> Iterator[_Connection]:
@@ -466,7 +479,9 @@ def is_named_by_acl(topic: Topic) -> Value[bool]:
             return known(True, acls.by_pattern[pattern].anchor)
     if acls.unresolved:
         acl = acls.unresolved[0]
-        return unknown(acl.resource_name.reason or phrase("unknown.not-set"), acl.anchor)
+        return unknown(
+            acl.resource_name.reason or acl.pattern.reason or phrase("unknown.not-set"), acl.anchor
+        )
     if not cluster.gaps.unknown_acls_reason:
         return known(False, topic.anchor)
 
@@ -511,7 +526,7 @@ class _TopicAcls:
 
     Attributes:
         by_pattern: The first ACL for each resource pattern.
-        unresolved: The ACLs whose resource name is not known.
+        unresolved: The ACLs whose resource name or pattern type is not known.
     """
 
     by_pattern: dict[Resource, Acl]
@@ -526,7 +541,7 @@ def _topic_acls(cluster: Cluster) -> _TopicAcls:
     for acl in cluster.acls:
         if not _may_apply_to_topics(acl) or not _may_allow(acl):
             continue
-        if acl.resource_name.is_known:
+        if acl.resource_name.is_known and not acl.pattern.is_unknown:
             pattern = Resource("topic", acl.resource_name.data, acl.pattern.or_else("literal"))
             by_pattern.setdefault(pattern, acl)
         else:

@@ -43,6 +43,13 @@ problems:
       note: >-
         With mutual TLS, a principal is "User:" followed by the certificate's subject. Never add
         User:ANONYMOUS.
+  no-valid-super-users:
+    title: No super user matches a principal
+    message: No entry of super.users on {broker.name} matches a principal, so the nodes are rejected.
+    fix:
+      summary: List the principals of all nodes in super.users, separated by semicolons
+      effect: rolling-restart
+      note: Kafka does not split super.users at commas, and has no wildcards there.
 ko:
   title: 인가자가 브로커 자신을 거부합니다
   why: >-
@@ -70,6 +77,12 @@ ko:
         note: >-
           상호 TLS에서 주체는 "User:" 뒤에 인증서의 subject를 붙인 값입니다. User:ANONYMOUS는 절대
           추가하지 마십시오.
+    no-valid-super-users:
+      title: 어떤 주체와도 일치하는 슈퍼 유저가 없습니다
+      message: "{broker.name}의 super.users에 주체와 일치하는 항목이 없어 노드가 거부됩니다."
+      fix:
+        summary: super.users에 모든 노드의 주체를 세미콜론으로 구분해 적습니다
+        note: Kafka는 super.users를 쉼표로 나누지 않으며 와일드카드도 지원하지 않습니다.
 examples:
   - bad: compose
     name: a controller listener without credentials
@@ -135,6 +148,21 @@ examples:
       controller.listener.names=CONTROLLER
       # finding: no-super-users
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+  - bad: server.properties
+    name: commas join all super users into one name
+    by-hand: the name in the broker's certificate is not in the file
+    text: |
+      process.roles=broker,controller
+      node.id=1
+      controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
+      listeners=SSL://:9092,CONTROLLER://:9093
+      security.inter.broker.protocol=SSL
+      ssl.client.auth=required
+      listener.security.protocol.map=SSL:SSL,CONTROLLER:SSL
+      controller.listener.names=CONTROLLER
+      authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+      # finding: no-valid-super-users
+      super.users=User:CN=k1,O=Shop, User:CN=k2,O=Shop, User:CN=k3,O=Shop
   - undecided: server.properties
     name: an ACL may allow the broker's user
     text: |
