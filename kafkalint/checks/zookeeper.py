@@ -14,11 +14,13 @@ from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import (
+    Origin,
     Provenance,
     Value,
     absent,
     all_of,
     all_origins,
+    any_of,
     known,
     negate,
     unknown,
@@ -35,10 +37,21 @@ from kafkalint.model.facts.listeners.container_ports import (
     is_virtual_host,
     listens_on,
 )
-from kafkalint.model.facts.nodes import brokers, is_kraft, is_zookeeper_mode, zookeepers
-from kafkalint.model.facts.quorum import SERVER, may_list_servers, node_id
+from kafkalint.model.facts.nodes import (
+    brokers,
+    is_kraft,
+    is_zookeeper_mode,
+    may_name_container,
+    zookeepers,
+)
+from kafkalint.model.facts.quorum import SERVER, may_list_servers, node_id, quorum
 from kafkalint.model.facts.settings import effective, text_of
-from kafkalint.syntax.placeholders import partition, placeholder, split_list
+from kafkalint.syntax.placeholders import (
+    may_set_option,
+    partition,
+    placeholder,
+    split_list,
+)
 from kafkalint.syntax.scalar import whole_number
 
 _CLIENT_PORT_KEYS = frozenset({"clientPort", "secureClientPort", "dynamicConfigFile"})
@@ -69,9 +82,9 @@ _SERVER_LIST_FORMATS = {
 def ensemble_config(node: Node) -> Problems:
     """Yield the problems of a server's `server.N` lines (ZooKeeper 3.9, QuorumPeerConfig)."""
     lines = {
-        match[1]: value
+        match[1]: value if value.is_known else known(f"${{{key}}}", *value.origins)
         for key, value in node.settings.items()
-        if (match := SERVER.match(key)) and value.is_known
+        if (match := SERVER.match(key))
     }
     yield from _client_port(node, lines)
     if joined := [value for value in lines.values() if _NEXT_SERVER.search(value.data)]:
@@ -138,6 +151,8 @@ def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
     host = line.data.partition(":")[0]
     names = node.container.names if node.container else (host,)
     is_alone = len(zookeepers(node.cluster)) == 1
+    if placeholder(host) or (node.container and node.container.may_be_named(host)):
+        return
     if server_id.is_default and is_alone and host not in ("0.0.0.0", *names):
         yield Problem("id-missing", origins, id=number, count=len(lines))
     elif _has_foreign_address(line.data, node):
@@ -222,8 +237,18 @@ def connect_string(node: Node) -> Problems:
         yield Problem("chroots-differ", origins)
     if len(entries) > 1 and (unreachable := _partly_unreachable(node, text)):
         yield Problem("server-unreachable", origins, addresses=unreachable)
-    if len(entries) == 1 and _omits_servers(entries[0], node.cluster):
-        yield Problem("single-server", origins, count=len(zookeepers(node.cluster)))
+    if len(entries) == 1:
+        yield from _single_address(entries[0], origins, node.cluster)
+
+
+def _single_address(entry: str, origins: tuple[Origin, ...], cluster: Cluster) -> Problems:
+    if _omits_servers(entry, cluster):
+        yield Problem("single-server", origins, count=len(zookeepers(cluster)))
+    # Beside containers, one name is often a service that leads to all servers.
+    is_host_file = platform_of(cluster).runs_on_hosts and cluster.running is None
+    ensemble = quorum(cluster)
+    if is_host_file and not zookeepers(cluster) and ensemble and ensemble.size.is_unknown:
+        yield Problem("single-address", origins)
 
 
 def _connect_entries(connect: str) -> list[str]:
@@ -327,13 +352,16 @@ def authenticates(node: Node) -> Value[bool]:
         option for option in node.jvm_options if _JAAS_PROPERTY in (option.or_else("") or "")
     ]
     if providers:
-        return known(True, *all_origins(providers))
+        return any_of(provider.map(lambda _: True) for provider in providers)
     scheme = zookeeper_setting(node, "requireClientAuthScheme", "")
     if scheme.need():
         return scheme.map(bool)
     enforced = zookeeper_setting(node, "enforce.auth.enabled", "false").map(_is_true)
     if enforced.need():
         return enforced
+    for option in node.jvm_options:
+        if not jaas_options and may_set_option(option, _JAAS_PROPERTY):
+            return unknown(phrase("security.jvm-options-unknown"), *option.origins)
     return known(bool(jaas_options), *(all_origins(jaas_options) or [node.anchor]))
 
 
@@ -380,7 +408,7 @@ def publishes_admin_server(node: Node) -> Value[bool]:
     number = zookeeper_setting(node, "admin.serverPort", "8080").or_else("")
     mappings = node.container.ports if node.container else ()
     for port in mappings:
-        if port.target.map(str).or_else("") == number and not is_loopback(port.host_ip.or_else("")):
+        if port.target.map(str).or_else(None) == number and not is_loopback(port.host_ip.need()):
             return enabled.at((port.origin, *enabled.origins))
     if admin_port_of_host(node):
         cause = node.container.network_mode if node.container else text_of(node, "clientPort")
@@ -444,7 +472,8 @@ def _mistyped_address(host: str, port: int, broker: Node) -> Problem | None:
             is_open = listens_on(server, port)
             if is_open.is_false:
                 return Problem("wrong-port", is_open.origins, server=server, port=port)
-        if suggestion := intended_name(host, (*names, *extra_hosts)):
+        suggestion = intended_name(host, (*names, *extra_hosts))
+        if suggestion and not may_name_container(host, broker.cluster):
             return Problem("unknown-host", host=host, suggestion=suggestion)
     return None
 

@@ -52,6 +52,17 @@ problems:
     severity: {production: medium, test: medium, development: low}
     message: >-
       zookeeper.connect of {broker.name} lists only one of {count} ZooKeeper servers.
+  single-address:
+    title: zookeeper.connect has only one address
+    impact: outage
+    severity: {production: medium, test: low, development: off}
+    message: zookeeper.connect of {broker.name} has only one address.
+    why: >-
+      Unless the address leads to several servers, Kafka cannot elect partition leaders while that
+      one server is down.
+    fix:
+      summary: List the servers of an ensemble of at least 3 in zookeeper.connect
+      effect: rolling-restart
 ko:
   title: zookeeper.connect에 서버가 빠졌거나 브로커마다 값이 다릅니다
   why: 앙상블의 서버 하나만 아는 브로커는 그 서버가 내려가면 세션을 잃습니다. chroot가 서로 다른 브로커는 별개의 클러스터가 됩니다.
@@ -77,6 +88,12 @@ ko:
     single-server:
       title: zookeeper.connect에 서버가 하나뿐입니다
       message: "{broker.name}의 zookeeper.connect에 ZooKeeper 서버 {count}대 중 한 대만 있습니다."
+    single-address:
+      title: zookeeper.connect에 주소가 하나뿐입니다
+      message: "{broker.name}의 zookeeper.connect에 주소가 하나만 있습니다."
+      why: 이 주소가 여러 서버로 연결되지 않는다면, 그 서버 한 대가 내려간 동안 Kafka가 파티션 리더를 선출할 수 없습니다.
+      fix:
+        summary: 3대 이상으로 구성된 앙상블의 서버를 zookeeper.connect에 모두 적습니다
 examples:
   - bad: server.properties
     text: |
@@ -139,6 +156,14 @@ examples:
             # finding: chroots-differ
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-2:9092
+  - bad: server.properties
+    name: no file shows the servers behind the address
+    by-hand: the files do not show the other servers
+    text: |
+      broker.id=0
+      log.dirs=/var/lib/kafka
+      # finding: single-address
+      zookeeper.connect=metadata.example.org:2181/kafka
   - good: server.properties
     text: |
       broker.id=0
