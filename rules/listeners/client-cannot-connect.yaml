@@ -739,6 +739,30 @@ examples:
         partitions         = 6
       }
   - good: main.tf
+    name: a port of multi-VPC connectivity does not show the mechanism
+    text: |
+      provider "kafka" {
+        bootstrap_servers = ["b-2.scram.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com:14098"]
+        sasl_mechanism    = "scram-sha512"
+      }
+      resource "kafka_topic" "orders" {
+        name               = "orders"
+        replication_factor = 3
+        partitions         = 6
+      }
+  - good: main.tf
+    name: the plaintext port for IPv6
+    text: |
+      provider "kafka" {
+        bootstrap_servers = ["b-2.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com:20092"]
+        tls_enabled       = false
+      }
+      resource "kafka_topic" "orders" {
+        name               = "orders"
+        replication_factor = 3
+        partitions         = 6
+      }
+  - good: main.tf
     name: a provider with TLS
     text: |
       provider "kafka" {

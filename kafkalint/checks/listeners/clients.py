@@ -48,7 +48,7 @@ from kafkalint.model.facts.listeners.container_ports import (
     listens_on,
 )
 from kafkalint.model.facts.listeners.resolution import PROTOCOLS, listeners
-from kafkalint.model.facts.nodes import is_broker
+from kafkalint.model.facts.nodes import is_broker, may_name_container
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
 
@@ -63,8 +63,17 @@ _Connection = Problem | Value[None] | None
 """The result of connecting: a problem, an unknown value, or None if the connection works."""
 
 _MSK_HOST = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")
-_MSK_MECHANISMS = {"96": "scram-sha512", "98": "aws-iam"}
-"""The `sasl_mechanism` of Terraform's Kafka provider, by the last two digits of the MSK port."""
+_MSK_PLAINTEXT_PORTS = ("9092", "20092")
+_MSK_MECHANISMS = {
+    **dict.fromkeys((*_MSK_PLAINTEXT_PORTS, "9094", "9194", "20094"), ""),
+    **dict.fromkeys(("9096", "9196", "20096"), "scram-sha512"),
+    **dict.fromkeys(("9098", "9198", "20098"), "aws-iam"),
+}
+"""The `sasl_mechanism` of Terraform's Kafka provider, by MSK's private, public and IPv6 port.
+
+Source: "Port information" in the MSK Developer Guide. Other ports, such as those of multi-VPC
+connectivity, do not show the protocol.
+"""
 _SETTING_INFIXES = ("", "CLIENT_", "PROPERTIES_")
 
 _STARTS_KAFKA = regex(r"server-start|/etc/kafka/docker/run")
@@ -216,7 +225,8 @@ def _missing_broker(host: str, client: RelatedService) -> _Connection:
     if any(node.software == "zookeeper" and host in container_names(node) for node in nodes):
         return Problem("wrong-service")
     names = [name for node in nodes if node.container for name in node.container.names]
-    if intended_name(host, names) or (names and _cannot_resolve(client, host)):
+    is_misspelt = intended_name(host, names) and not may_name_container(host, client.cluster)
+    if is_misspelt or (names and _cannot_resolve(client, host)):
         return Problem("host-unknown")
     return unknown(phrase("listener.host-not-described", host=host))
 
@@ -256,7 +266,7 @@ def _protocol(name: str, prefix: str, container: Container) -> Value[str]:
         return known("PLAINTEXT")
     if name not in _CONFLUENT_BOOTSTRAP_VARIABLES or not (is_confluent_image and has_default_start):
         return unknown(phrase("listener.protocol-in-file"))
-    if any(
+    if clients.has_unknown_options(container) or any(
         "security.protocol" in str(variable.value.or_else("")) for variable in container.variables
     ):
         return unknown(phrase("listener.protocol-in-java-option"))
@@ -350,12 +360,12 @@ def _provider_settings(provider: RelatedService) -> Iterator[Problem]:
     if not bootstrap_servers.is_known or tls.or_else("") not in ("true", "false"):
         return
     for host, port, _ in servers(bootstrap_servers.data)[0]:
-        if not _MSK_HOST.search(host):
+        if not _MSK_HOST.search(host) or port not in _MSK_MECHANISMS:
             continue
         address = f"{host}:{port}"
-        needs_tls = port != "9092"
+        needs_tls = port not in _MSK_PLAINTEXT_PORTS
         mechanism = settings.get("sasl_mechanism")
-        required = _MSK_MECHANISMS.get(port[-2:], "")
+        required = _MSK_MECHANISMS[port]
         if (mechanism.or_else(required) if mechanism else "") != required:
             yield Problem(
                 "provider-mechanism", bootstrap_servers.origins, address=address, required=required
