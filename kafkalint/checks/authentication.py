@@ -57,7 +57,7 @@ from kafkalint.model.facts.nodes import (
 from kafkalint.model.facts.quorum import has_static_voters, quorum
 from kafkalint.model.facts.releases import exact_release, possible_releases
 from kafkalint.model.facts.settings import effective, effective_for, is_set
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import may_set_option, placeholder
 
 _PASSWORD_LOGIN_MODULES = frozenset({"PlainLoginModule", "ScramLoginModule"})
 _MECHANISM_PREFIXES = ("SCRAM", "OAUTH", "SASL")
@@ -274,7 +274,7 @@ def _may_have_jaas_file(node: Node, enabled: Value[tuple[str, ...]]) -> bool:
     # Outside containers, some JVM options are not visible. A JAAS entry in the settings is assumed
     # to be the intended one, unless an option refers to a file or Kerberos is enabled explicitly.
     for option in node.jvm_options:
-        if not option.is_known or "login.config" in option.data:
+        if may_set_option(option, "login.config"):
             return True
     return not enabled.is_default and "GSSAPI" in enabled.data
 
@@ -394,7 +394,8 @@ def _is_built_in_scram(listener: Listener, mechanism: str) -> bool:
     """Return whether the mechanism is SCRAM without a custom callback handler."""
     if not mechanism.startswith("SCRAM"):
         return False
-    return not effective_for(listener, HANDLER, mechanism).known_part
+    handler = effective_for(listener, HANDLER, mechanism)
+    return handler.is_absent or handler.or_else(None) == ""
 
 
 def _plain_users(listener: Listener) -> Problems:
@@ -506,6 +507,9 @@ def _has_allowed_urls(node: Node) -> Value[bool]:
     )
     if has_property.is_true:
         return has_property
+    for option in node.jvm_options:
+        if may_set_option(option, _ALLOWED_URLS_PROPERTY):
+            return unknown(_UNKNOWN_JVM_OPTIONS, *option.origins)
     has_all_options = not node.container.is_built if node.container else node.has_all_jvm_options
     if node.incomplete_reason or not has_all_options:
         return unknown(_UNKNOWN_JVM_OPTIONS, node.anchor)

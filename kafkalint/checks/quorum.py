@@ -41,13 +41,14 @@ from kafkalint.model.facts.nodes import (
     is_controller,
     is_kraft,
     kafka_nodes,
+    may_name_container,
     may_run_together,
     roles,
     runs,
 )
 from kafkalint.model.facts.quorum import UNSET_ID, VOTER, node_id, quorum
 from kafkalint.model.facts.settings import effective, is_set, setting_text
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import may_stand_for, placeholder
 
 _MIN_VOTERS = 3
 """The smallest quorum that keeps a majority when one voter is down."""
@@ -358,23 +359,23 @@ def _compose_address_problems(node: Node, voter: Voter) -> Iterator[Problem]:
         if target != source:
             yield Problem("voter-localhost")
         return
-    if host in map(str.lower, source.other_hosts):
+    if any(name.lower() == host or may_stand_for(name, host) for name in source.other_hosts):
         return
 
     if node.cluster.member(host) is not None:
         if source.resolves is not None and host not in source.resolves:
             yield Problem("other-network")
-    elif _UNQUALIFIED_HOST.match(host) and not _is_generated_container_name(host, node.cluster):
+    elif _UNQUALIFIED_HOST.match(host) and not _may_be_container_name(host, node.cluster):
         yield Problem("host-unknown")
 
 
-def _is_generated_container_name(host: str, cluster: Cluster) -> bool:
-    """Return whether the host has the form PROJECT-SERVICE-NUMBER of Compose's containers."""
+def _may_be_container_name(host: str, cluster: Cluster) -> bool:
+    """Return whether it may be an unresolved name, or Compose's PROJECT-SERVICE-NUMBER."""
     without_number = host.replace("_", "-").rstrip(string.digits).rstrip("-")
     for container in all_containers(cluster):
         if without_number.endswith(f"-{container.service.lower()}"):
             return True
-    return False
+    return may_name_container(host, cluster)
 
 
 @once
@@ -645,7 +646,7 @@ def _undeployed_voters(quorum: Quorum) -> Problems:
         origins.append(voter.origin)
 
     deployed = len(quorum.voters) - len(missing_hosts)
-    if missing_hosts and deployed == failure.majority(quorum.size.or_else(0)):
+    if missing_hosts and deployed == quorum.size.map(failure.majority).or_else(None):
         yield Problem("voters-not-deployed", origins, hosts=missing_hosts)
 
 

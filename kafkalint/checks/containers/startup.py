@@ -43,7 +43,7 @@ from kafkalint.model.facts.nodes import is_kraft
 from kafkalint.model.facts.orchestrators import spans_machines
 from kafkalint.model.facts.quorum import reachable_voters
 from kafkalint.model.facts.settings import image_family
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import may_set_option, placeholder
 from kafkalint.syntax.scalar import whole_number
 
 _VARIABLE_MISSING = "variable-missing"
@@ -271,9 +271,10 @@ def _service_ports(service: RelatedService, container: Container) -> Iterator[_H
         port = whole_number(variable.value.or_else(""))
         if port is not None:
             yield _HostPort(service, port, "", variable.value.origins)
-    if variables:
+    ports = listening_ports(service)
+    if variables or ports is None:
         return
-    for port in listening_ports(service) or {default_port(service)}:
+    for port in ports or {default_port(service)}:
         if port is not None:
             yield _HostPort(service, port, "", container.network_mode.origins)
 
@@ -354,9 +355,9 @@ def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
     if command is None or image is None or since is None:
         return
     allowed = str(zookeeper_setting(node, "4lw.commands.whitelist", "srvr").or_else("*"))
-    options = " ".join(str(option.or_else("whitelist")) for option in node.jvm_options)
+    may_be_allowed = any(may_set_option(option, "whitelist") for option in node.jvm_options)
     is_old = (versions.parts(image.tag.or_else("") or "") or since) < since
-    if not (is_old or "*" in allowed or command[1] in allowed or "whitelist" in options):
+    if not (is_old or "*" in allowed or command[1] in allowed or may_be_allowed):
         yield Problem("command-not-allowed", container.healthcheck.origins, command[1])
 
 

@@ -13,7 +13,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import intended_name
 from kafkalint.core.record import field
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Value, absent, all_origins, known, unknown
+from kafkalint.core.values import Origin, Value, absent, all_origins, collect, known, unknown
 from kafkalint.knowledge import images, versions
 from kafkalint.knowledge.definitions import settings, variable_names
 from kafkalint.knowledge.images import Family, family, naming
@@ -22,6 +22,7 @@ from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.listeners.resolution import extended_protocol_map, listeners
 from kafkalint.model.facts.settings import effective, image_family
+from kafkalint.syntax.placeholders import literal, may_stand_for
 from kafkalint.syntax.scalar import whole_number
 
 _SECURITY_KEY = regex(r"^(?:authorizer|super|allow|listener\.name)\.|\b(?:ssl|sasl)\.")
@@ -102,6 +103,8 @@ def _overridden_by_file(variable: EnvironmentVariable, family: Family) -> Proble
     if in_file.is_absent and node.incomplete_reason:
         yield unknown(node.incomplete_reason, node.anchor)
     elif in_file.is_absent or intended != actual:
+        if actual and (may_stand_for(intended, actual) or may_stand_for(actual, intended)):
+            collect(map(literal, (variable.value, in_file))).need()
         origins = (*_configuration_file_origins(node, family), *variable.value.origins)
         yield Problem("file-takes-precedence", origins, key=key)
 
@@ -468,7 +471,8 @@ def _corrected_zookeeper_name(variable: Variable, node: Node, family: Family) ->
     text = variable.value.or_else("")
     is_server_list = key == "server.1" and suffix != "SERVER_1"
     is_single_server = is_server_list and not _SERVER_SEPARATOR.search(text)
-    if is_single_server or text == _effective_zookeeper_text(node, key):
+    is_unresolved = literal(node.settings.get(key, absent())).is_unknown
+    if is_single_server or is_unresolved or text == _effective_zookeeper_text(node, key):
         return None
     return next((name for name, its_key in _zookeeper_variables(family) if its_key == key), "")
 

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.encryption import probes
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Provenance, Value, all_of, all_origins, known, unknown
+from kafkalint.core.values import Provenance, Value, all_of, all_origins, any_of, known, unknown
 from kafkalint.model import Cluster, Endpoint, Listener, NamedCertificate, Node, RelatedService
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authentication import requires_authentication
@@ -22,6 +22,7 @@ from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import runs
 from kafkalint.model.facts.settings import effective_for, is_set
 from kafkalint.model.facts.storage.data_directories import is_within
+from kafkalint.syntax.placeholders import may_set_option
 
 _TRUSTSTORE_PROPERTY = "javax.net.ssl.trustStore"
 _PEM = "PEM"
@@ -114,7 +115,7 @@ def _store_format(listener: Listener, prefix: str) -> Problem | None:
     store = _store(listener, prefix)
     # A partly known path, such as "${directory}/kafka.jks", may still show its extension.
     _, _, file = (store.location.known_part or "").rpartition("/")
-    configured = (store.type.known_part or "").upper()
+    configured = store.type.or_else("").upper()
     if not file or not configured:
         return None
     extension = file.lower().rpartition(".")[2]
@@ -158,9 +159,7 @@ def _keystore_password(listener: Listener) -> Problem | None:
 
 
 def _may_have_jvm_truststore(node: Node) -> bool:
-    return any(
-        not option.is_known or _TRUSTSTORE_PROPERTY in option.data for option in node.jvm_options
-    )
+    return any(may_set_option(option, _TRUSTSTORE_PROPERTY) for option in node.jvm_options)
 
 
 def _ignored_truststore(listener: Listener) -> Problem | None:
@@ -199,7 +198,7 @@ def _lacks_mount(node: Node, path: str) -> bool:
         return False
     if container.image is None or not container.image.family:
         return False
-    if container.command.is_known or container.entrypoint.is_known:
+    if not container.command.is_absent or not container.entrypoint.is_absent:
         return False
     mentions = sum(path in variable.value.or_else("") for variable in container.variables)
     if mentions > 1:
@@ -225,11 +224,19 @@ def checks_host_names(node: Node) -> Value[bool]:
     Kafka: SslFactory in client mode; servers do not use the setting. It applies to inter-broker
     and controller listeners with TLS.
     """
-    return all_of(
-        _checks_host_names(listener)
-        for listener in listeners(node)
-        if listener.is_inter_broker.or_else(True) or listener.is_controller.or_else(True)
-    )
+    results = []
+    candidates = []
+    for listener in listeners(node):
+        is_internal = any_of([listener.is_inter_broker, listener.is_controller])
+        if is_internal.is_true:
+            results.append(_checks_host_names(listener))
+        elif is_internal.is_unknown:
+            results.append(any_of([is_internal, _checks_host_names(listener)]))
+        if listener.is_inter_broker.is_unknown and not listener.is_controller.is_true:
+            candidates.append(_checks_host_names(listener))
+    if candidates:  # One of them is the inter-broker listener.
+        results.append(any_of(candidates))
+    return all_of(results)
 
 
 @once

@@ -12,6 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import images
 from kafkalint.model import Cluster, Container, Node, RelatedService, Variable
+from kafkalint.model.clients import has_unknown_options
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.container_ports import (
     INTERFACES,
@@ -76,8 +77,10 @@ def _requires_authentication(container: Container) -> Value[bool]:
         if _enables_authentication(variable):
             return known(True, *variable.value.origins)
     for mount in container.mounts:
-        if _CONFIGURATION_FILE.search(mount.target.or_else("")):
+        if not mount.target.is_known or _CONFIGURATION_FILE.search(mount.target.data):
             return unknown(phrase("listener.console-configuration"), mount.origin)
+    if has_unknown_options(container):
+        return unknown(phrase("listener.console-configuration"))
     return known(False)
 
 

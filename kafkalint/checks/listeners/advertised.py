@@ -47,6 +47,7 @@ from kafkalint.model.facts.nodes import brokers, copies, may_run_together, runs
 from kafkalint.model.facts.orchestrators import share_host
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.kubernetes.strimzi import StrimziKafka, StrimziListener
+from kafkalint.syntax.placeholders import literal
 
 _WILDCARDS = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
 _HOST_AND_PORT = regex(r"[^:]+:\d+")
@@ -276,6 +277,8 @@ def _container_id(listener: Listener) -> Problems:
     if not host.is_known or host.data:
         return
     algorithm = node.settings.get("ssl.endpoint.identification.algorithm", absent())
+    if literal(algorithm).is_unknown:
+        return
     is_verified = algorithm.or_else("https") and versions.at_least(node.version, "2.0").is_true
     if is_verified and str(listener.protocol.or_else("")).endswith("SSL"):
         yield Problem("container-id-with-tls", host.origins, listener.name)
@@ -518,9 +521,19 @@ def _exposed_local_listeners(node: Node) -> list[Listener]:
         if exposure(listener).or_else(None) in ("public", "network"):
             by_protocol.setdefault(listener.protocol.or_else(""), []).append(listener)
     for group in by_protocol.values():
-        if all(is_loopback(listener.advertised_host.or_else("")) for listener in group):
+        if not any(_may_replace(other, group[0]) for other in advertised_listeners(node)):
             return group
     return []
+
+
+def _may_replace(other: Listener, listener: Listener) -> bool:
+    """Return whether clients on other machines may use `other` with the protocol of `listener`."""
+    if (
+        is_loopback(other.advertised_host.or_else(""))
+        or exposure(other).or_else(None) == "loopback"
+    ):
+        return False
+    return len({other.protocol.or_else(None), listener.protocol.or_else(None)} - {None}) <= 1
 
 
 def _is_used(listener: Listener) -> bool:

@@ -10,7 +10,7 @@ from kafkalint.checks.listeners.admin_consoles import admin_interface
 from kafkalint.checks.listeners.repairs import internal_listener
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Value, all_of, any_of, derive, known, unknown
+from kafkalint.core.values import Value, all_of, any_of, collect, derive, known, unknown
 from kafkalint.model import Cluster, Container, Entity, Node, RelatedService, platform_of
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.authentication import requires_authentication
@@ -79,7 +79,7 @@ def ignored_ports(owner: HostContainer) -> Problems:
     if remapped := [
         port.published.data
         for port in ports
-        if port.published.or_else(0) not in (0, port.target.or_else(0))
+        if port.target.is_known and port.published.or_else(0) not in (0, port.target.data)
     ]:
         yield Problem("remapped", origins, ports=remapped)
     elif ports:
@@ -104,6 +104,10 @@ def external_access(node: Node) -> Problems:
         return
     host = internal.data.advertised_host
     name = host.or_else("") or container.hostname.or_else("")
+    if host.or_else(None) == "":
+        container.hostname.get()  # Kafka advertises it, and other machines may resolve it.
+    if len(advertised) > 1:
+        collect(port.target for port in container.ports).need()  # Another one may be published.
     if host.is_unknown:
         code = "container-ip"
     elif name:

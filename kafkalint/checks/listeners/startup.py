@@ -49,6 +49,7 @@ from kafkalint.model.facts.listeners.resolution import (
     protocol_map,
     rejected_wildcards,
     unresolved_entry,
+    unresolved_name,
 )
 from kafkalint.model.facts.nodes import broker_count, is_broker, is_kraft, roles, runs
 from kafkalint.model.facts.settings import effective, is_set
@@ -218,7 +219,7 @@ def _unopened_listeners(node: Node) -> Problems:
             continue
         if bound.is_default and node.container is None:
             yield unknown(phrase("unknown.listeners-elsewhere"), *advertised.origins)
-        elif unresolved_entry(bound.data) or any(map(placeholder, names)):
+        elif unresolved_name(bound.data):
             yield unknown(
                 phrase("unknown.no-value", name=phrase("part.listeners-setting")), *bound.origins
             )
@@ -330,7 +331,7 @@ def _kraft_controller_names(node: Node, names: Value[tuple[str, ...]]) -> Proble
     bound = listeners_setting(node)
     controller_names = [name.strip().upper() for name in names.or_else(())]
     opened = [endpoint.name for endpoint in endpoints(bound.data)]
-    if unresolved_entry(bound.data) or any(map(placeholder, opened)):
+    if unresolved_name(bound.data):
         yield unknown(
             phrase("unknown.no-value", name=phrase("part.listeners-setting")), *bound.origins
         )
@@ -459,7 +460,7 @@ def _not_advertised(node: Node) -> Problems:
     ]
     if chosen.or_else(None) in names:
         return
-    if unresolved_entry(advertised.data) or any(map(placeholder, names)):
+    if unresolved_name(advertised.data):
         yield unknown(
             phrase("unknown.no-value", name=phrase("part.listeners")), *advertised.origins
         )
