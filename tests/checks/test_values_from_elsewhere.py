@@ -9,6 +9,7 @@ import pytest
 import yaml
 
 from kafkalint.audit import Options, audit_paths
+from kafkalint.model.facts.availability.racks import zone
 
 HIDDEN = "${ELSEWHERE}"
 Service = dict[str, object]
@@ -58,7 +59,7 @@ def compose(directory: Path, services: dict[str, Service], value: str = HIDDEN) 
     return audit(directory)
 
 
-def container(image: str, **variables: str | None) -> Service:
+def container(image: str, **variables: str) -> Service:
     return {"image": image, "environment": variables}
 
 
@@ -131,7 +132,7 @@ def assert_needs_value(
             "https",
             "container-id-with-tls",
         ),
-        (apache(LOG_DIRS="/data") | {"volumes": [HIDDEN]}, "/other", "no-volume"),
+        (apache() | {"image": "example/kafka", "volumes": [HIDDEN]}, "/other", "no-volume"),
         (apache() | {"network_mode": "host", "ports": [f"9092:{HIDDEN}"]}, "9094", "remapped"),
         (
             apache(ADVERTISED_LISTENERS="PLAINTEXT://:9092")
@@ -204,7 +205,8 @@ def test_open_console_needs_the_value(tmp_path, options, value):
 
 
 def test_zookeeper_port_from_the_shell_keeps_the_ensemble(tmp_path):
-    server = container("bitnami/zookeeper:3.9", ZOO_PORT_NUMBER=None, ZOO_SERVERS=SERVERS)
+    server = container("bitnami/zookeeper:3.9")
+    server["environment"] = ["ZOO_PORT_NUMBER", f"ZOO_SERVERS={SERVERS}"]
     assert "zookeeper" not in compose(tmp_path, {"kafka": legacy(), "zk": server}).problems
 
 
@@ -283,18 +285,18 @@ def test_unresolved_file_joins_the_cluster_that_it_fits(tmp_path, layout, last, 
 
 def test_other_brokers_show_the_ensemble(tmp_path):
     (tmp_path / "zoo.cfg").write_text("dataDir=/srv/zk\nclientPort=2181\ntickTime=2000\n")
-    for number, connect in enumerate(["zk:2181", "zk:2181", "${env:ENSEMBLE}"]):
+    for number, connect in enumerate(["zk:2181", "zk:2181", "zk:2181", "${env:ENSEMBLE}"]):
         text = f"broker.id={number}\nzookeeper.connect={connect}\n"
         (tmp_path / f"server-{number}.properties").write_text(text)
-    assert audit(tmp_path).statuses["quorum"] == "not-met"
+    result = audit(tmp_path)
+    assert (result.clusters, result.statuses["quorum"]) == (1, "not-met")
 
 
 def test_unresolved_zone_constraint_outweighs_the_rack(tmp_path):
-    services = split_roles()
-    for name in ("n4", "n5", "n6"):
-        services[name] = split_roles(NODE_ID=name[1], BROKER_RACK=name)["n6"]
-        services[name]["deploy"] = {"placement": {"constraints": [f"node.labels.zone == {HIDDEN}"]}}
-    assert compose(tmp_path, services).statuses["zones"] == "unknown"
+    placement = {"constraints": [f"node.labels.zone == {HIDDEN}"]}
+    compose(tmp_path, {"kafka": apache(BROKER_RACK="a") | {"deploy": {"placement": placement}}})
+    (cluster,) = audit_paths([str(tmp_path)], Options()).clusters
+    assert zone(cluster.nodes[0]).is_unknown
 
 
 def test_unresolved_topic_list_may_have_any_replication_factor(tmp_path):
