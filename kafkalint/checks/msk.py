@@ -250,6 +250,9 @@ def ports(cluster: Cluster) -> Problems:
     if not _opens(cluster, *_PRIVATE_PORTS):
         return
     managed = managed_settings(cluster)
+    # These decide which ports it serves.
+    for setting in (managed.client_encryption, *managed.authentication.values()):
+        setting.get()
     origins = managed.open_ports.origins
     private = _served(cluster, _PRIVATE_PORTS)
     public = _served(cluster, _PUBLIC_PORTS)

@@ -15,7 +15,7 @@ problems:
   brokers-uneven:
     title: Brokers do not divide evenly among the subnets
     message: >-
-      Cluster {cluster.name} has a broker count of {count}, which is not a multiple of {zones} subnets.
+      Cluster {cluster.name} has a broker count of {count}, which is not a multiple of {zones} zones.
     fix:
       summary: Run {balanced} brokers
       short: "{assignment}"
@@ -35,7 +35,7 @@ ko:
   problems:
     brokers-uneven:
       title: 브로커를 서브넷에 균등하게 나눌 수 없습니다
-      message: 클러스터 {cluster.name}의 브로커 수({count})가 서브넷 수({zones})의 배수가 아닙니다.
+      message: 클러스터 {cluster.name}의 브로커 수({count})가 가용 영역 수({zones})의 배수가 아닙니다.
       fix:
         summary: 브로커를 {balanced}대로 설정합니다
         note: kafka-reassign-partitions.sh로 파티션을 옮기기 전까지 새 브로커는 비어 있습니다.

@@ -259,3 +259,18 @@ examples:
           cidr_blocks = ["10.0.0.0/16"]
         }
       }
+  - undecided: main.tf
+    name: an unknown switch may enable the open port
+    text: |
+      resource "aws_msk_cluster" "this" {
+        broker_node_group_info { security_groups = [aws_security_group.this.id] }
+        client_authentication {
+          sasl { iam = var.iam }
+        }
+      }
+      resource "aws_security_group" "this" {
+        ingress {
+          from_port = 9098
+          to_port   = 9098
+        }
+      }

@@ -217,7 +217,7 @@ def _ranges(
     """Yield an ingress for each CIDR range of a rule."""
     from_port = known(_MIN_PORT)
     to_port = known(_MAX_PORT)
-    if not _allows_all_protocols(rule) and "from_port" in rule and "to_port" in rule:
+    if not _allows_all_protocols(rule) and ("from_port" in rule or "to_port" in rule):
         from_port = _port(rule, "from_port")
         to_port = _port(rule, "to_port")
     for argument in _RANGES:
