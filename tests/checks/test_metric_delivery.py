@@ -132,6 +132,12 @@ def test_metrics_are_missing_only_if_every_input_was_read(service: str, status: 
     [
         ("kubernetes_sd_configs: [{role: pod}]", "met"),
         ("kubernetes_sd_configs: [{role: endpoints, namespaces: {names: [kafka]}}]", "met"),
+        ("kubernetes_sd_configs: [{role: pod, namespaces: {names: [web]}}]", "not-met"),
+        (
+            "kubernetes_sd_configs: [{role: pod}]\n    relabel_configs: "
+            "[{action: keep, source_labels: [__meta_kubernetes_pod_label_app], regex: web}]",
+            "unknown",
+        ),
         ("kubernetes_sd_configs: [{role: node}]", "unknown"),
         ("static_configs: [{targets: ['localhost:9090']}]", "unknown"),
     ],

@@ -38,15 +38,44 @@ def scrape_targets(node: Mapping) -> Iterator[ScrapeTarget]:
         yield from _monitor_targets(kind, node)
     elif node.scalar("job_name") is not None:
         filters = tuple(_metric_filters(node.sequence("metric_relabel_configs") or ()))
+        namespaces = _job_namespaces(node)
         may_find_pods = _may_find_kafka_pods(node)
         for target in _job_targets(node):
-            yield replace(target, metric_filters=filters, may_find_kafka_pods=may_find_pods)
+            yield replace(
+                target,
+                metric_filters=filters,
+                may_find_kafka_pods=may_find_pods,
+                namespaces=namespaces,
+            )
+
+
+def _job_namespaces(job: Mapping) -> tuple[str, ...]:
+    """Return the namespaces in which a job discovers targets; none if it may be any."""
+    names: list[str] = []
+    for config in job.sequence("kubernetes_sd_configs") or ():
+        listed = config.sequence("namespaces", "names")
+        if not listed or config.get("namespaces", "own_namespace"):
+            return ()
+        names += [item.text for item in listed if isinstance(item, Scalar)]
+    return () if "static_configs" in job or any(map(placeholder, names)) else tuple(names)
+
+
+def _keeps_named_pods(job: Mapping) -> bool:
+    """Return whether a job keeps only the pods with certain labels or names."""
+    for step in job.sequence("relabel_configs") or ():
+        labels = [
+            item.text for item in step.sequence("source_labels") or () if isinstance(item, Scalar)
+        ]
+        is_by_name = any("_pod_label_" in label or label.endswith("_pod_name") for label in labels)
+        if step.word("action").lower() == "keep" and is_by_name:
+            return True
+    return False
 
 
 def _may_find_kafka_pods(job: Mapping) -> bool:
     """Return whether a job discovers pods, or looks for Kafka by a Service or an address."""
     roles = {config.word("role").lower() for config in job.sequence("kubernetes_sd_configs") or ()}
-    if "pod" in roles:
+    if "pod" in roles and not _keeps_named_pods(job):
         return True
     if roles and roles <= {"node", "ingress"}:
         return False
