@@ -230,6 +230,7 @@ class _Script:
         self._masked = masked + "\n"
         self._tree = _parser().parse(self._masked.encode("ascii", "replace"))
         self._redirect_ends: dict[int, int] = {}
+        self._predicates: set[str] = set()  # the functions that contain a test
         self._unparsed_ends: set[int] = set()
         self._redirects: dict[int, list[Redirect]] = {}  # by the end of the redirected node
         self._pipes: dict[int, Redirect] = {}  # by the start of the node that reads from it
@@ -246,6 +247,7 @@ class _Script:
                 context = replace(context, is_guarded=True)
             if self._is_test(node):
                 last_test = node.start_byte
+                self._predicates.add(context.function)
             context = self._redirected(node, context)
             if self._nested_shells and (span := self._nested_script(node)):
                 nested = _Script(self._source[span], self._nested_shells - 1)
@@ -263,7 +265,7 @@ class _Script:
 
     def _is_test(self, node: Node) -> bool:
         if node.type == "command_name":
-            return self._text(node) in _TEST_PROGRAMS
+            return self._text(node) in _TEST_PROGRAMS or self._text(node) in self._predicates
         return node.type in _TESTS
 
     def _nested_script(self, node: Node) -> slice | None:

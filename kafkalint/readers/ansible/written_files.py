@@ -341,7 +341,7 @@ def _line_edit(run: _Run, budget: Budget) -> LineInFile:
 
 def _replace_edit(run: _Run, budget: Budget) -> Replace:
     """Return a `replace` task. Raises UnknownEdit if it may change any setting."""
-    pattern = run.text("regexp")
+    pattern = run.text("regexp").removeprefix("(?m)")  # The module always sets this flag.
     node = run.task.arguments.get("replace")
     replacement = File()
     if isinstance(node, Scalar):

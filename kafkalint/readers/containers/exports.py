@@ -24,7 +24,7 @@ _PREFIXES = ("KAFKA_", "ZOOKEEPER_", "ZOO_")
 _MENTION = regex(
     rf"(?<![\w${{-])(?:(?:export|unset)[ \t]++|(?=(?:{'|'.join(_PREFIXES)})\w*+\+?=))([A-Z_]\w*+)"
 )
-_OPERAND = regex(r"(?s)([A-Za-z_]\w*+)(?:(\+?=)(.*))?")
+_OPERAND = regex(r"(?s)([A-Za-z_]\w*+)[\"']?(?:(\+?=)(.*))?")
 _COMMENT = regex(r"(?<!\S)#.*")
 _BACKGROUND = regex(r"[ \t]*&(?![&>])")
 _BUILTINS = ("", "export", "declare", "typeset", "readonly", "local", "unset", "read", "set")
@@ -50,7 +50,7 @@ def read(described: DescribedContainer) -> dict[str, Value[str]]:
     """Return the variables that the start command changes; absent for those that it unsets."""
     start = described.start
     text = start.text.or_else("")
-    if not any(sign in text for sign in ("=", "unset", "env ", "read ")):
+    if not any(sign in text for sign in ("=", "export", "unset", "env ", "read ")):
         return {}
     trace = _trace(start.line, start.scripts)
     starts = _server_starts(trace.steps, described)
@@ -59,10 +59,16 @@ def read(described: DescribedContainer) -> dict[str, Value[str]]:
     variables = {}
     for environment in environments:
         for name, value in environment.items():
-            is_agreed = all(other.get(name) == value for other in environments)
+            is_agreed = all(_is_same(other.get(name), value) for other in environments)
             is_certain = is_agreed and trace.is_complete and len(starts) <= _MAX_STARTS
             variables[name] = value if is_certain else _doubted(name, described)
     return variables | {name: _doubted(name, described) for name in trace.unread_names()}
+
+
+def _is_same(one: Value[str] | None, other: Value[str]) -> bool:
+    if one is None:
+        return False
+    return one.provenance is other.provenance and one.known_part == other.known_part
 
 
 @lru_cache(maxsize=8)
@@ -200,11 +206,19 @@ class _Variables:
         if program in ("local", "read") or (program in _BUILTINS and options - {"-x"}):
             is_certain = False
         for operand in _operands(command):
+            self._doubt_computed_names(program, operand)
             if match := _OPERAND.fullmatch(operand.strip("\"'")):
                 name, operator, text = match.groups("")
                 self._change(program, name, operator, text, is_certain=is_certain)
                 if program != "unset" and (is_export or self._exports_all):
                     self._exported.add(name)
+
+    def _doubt_computed_names(self, program: str, operand: str) -> None:
+        """Make the variables unknown that an operand such as `$(cat FILE)` may name."""
+        if program in ("export", "unset") and operand.lstrip('"').startswith(("$", "`")):
+            for name in self._exported:
+                if name.startswith(_PREFIXES):
+                    self._values[name] = _doubted(name, self._described)
 
     def inherited(self) -> dict[str, Value[str]]:
         """Return the changes that a program sees."""

@@ -25,6 +25,8 @@ from kafkalint.readers.scripts.words import UNKNOWN_PART, Word, interpret_escape
 
 _ECHO_OPTIONS = regex(r"-[neE]+")
 _CONVERSION = regex(r"(%.?)")
+_CLOUD_CLIENTS = ("aws", "az", "gcloud")
+"""They get keys as the names of secrets and tags, and edit no setting."""
 _ENVIRONMENT_REFERENCE = regex(r"\$([A-Za-z_]\w*)|\$\{([A-Za-z_]\w*)\}")
 RELEASE_ARCHIVE = regex(r"(?P<directory>kafka_2\.\d+-(?P<release>\d+(?:\.\d+){2,3}))\.tgz")
 """The name of Apache's binary releases, and of the directory in them."""
@@ -44,6 +46,8 @@ def invalidate_named_files(call: Call, files: FileTable) -> None:
     An unknown argument counts as a path only if the program also gets one of a broker's keys.
     """
     invalidate_named_paths(call, files)
+    if call.program in _CLOUD_CLIENTS:
+        return
     values = (text.partition("=")[2] if text.startswith("-") else text for text in call.texts)
     paths = [text for text in values if _is_unknown_path(text)]
     if paths and any(map(exists_in_any_version, setting_keys(_mentions(call)))):

@@ -27,6 +27,7 @@ _KEY = regex(r"\s*+((?:export )?[\w.-]++)[=:\s]")
 _SYSTEM_FILE = regex(
     r"/etc/(?:hosts|hostname|fstab|environment|profile|resolv\.conf|sysctl\.conf"
     r"|(?:sysctl\.d|profile\.d|security|apt|yum\.repos\.d)/[\w./-]+)"
+    r"|/var/log/[\w./-]+|/(?:root|home/[\w-]+)/\.(?:bashrc|bash_profile|profile)"
 )
 """The files of the operating system. No unknown path of a server's file stands for one."""
 _LINE = regex(r"[^\n]*\n|[^\n]+")

@@ -52,7 +52,7 @@ EDITS: dict[str, tuple[str, dict[str, str | None]]] = {
     "replace": (substitute(rf"^{ISR}\s*=\s*.*$", f"{ISR}={{{{ 1 + 1 }}}}"), {ISR: "2"}),
     "replace-part": (substitute("/data/", "/srv/"), {"log.dirs": "/srv/mq"}),
     "replace-group": (substitute(r"^#(broker\.rack)=.*", r"\1=a"), {"broker.rack": "a"}),
-    "replace-all": (substitute("^num.partitions=.*", ""), {"num.partitions": None}),
+    "replace-all": (substitute("(?m)^num.partitions=.*", ""), {"num.partitions": None}),
     "replace-key": (substitute("^log.*", "broker.rack=a"), {"log.dirs": None, "broker.rack": "a"}),
     "replace-nothing": (substitute("^num.io.threads=.*", "num.io.threads=4"), {}),
     "append": (edit(f"line: {ISR}=2"), {ISR: "2"}),

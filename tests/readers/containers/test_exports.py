@@ -19,6 +19,8 @@ NAME = "KAFKA_NUM_PARTITIONS"
 SCRIPTS = {"set.sh": "export VAR=2", "wrap.sh": 'export VAR=2\nexec "$@"'}
 # The container sets the variable to 1. The result is "" if it is unset.
 KNOWN = {
+    "export 'VAR'=2; RUN": "2",
+    "export VAR=2; if [ -e /large ]; then RUN; else RUN; fi": "2",
     "export VAR=2; exec RUN": "2",
     "export A=1 'VAR=2' && RUN": "2",
     "declare -x VAR='2'; RUN": "2",
@@ -51,6 +53,8 @@ KNOWN = {
     "bash DIR/wrap.sh RUN": "2",
 }
 UNKNOWN = [
+    "large() { [ -e /large ]; }; large && export VAR=2; RUN",
+    "export $(cat /run/settings); RUN",
     "[ -e /large ] && export VAR=2; RUN",
     "[ -e /large ] || unset VAR; RUN",
     "if [ -e /large ]; then VAR=2 RUN; else RUN; fi",

@@ -45,6 +45,7 @@ def min_isr(script: str):
         "systemctl enable --now kafka",
         "service kafka start",
         f'main() {{\n{START}}}\nmain "$@"',
+        f'aws ssm get-parameter --region "$REGION" --name /mq/ssl.key.password\n{START}',
         f'register "$(lookup)" mq.example.org\n{START}',
         f"tar xzf /tmp/node_exporter-1.8.2.tar.gz -C /opt; lookup | jq .\n{START}",
         f"T=$(mktemp); lookup > $T\n{START}pgrep -f kafka-server-start",
