@@ -42,13 +42,12 @@ def read(stack: Stack) -> Reading:
     other_nodes = phrase("quorum.more-nodes") if unread else stack.incomplete_reason
 
     reading = Reading()
-    possible_brokers = unscripted.notice(stack)
-    is_complete = _are_separate(groups) and not other_nodes and not possible_brokers
+    is_complete = _are_separate(groups) and not other_nodes
     for group in filterfalse(_obstacle, groups):
         reading.clusters.append(_cluster(group, stack, other_nodes, is_complete=is_complete))
     for instance in chain.from_iterable(unread):
         reading.script_edits.update(_script_edits(instance))
-    if notice := _unread_notice(unread, stack) or possible_brokers:
+    if notice := _unread_notice(unread, stack) or unscripted.notice(stack):
         reading.notices.append(notice)
     return reading
 

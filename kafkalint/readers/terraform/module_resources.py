@@ -38,7 +38,7 @@ _PROVIDERS = {platform.terraform_provider for platform in all_platforms()} - {""
 _POLICY = "aws_iam_policy_document"
 _LOCAL = regex(r"\blocal\.([\w-]+)")
 _SWITCH = regex(
-    r"\?\s*+(?:1\s*+:\s*+0|0\s*+:\s*+1)\b|\?\s*+(?:toset\()?[\[{]"
+    r"\?\s*+(?:1\s*+:\s*+0|0\s*+:\s*+1)\b|[?:]\s*+(?:toset\()?(?:\[\]|\{\})"
     r"|\A(?:\"\$\{)?var\.(?:(?:create|enable)\w*+|\w*enabled)\}?\"?\Z"
 )
 """The idioms for an optional resource: a choice of one instance or none, or a flag as the count."""

@@ -240,6 +240,8 @@ def test_hash_in_a_plan_is_not_reported_beside_its_source(tree: Tree) -> None:
         ("1", "not-met"),
         ("var.on ? var.size : 0", "not-met"),
         ("var.on ? 1 : 0", "unknown"),
+        ("length(var.on ? [1] : [1, 2, 3])", "not-met"),
+        ("length(var.on ? [1] : [])", "unknown"),
         ("local.switch", "unknown"),
     ],
 )
