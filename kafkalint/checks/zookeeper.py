@@ -244,6 +244,8 @@ def connect_string(node: Node) -> Problems:
 def _single_address(entry: str, origins: tuple[Origin, ...], cluster: Cluster) -> Problems:
     if _omits_servers(entry, cluster):
         yield Problem("single-server", origins, count=len(zookeepers(cluster)))
+    if entry.isupper() and ":" not in entry:
+        return  # An installer may replace such a token by a list.
     # Beside containers, one name is often a service that leads to all servers.
     is_host_file = platform_of(cluster).runs_on_hosts and cluster.running is None
     ensemble = quorum(cluster)

@@ -32,10 +32,10 @@ problems:
     message: super.users on {node.name} lists {entries} without the prefix "User:".
     why: Kafka fails to start if an entry is not a valid principal.
   comma-separated:
-    title: Super users are separated by commas
+    title: Super users are not separated by semicolons
     impact: broken
     severity: {production: medium, test: medium, development: medium}
-    message: super.users on {node.name} uses commas instead of semicolons in {entries}.
+    message: super.users on {node.name} lacks the semicolons between the users in {entries}.
     why: Kafka reads the entries as one name, and none of these users is a super user.
   not-a-subject:
     title: Super user matches no certificate
@@ -98,8 +98,8 @@ ko:
       message: '{node.name}의 super.users에 "User:" 접두사 없는 항목({entries})이 있습니다.'
       why: 올바른 주체가 아닌 항목이 있으면 Kafka가 시작되지 않습니다.
     comma-separated:
-      title: 슈퍼 유저가 쉼표로 구분되어 있습니다
-      message: "{node.name}의 super.users 항목({entries})에 세미콜론 대신 쉼표가 쓰였습니다."
+      title: 슈퍼 유저가 세미콜론으로 구분되지 않았습니다
+      message: "{node.name}의 super.users 항목({entries})에 사용자를 구분하는 세미콜론이 없습니다."
       why: Kafka가 항목들을 이름 하나로 읽으므로 그중 누구도 슈퍼 유저가 되지 않습니다.
     not-a-subject:
       title: 슈퍼 유저와 일치하는 인증서가 없습니다

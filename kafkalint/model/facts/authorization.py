@@ -44,7 +44,7 @@ SIMPLE = "kafka.security.auth.SimpleAclAuthorizer"
 ANONYMOUS = "User:ANONYMOUS"
 PLATFORM_AUTHORIZER = "the platform's own"
 # Distinguished names contain commas too, so only a comma before a type such as "User:" separates.
-_PRINCIPAL_SEPARATOR = regex(r",\s*[A-Z][a-z]+:(?=\S)")
+_PRINCIPAL_SEPARATOR = regex(r"(?:,\s*[A-Z][a-z]+| User):(?=\S)")
 ALLOW_EVERYONE_KEY = "allow.everyone.if.no.acl.found"
 _FULL_ACCESS = (
     ("topic", ("read", "write")),
@@ -134,7 +134,7 @@ def is_super_user(cluster: Cluster, principal: str) -> Value[bool]:
 
 
 def split_principals(entry: str) -> list[str]:
-    """Return the principals in one entry of super.users, which commas may have joined."""
+    """Return the principals in an entry of super.users, which commas or spaces may have joined."""
     principals = []
     start = 0
     for separator in _PRINCIPAL_SEPARATOR.finditer(entry):
