@@ -166,7 +166,7 @@ def test_old_and_deselected_findings_are_not_called_accepted(check: Check) -> No
 def test_text_covers_only_the_affected_cluster_and_ends_with_the_result(check: Check) -> None:
     text = check("text")[1]
     assert text.count("✓ storage") == 1
-    assert "\n1 cluster is not affected.\n" in text
+    assert "\nNo change was found in 1 cluster.\n" in text
     assert "\nFAILED: 1 finding fails the check; after the change, not ready" in text
 
 

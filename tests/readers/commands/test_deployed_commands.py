@@ -119,6 +119,7 @@ services:
   kafka:
     image: apache/kafka:3.9.1
     command: sh -c "{before} /etc/kafka/docker/run"
+    scale: 3
     environment:
       KAFKA_PROCESS_ROLES: broker
       KAFKA_DEFAULT_REPLICATION_FACTOR: 3
