@@ -311,3 +311,27 @@ def test_unresolved_topic_list_may_have_any_replication_factor(tmp_path):
         for number in range(3)
     }
     assert compose(tmp_path, services).statuses["replication"] == "unknown"
+
+
+def test_broker_id_does_not_decide_unknown_roles(tmp_path: Path) -> None:
+    settings = KRAFT | dict.fromkeys(("PROCESS_ROLES", "NODE_ID", "BROKER_ID"), HIDDEN)
+    environment = {f"KAFKA_{name}": value for name, value in settings.items()}
+    service: Service = {"image": "apache/kafka:4.1.0", "environment": environment}
+
+    assert "controller-listener-on-broker" not in compose(tmp_path, {"kafka": service}).problems
+
+
+@pytest.mark.parametrize(("label", "is_reported"), [("web", True), (HIDDEN, False)])
+def test_unknown_selector_may_find_the_pods(tmp_path: Path, label: str, is_reported: bool) -> None:
+    variables = [{"name": f"KAFKA_{name}", "value": value} for name, value in KRAFT.items()]
+    container = {"name": "kafka", "image": "apache/kafka:4.1.0", "env": variables}
+    pod = {"metadata": {"labels": {"app": "kafka"}}, "spec": {"containers": [container]}}
+    service = {"selector": {"app": label}, "ports": [{"port": 9092}, {"port": 9093}]}
+    named = {"metadata": {"name": "kafka"}}
+    manifests = [
+        {"apiVersion": "apps/v1", "kind": "Deployment", **named, "spec": {"template": pod}},
+        {"apiVersion": "v1", "kind": "Service", **named, "spec": service},
+    ]
+    (tmp_path / "kafka.yaml").write_text(yaml.safe_dump_all(manifests))
+
+    assert ("service-unreachable" in audit(tmp_path).problems) is is_reported

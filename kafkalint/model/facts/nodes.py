@@ -80,7 +80,9 @@ def _implied_roles(node: Node) -> Value[tuple[NodeRole, ...]] | None:
         return None
     if is_voter.is_false:
         return known(("broker",), *is_voter.origins)
-    if "broker.id" in node.settings or node.cluster.source.outputs:  # Outputs describe brokers.
+    # A controller accepts broker.id too, so it proves nothing beside roles that are set.
+    is_plain_broker = "broker.id" in node.settings and "process.roles" not in node.settings
+    if is_plain_broker or node.cluster.source.outputs:  # Outputs describe brokers.
         return known(("broker",), node.anchor)
     return None
 

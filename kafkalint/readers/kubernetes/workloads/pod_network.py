@@ -12,7 +12,8 @@ from kafkalint.model import Port
 from kafkalint.model.addresses import find_addresses
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.readers.kubernetes.workloads import pods as workloads
-from kafkalint.readers.kubernetes.workloads.pods import WORKLOADS, Pod, Resources, selects, texts
+from kafkalint.readers.kubernetes.workloads.pods import WORKLOADS, Pod, Resources, texts
+from kafkalint.syntax.placeholders import placeholder
 
 _DOMAINS = ("", ".svc", ".svc.cluster.local")
 _LOOPBACK = ("localhost", "127.0.0.1")
@@ -118,7 +119,7 @@ def _open_ports(service: KubernetesObject, resources: Resources) -> Value[tuple[
     selector = spec.get("selector")
     if not selector.is_filled:
         return None
-    if not _selects_any_pod(texts(selector), resources):
+    if not _may_select_any_pod(texts(selector), resources):
         return known((), selector.place)
     ports = [entry.get("port").integer() for entry in spec.get("ports").items()]
     if is_headless(service) or not ports or not all(port.is_known for port in ports):
@@ -126,13 +127,21 @@ def _open_ports(service: KubernetesObject, resources: Resources) -> Value[tuple[
     return known(tuple(port.data for port in ports), *all_origins(ports))
 
 
-def _selects_any_pod(selector: Mapping[str, str], resources: Resources) -> bool:
+def _may_select_any_pod(selector: Mapping[str, str], resources: Resources) -> bool:
     for resource in resources.objects:
         if resource.kind in WORKLOADS:
             pods = workloads.pods(workloads.read_workload(resource))
-            if any(selects(selector, pod.labels) for pod in pods):
+            if any(_may_select(selector, pod.labels) for pod in pods):
                 return True
     return False
+
+
+def _may_select(selector: Mapping[str, str], labels: Mapping[str, str]) -> bool:
+    for key, wanted in selector.items():
+        actual = labels.get(key)
+        if actual is None or not (actual == wanted or placeholder(actual) or placeholder(wanted)):
+            return False
+    return True
 
 
 def closed_loopback_ports(pod: Pod) -> dict[str, Value[tuple[int, ...]]]:
