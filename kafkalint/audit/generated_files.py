@@ -1,4 +1,4 @@
-"""Clusters in files that a job or a build generates, of which no revision has a version."""
+"""Clusters in generated files, such as plans, which Git cannot compare with the base."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ class GeneratedFiles:
         plans = [stack.path for stack in cluster.source.stacks if stack.is_plan]
         return next((path for path in (*plans, cluster.anchor.path) if path in self), "")
 
-    def has_planned(self, finding: Finding) -> bool:
+    def is_planned_effect(self, finding: Finding) -> bool:
         """Return whether a finding is the effect of a generated plan, and so is yet to happen."""
         return finding.effect is not None and bool(self.source_of(finding.cluster))
 
-    def with_baseline(self, report: Report) -> Report:
-        """Return the report in which their findings are old if the baseline lists them."""
+    def mark_accepted_as_old(self, report: Report) -> Report:
+        """Return the report with the baseline's findings in generated files marked as old."""
         findings = [
             finding._replace(new=False) if self._is_accepted(finding) else finding
             for finding in report.findings
@@ -50,8 +50,8 @@ class GeneratedFiles:
             return False
         return finding.locations[0].path in self or all(map(self.source_of, finding.clusters))
 
-    def as_not_compared(self, report: Report, revision: str) -> Report:
-        """Return the report in which their clusters are not new, but have a notice."""
+    def mark_not_compared(self, report: Report, revision: str) -> Report:
+        """Return the report with the clusters of generated files as not compared, not as new."""
         affected = dict(report.affected or {})
         results = (*report.active, *report.changes)
         with_results = {cluster.id for result in results for cluster in result.clusters}

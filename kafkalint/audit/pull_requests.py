@@ -228,12 +228,12 @@ class _Steps:
         matcher = FindingMatcher(comparison, base_findings, inherits=True)
 
         def is_old(finding: Finding) -> bool:
-            return not self._generated.has_planned(finding) and matcher.matches(finding)
+            return not self._generated.is_planned_effect(finding) and matcher.matches(finding)
 
         findings: list[Finding] = []
         for finding in report.findings:
             findings += finding.split(is_old)
-        report = self._generated.with_baseline(replace(report, findings=tuple(findings)))
+        report = self._generated.mark_accepted_as_old(replace(report, findings=tuple(findings)))
         return baseline.mark_known(
             report, is_old, phrase("comparison.older-than", revision=comparison.revision)
         )
@@ -287,7 +287,7 @@ class _Steps:
         planned = tuple(
             change
             for change in head.changes
-            if comparison.is_edited(change.cluster) or self._generated.has_planned(change)
+            if comparison.is_edited(change.cluster) or self._generated.is_planned_effect(change)
         )
         report = replace(head, hide=hide, hide_prose=hide_prose, changes=planned, notices=[])
         rules = load_rules(self._options)
@@ -299,7 +299,7 @@ class _Steps:
             for cluster in comparison.undeployed_edits()
         ]
         report = replace(report, affected=affected, notices=head.notices + bugs + undeployed)
-        return self._generated.as_not_compared(report, comparison.revision)
+        return self._generated.mark_not_compared(report, comparison.revision)
 
     def apply_trailers(self, report: Report, revision: str) -> Report:
         """Return the report with the results accepted that trailers since the merge base list."""

@@ -15,7 +15,7 @@ class Fingerprint(NamedTuple):
         literal: The hash of the known parts.
         references: The address and attribute of each resource that supplies a part.
         unresolved: The hash of the expressions of all other parts, or "" if there is none.
-        line_breaks: Their number in the known parts of a text.
+        line_breaks: The number of line breaks in the known parts.
     """
 
     literal: str

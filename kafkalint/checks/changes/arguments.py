@@ -39,7 +39,7 @@ class Replacement(NamedTuple):
 
     Attributes:
         cause: An argument of the resource, or of one that it depends on.
-        protected: The address of a resource on the way that cannot be deleted, or "".
+        protected: The address of a protected resource that blocks the replacement, or "".
     """
 
     cause: ChangedArgument

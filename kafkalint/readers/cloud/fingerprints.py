@@ -77,10 +77,10 @@ def _leaves(
 def _is_compared_by_member(block: Mapping[str, object], resource: Resource) -> bool:
     # An empty block can be a switch. The model has those of clusters, such as `dedicated {}`.
     is_switch = not block and resource.type not in cluster_types()
-    return not is_switch and not _is_lookup(resource)
+    return not is_switch and not _is_data_source_or_module(resource)
 
 
-def _is_lookup(resource: Resource) -> bool:
+def _is_data_source_or_module(resource: Resource) -> bool:
     return resource.type in ("data", "module")
 
 
@@ -116,7 +116,9 @@ class _Encoder:
         if isinstance(data, tuple):
             items = [self._encode(item) for item in data]
             # The lists of resources are nearly all sets, but a module can index its inputs.
-            return digest(repr(items if _is_lookup(self._resource) else sorted(items)))
+            return digest(
+                repr(items if _is_data_source_or_module(self._resource) else sorted(items))
+            )
         return format_scalar(data) if is_scalar(data) else ""
 
     def _reference(self, reference: Reference, value: Value[object]) -> str:
