@@ -177,11 +177,11 @@ def _is_secure(listener: Listener) -> bool:
 
 def _port(listener: Listener) -> int:
     if listener.is_controller.or_else(False):
-        names = text_of(listener.node, "controller.listener.names").or_else("") or ""
+        names = text_of(listener.node, "controller.listener.names").or_else("")
         votes = voter_ports(listener.node).or_else(None)
         if votes and names.partition(",")[0].strip().upper() == listener.name:
             return whole_number(min(votes)) or 0
-    return listener.advertised_port.or_else(0) or listener.port.or_else(0) or 0
+    return listener.advertised_port.or_else(0) or listener.port.or_else(0)
 
 
 def _names(old: Listener) -> Iterator[str]:

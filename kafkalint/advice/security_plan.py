@@ -235,15 +235,15 @@ class NodePlan:
         return hosts if hosts and advertised == "<host>" else [*hosts, advertised]
 
     def _controller_successors(self) -> dict[str, str]:
-        names = controller_listener_names(self.node).or_else(()) or ()
+        names = controller_listener_names(self.node).or_else(())
         return {move.old.name: move.name for move in self.quorum_moves if move.old.name in names}
 
     def _controller_names(self) -> list[str]:
-        names = controller_listener_names(self.node).or_else(()) or ()
+        names = controller_listener_names(self.node).or_else(())
         return list(dict.fromkeys((*names, *self._controller_successors().values())))
 
     def _new_protocols(self) -> dict[str, str]:
-        present = controller_listener_names(self.node).or_else(()) or ()
+        present = controller_listener_names(self.node).or_else(())
         remote = {name: "SSL" for name in self._controller_names() if name not in present}
         return {move.name: move.protocol for move in self.added} | remote
 
@@ -540,7 +540,7 @@ class SecurityPlan:
         for node in self.nodes:
             for listener in listeners(node):
                 if listener.is_client.is_true:
-                    return _address(listener, listener.advertised_port.or_else(0) or 0)
+                    return _address(listener, listener.advertised_port.or_else(0))
         return "<host>:<port>"
 
     def _admin_move(self) -> ListenerMigration | None:

@@ -64,7 +64,7 @@ def _data_mounts(node: Node) -> Iterator[Mount]:
 
 def _is_directory(mount: Mount) -> bool:
     """Whether it is mounted as a directory; names with an extension are files or sockets."""
-    target: str = mount.target.or_else("") or ""
+    target = mount.target.or_else("")
     return "." not in target.rpartition("/")[2]
 
 

@@ -125,7 +125,7 @@ def _setting(topic: Topic, key: str, value: Value[str]) -> Problems:
             "key-unknown", value.origins, key, intended=unknown_keys.nearest(key, "topic")
         )
         return
-    if placeholder(value.or_else("") or ""):
+    if placeholder(value.or_else("")):
         value = unknown(phrase("unknown.no-value", name=key), *value.origins)
 
     members = brokers(topic.cluster)
@@ -506,7 +506,7 @@ def _state_program(topic: Topic) -> Program | None:
 def _by_setting(cluster: Cluster) -> dict[str, Program]:
     """Map the state topics in the settings of related services to their applications."""
     return {
-        service.settings[key].or_else("") or "": program
+        service.settings[key].or_else(""): program
         for program in _PROGRAMS
         for key in program.keys
         for service in cluster.related_services

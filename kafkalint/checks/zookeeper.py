@@ -184,7 +184,7 @@ def _standalone_servers(node: Node) -> Problems:
     node_names = node.container.names if node.container else ()
     for broker in brokers(node.cluster):
         connect = text_of(broker, "zookeeper.connect")
-        hosts = {address.host for address in servers(connect.or_else("") or "")[0]}
+        hosts = {address.host for address in servers(connect.or_else(""))[0]}
         count = sum(not hosts.isdisjoint(map(str.lower, names)) for names in server_names)
         if count > 1 and not hosts.isdisjoint(map(str.lower, node_names)):
             yield Problem("standalone", (node.anchor, *connect.origins), broker=broker, count=count)
@@ -285,7 +285,7 @@ def safeguards(node: Node) -> Problems:
     """Yield the unsafe options that are set in zoo.cfg or as system properties."""
     for code, key, unsafe in _UNSAFE_SETTINGS:
         for option in node.jvm_options:
-            if f"-Dzookeeper.{key}={unsafe}" in (option.or_else("") or "").split():
+            if f"-Dzookeeper.{key}={unsafe}" in option.or_else("").split():
                 yield Problem(code, option.origins, key)
         value = zookeeper_setting(node, key, "")
         if value.is_unknown:
@@ -350,9 +350,7 @@ def has_secure_port(node: Node) -> Value[bool]:
 def authenticates(node: Node) -> Value[bool]:
     """Return whether the ZooKeeper server authenticates clients, with SASL or certificates."""
     providers = [value for key, value in node.settings.items() if key.startswith("authProvider")]
-    jaas_options = [
-        option for option in node.jvm_options if _JAAS_PROPERTY in (option.or_else("") or "")
-    ]
+    jaas_options = [option for option in node.jvm_options if _JAAS_PROPERTY in option.or_else("")]
     if providers:
         return any_of(provider.map(lambda _: True) for provider in providers)
     scheme = zookeeper_setting(node, "requireClientAuthScheme", "")
@@ -503,7 +501,7 @@ def admin_port(node: Node) -> int | None:
         return None
     has_admin_server = True
     if image is not None:
-        version = versions.parts(image.tag.or_else("") or "") or (0, 0)
+        version = versions.parts(image.tag.or_else("")) or (0, 0)
         has_admin_server = version >= (3, 5)
     enabled = zookeeper_setting(node, "admin.enableServer", "true").or_else("")
     port = whole_number(zookeeper_setting(node, "admin.serverPort", "8080").or_else(""))
@@ -578,11 +576,9 @@ def repaired_server_list(node: Node) -> str:
     family = container.image.family if container and container.image else ""
     variables = container.variables if container else ()
     listed = "".join(
-        variable.value.or_else("") or ""
-        for variable in variables
-        if variable.name == _SERVERS_VARIABLE
+        variable.value.or_else("") for variable in variables if variable.name == _SERVERS_VARIABLE
     )
-    members = {node_id(server).or_else("") or "": host_name(server) for server in ensemble}
+    members = {node_id(server).or_else(""): host_name(server) for server in ensemble}
     has_all_servers = all(members) and all(members.values()) and len(members) == len(ensemble)
     is_usual = listed.count(_QUORUM_PORTS) == len(members) and family in _SERVER_LIST_FORMATS
     if not has_all_servers or not is_usual:

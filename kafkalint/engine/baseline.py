@@ -493,9 +493,9 @@ def _exposures(finding: Finding) -> tuple[str, ...]:
         if exposure(listener).or_else("public") == "public":
             permitted.add("public")
     for ingress in finding.entities("ingress"):
-        permitted.add(f"{ingress.from_port.or_else(0) or 0}-{ingress.to_port.or_else(0) or 0}")
+        permitted.add(f"{ingress.from_port.or_else(0)}-{ingress.to_port.or_else(0)}")
     for grant in finding.entities("grant"):
-        permitted.update(grant.actions.or_else(()) or ())
+        permitted.update(grant.actions.or_else(()))
     if permits := finding.rule.permits:
         for scope in finding.subjects:
             reset_budget(scope)

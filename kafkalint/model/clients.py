@@ -71,7 +71,7 @@ def client_settings(container: Container) -> Iterator[Problem]:
     for variable in container.variables:
         name = variable.name
         origins = variable.value.origins
-        text = str(variable.value.or_else("") or "")
+        text = variable.value.or_else("")
         if _is_malformed_jaas(variable):
             yield Problem("jaas-malformed", origins, name)
         if not is_complete or not text or placeholder(text):
@@ -82,14 +82,14 @@ def client_settings(container: Container) -> Iterator[Problem]:
 
 def _is_malformed_jaas(variable: Variable) -> bool:
     """Return whether `JaasConfig` rejects the value and no trailing variable can complete it."""
-    text = str(variable.value.or_else("") or "").strip()
+    text = variable.value.or_else("").strip()
     is_login = variable.name.endswith("SASL_JAAS_CONFIG") and "LoginModule" in text
     return is_login and not text.rstrip("; ").endswith("}") and not jaas.is_valid(text)
 
 
 def _store(path: str, origins: tuple[Origin, ...], container: Container) -> Iterator[Problem]:
     for mount in container.mounts:
-        target = str(mount.target.or_else("") or "").rstrip("/")
+        target = mount.target.or_else("").rstrip("/")
         if not target or path == target or path.startswith(f"{target}/"):
             return
     if path.startswith("/") and not _SYSTEM_STORE.search(path):

@@ -49,7 +49,7 @@ def _systemd_type(service: RelatedService) -> Problems:
     unit = service.settings
     if service.role != "host" or "ExecStart" not in unit:
         return
-    command = unit["ExecStart"].or_else("") or ""
+    command = unit["ExecStart"].or_else("")
     origins = unit["ExecStart"].origins
     kind = unit["Type"].or_else("") if "Type" in unit else "simple"
     is_daemon = " -daemon " in command
@@ -80,7 +80,7 @@ def _rest_port(service: RelatedService) -> Problems:
     if not name.startswith(_CONFLUENT_CONNECT) or "listeners" in service.settings:
         return
     value = service.settings.get("rest.port", absent())
-    port = whole_number(value.or_else("") or "")
+    port = whole_number(value.or_else(""))
     is_removed = tag == "latest" or (versions.parts(tag) or (0, 0)) >= _WITHOUT_REST_PORT
     if is_removed and port not in (None, _DEFAULT_REST_PORT):
         yield Problem("rest-port-ignored", value.origins, port=port)

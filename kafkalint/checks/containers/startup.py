@@ -356,7 +356,7 @@ def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
         return
     allowed = str(zookeeper_setting(node, "4lw.commands.whitelist", "srvr").or_else("*"))
     may_be_allowed = any(may_set_option(option, "whitelist") for option in node.jvm_options)
-    is_old = (versions.parts(image.tag.or_else("") or "") or since) < since
+    is_old = (versions.parts(image.tag.or_else("")) or since) < since
     if not (is_old or "*" in allowed or command[1] in allowed or may_be_allowed):
         yield Problem("command-not-allowed", container.healthcheck.origins, command[1])
 
@@ -398,7 +398,7 @@ def _listener_on(node: Node, port: int) -> Listener | None:
 
 
 def _advertises_closed_port(node: Node, listener: Listener) -> bool:
-    host = listener.advertised_host.or_else("") or ""
+    host = listener.advertised_host.or_else("")
     port = listener.advertised_port
     return is_loopback(host) and port.is_known and not listens_on(node, port.data).or_else(True)
 

@@ -210,7 +210,7 @@ def _setting_variable_origins(node: Node, family: Family) -> tuple[Origin, ...]:
 @fact
 def is_missing_all(node: Node) -> bool:
     """Return whether the cluster's only node lacks all required KRaft settings."""
-    return len(missing_essentials(node).or_else(()) or ()) == 4 and len(node.cluster.nodes) == 1
+    return len(missing_essentials(node).or_else(())) == 4 and len(node.cluster.nodes) == 1
 
 
 def _free_controller_port(node: Node) -> int:
@@ -422,7 +422,7 @@ def opened_port(variable: Variable) -> str:
 
     Source: kafka-run-class.sh, by which the broker and the tools start.
     """
-    text = variable.value.or_else("") or ""
+    text = variable.value.or_else("")
     if variable.name == "JMX_PORT":  # an overlay may change it to what is not known here
         return text if text.isdecimal() else ""
     match = _PORT_IN_JVM_OPTIONS.search(text) if variable.name in _JVM_OPTION_VARIABLES else None

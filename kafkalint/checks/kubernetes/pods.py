@@ -157,7 +157,7 @@ def _services_of_ready_pods(node: Node, is_alone: bool) -> Iterator[Value[str]]:
     late = node.pod.late_names if node.pod else {}
     prefix = f"{node.container.hostname.or_else('')}." if node.container else ""
     for key in addresses.QUORUM_KEYS:
-        for address in addresses.voters(text_of(node, key).or_else("") or ""):
+        for address in addresses.voters(text_of(node, key).or_else("")):
             in_hosts_file = is_alone and address.host.startswith(prefix) and ".svc." in address.host
             if address.host in late and not in_hosts_file:
                 yield late[address.host]

@@ -112,7 +112,7 @@ def _unusable_addresses(node: Node) -> Problems:
 
 
 def _invalid_host(listener: Listener) -> Problems:
-    host = listener.advertised_host.or_else("") or ""
+    host = listener.advertised_host.or_else("")
     origins = listener.advertised_host.origins
     if host in _WILDCARDS:
         yield Problem("wildcard", origins, listener.name)
@@ -236,7 +236,7 @@ def _bound_to_loopback(listener: Listener) -> Problems:
     node = listener.node
     bound = listener.host
     host = listener.advertised_host
-    if runs(node) or node.pod is not None or not is_loopback(bound.or_else("") or ""):
+    if runs(node) or node.pod is not None or not is_loopback(bound.or_else("")):
         return
     if _is_published(listener):
         return  # The rule published-port-mismatch reports it.
@@ -251,7 +251,7 @@ def _unknown_name(listener: Listener) -> Problems:
     container = listener.node.container
     if container is None or not has_own_network(container):
         return
-    host = str(listener.advertised_host.or_else("") or "").lower()
+    host = listener.advertised_host.or_else("").lower()
     if host in (*container.names, *container.other_hosts, *DOCKER_HOST) or is_loopback(host):
         return
     resolvable_names = container.resolves

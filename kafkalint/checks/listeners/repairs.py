@@ -68,7 +68,7 @@ _OLD_DOCKER_HOST = "docker.for."
 def written_text(node: Node, key: str) -> str:
     """Return the text that the files set for `key`, or "" if it is not set or unknown."""
     value = node.settings.get(key)
-    return (value.or_else("") or "") if value is not None and is_set(node, key) else ""
+    return value.or_else("") if value is not None and is_set(node, key) else ""
 
 
 @fact
@@ -240,7 +240,7 @@ def opened_listeners(port: PublishedPort) -> str:
     """Return `listeners` without the port's loopback bind address, or "" if it has none."""
     port_listener = listener(port)
     configured = written_text(port.node, "listeners") if port.node else ""
-    if port_listener is None or not is_loopback(port_listener.host.or_else("") or ""):
+    if port_listener is None or not is_loopback(port_listener.host.or_else("")):
         return ""
     opened = configured.replace(
         f"{port_listener.name}://{port_listener.host.data}:", f"{port_listener.name}://:"
@@ -257,9 +257,7 @@ def port_to_lead_to(port: PublishedPort) -> str:
         return ""
     if node.software == "zookeeper":
         client_port = node.settings.get("clientPort")
-        return (
-            (client_port.or_else("") or "") if client_port is not None and host_port == 2181 else ""
-        )
+        return client_port.or_else("") if client_port is not None and host_port == 2181 else ""
     bound_ports = [
         candidate.port.or_else(None)
         for candidate in listeners(node)

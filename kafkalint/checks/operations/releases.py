@@ -42,7 +42,7 @@ def moved_image(node: Node) -> Value[str]:
     """Return the replacement for an image that Docker Hub does not have, or absent."""
     image = node.container.image if node.container else None
     reference = image.reference if image and not image.is_base else known("", node.anchor)
-    text = reference.or_else("") or ""
+    text = reference.or_else("")
     if (
         image
         and image.family

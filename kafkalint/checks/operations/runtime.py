@@ -263,7 +263,7 @@ def memory_limit(node: Node) -> Value[int]:
 def endless_gc_log(node: Node) -> Value[str]:
     """Return the option that makes Java write a log of its garbage collection without a limit."""
     for option in node.jvm_options:
-        text = option.or_else("") or ""
+        text = option.or_else("")
         if (log_option := _GC_LOG.search(text)) and "+UseGCLogFileRotation" not in text:
             return known(log_option[0].split()[0], *option.origins)
     return absent(node.anchor)

@@ -195,7 +195,7 @@ def _unused_mechanisms(node: Node) -> Problems:
     mechanisms = node.settings.get(_MECHANISMS, absent())
     protocols = [str(listener.protocol.or_else("SASL")) for listener in listeners(node)]
     is_chosen = mechanisms.provenance is Provenance.EXPLICIT and mechanisms.data != "GSSAPI"
-    if node.cluster.platform == "helm" or placeholder(mechanisms.or_else("") or ""):
+    if node.cluster.platform == "helm" or placeholder(mechanisms.or_else("")):
         return  # the chart writes its own values, or a template others
     if is_chosen and protocols and not any("SASL" in protocol for protocol in protocols):
         yield Problem("sasl-unused", mechanisms.origins, value=mechanisms)
@@ -318,7 +318,7 @@ def _references(owner: Node | RelatedService) -> Iterator[ConfigReference]:
 
 def _listed_providers(owner: Node | RelatedService) -> list[str]:
     """Return the names in config.providers."""
-    names = (owner.settings.get(_PROVIDERS_KEY, absent()).or_else("") or "").split(",")
+    names = owner.settings.get(_PROVIDERS_KEY, absent()).or_else("").split(",")
     return [name.strip() for name in names if name.strip()]
 
 

@@ -219,7 +219,7 @@ def _directory(path: str) -> str:
 
 def _advertised_hosts(cluster: Cluster) -> set[str]:
     hosts = {
-        (listener.advertised_host.or_else("") or "").lower()
+        listener.advertised_host.or_else("").lower()
         for node in cluster.nodes
         for listener in listeners(node)
     }

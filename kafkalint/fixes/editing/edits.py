@@ -335,7 +335,7 @@ def _possible_alert_edits(
     on_kafka = [
         alert.anchor
         for alert in reversed(cluster.monitoring.alerts)
-        if alert.system == "prometheus" and signals.is_kafka_metric(alert.metric.or_else("") or "")
+        if alert.system == "prometheus" and signals.is_kafka_metric(alert.metric.or_else(""))
     ]
     for location in text_ranges(on_kafka, source):
         text = location.text

@@ -79,7 +79,7 @@ def _connect_health_check(node_plan: NodePlan, plan: SecurityPlan, draft: Draft)
     if node.container is None:
         return
     health_check = node.container.healthcheck
-    command = health_check.or_else("") or ""
+    command = health_check.or_else("")
     move = _addressed_move(plan, command)
     if move is None or not _SERVER_OPTION.search(command):
         return
@@ -137,7 +137,7 @@ def _is_mutual(moves: Mapping[str, ListenerMigration]) -> bool:
 
 def _moves_by_variable(container: Container, plan: SecurityPlan) -> dict[str, ListenerMigration]:
     """Return the move of the listener that each variable addresses; "" stands for the command."""
-    texts = {variable.name: variable.value.or_else("") or "" for variable in container.variables}
+    texts = {variable.name: variable.value.or_else("") for variable in container.variables}
     texts[""] = f"{container.entrypoint.or_else('')} {container.command.or_else('')}"
     moves = {}
     for name, text in texts.items():

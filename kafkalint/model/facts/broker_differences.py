@@ -92,7 +92,7 @@ def _ensembles(values: list[Value[object]]) -> list[Value[object]]:
 
     Lists of several servers that have none in common are two ensembles.
     """
-    server_sets = [_servers(str(value.or_else("") or "")) for value in values]
+    server_sets = [_servers(str(value.or_else(""))) for value in values]
     ensembles = [servers for servers in server_sets if len(servers) > 1]
     if any(one.isdisjoint(other) for one, other in combinations(ensembles, 2)):
         return values

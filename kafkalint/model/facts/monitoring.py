@@ -237,7 +237,7 @@ def has_alerts(cluster: Cluster) -> Value[bool]:
 @fact
 def signals(alert: Alert) -> Value[tuple[str, ...]]:
     """Return the signals that it watches."""
-    labels = {name: value.or_else("") or "" for name, value in alert.dimensions.items()}
+    labels = {name: value.or_else("") for name, value in alert.dimensions.items()}
     return alert.metric.map(lambda name: kafka_signals.watched(name, labels, alert.functions))
 
 

@@ -604,7 +604,7 @@ def is_sample(cluster: Cluster) -> bool:
     if cluster.platform != "vm" or not cluster.nodes:
         return False
     for node in cluster.nodes:
-        texts = {key: value.or_else("") or "" for key, value in node.settings.items()}
+        texts = {key: value.or_else("") for key, value in node.settings.items()}
         if node.container is not None or not distribution.is_sample(texts):
             return False
     return True

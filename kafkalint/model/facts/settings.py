@@ -76,7 +76,7 @@ def text_of(node: Node, key: str) -> Value[str]:
         is_open = node.incomplete_reason and (node.open_keys is None or key in node.open_keys)
         reason = not_set_here(key, node.incomplete_reason)
         return unknown(reason, node.anchor) if is_open else absent(node.anchor)
-    gap = placeholder(value.or_else("") or "")
+    gap = placeholder(value.or_else(""))
     if gap:
         return unknown(no_value(gap), *value.origins)
     return value.map(str.strip)

@@ -145,7 +145,7 @@ def listener_addresses(node: Node) -> Iterator[str]:
 
 
 def _text(node: Node, key: str) -> str:
-    return (node.settings.get(key, absent()).or_else("") or "").strip()
+    return node.settings.get(key, absent()).or_else("").strip()
 
 
 def external_ensemble_reason(host: str) -> Reason:

@@ -371,7 +371,7 @@ def _mirrors(
 def _cluster_for_alias(
     service: RelatedService, alias: str, by_address: Mapping[str, Cluster]
 ) -> Cluster | None:
-    servers = service.settings.get(f"{alias}.bootstrap.servers", absent()).or_else("") or ""
+    servers = service.settings.get(f"{alias}.bootstrap.servers", absent()).or_else("")
     for address in map(str.strip, servers.lower().split(",")):
         service_name = _END_OF_NAME.split(address)[0]  # the name of a Kubernetes Service
         if cluster := by_address.get(address) or by_address.get(service_name):

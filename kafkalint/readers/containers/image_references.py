@@ -19,7 +19,7 @@ _DIGEST = regex(r"@(sha\d+:[0-9a-fA-F]+)\Z")
 def parse_image(reference: Value[str]) -> Image:
     """Parse an image reference, keeping unresolved variables in the repository."""
     origins = reference.origins
-    parts = _image_parts(reference.or_else("") or "")
+    parts = _image_parts(reference.or_else(""))
     tag: Value[str] = absent(*origins)
     if parts.tag:
         tag = literal(Value(parts.tag, origins))

@@ -253,7 +253,7 @@ def family_of(image: Image | None) -> Family | None:
     """Return the family of an image, or None if it is not recognised."""
     if image is None or not image.repository:
         return None
-    return recognise(image.repository, image.tag.or_else("") or "")
+    return recognise(image.repository, image.tag.or_else(""))
 
 
 def _role_of_unknown_image(

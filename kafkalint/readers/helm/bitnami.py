@@ -295,7 +295,7 @@ def _jaas_configs(
         user_key, user, mechanism_key = _SASL_USERS[purpose]
         if configured_user := values.written(f"sasl.{user_key}"):
             user = configured_user.or_else("${user}")
-        mechanism = (values.text(f"sasl.{mechanism_key}").or_else("") or "").lower()
+        mechanism = values.text(f"sasl.{mechanism_key}").or_else("").lower()
         if mechanism.startswith("scram"):
             login_modules[mechanism] = "scram.ScramLoginModule"
 

@@ -261,9 +261,7 @@ def _pod(resource: KubernetesObject) -> Field:
 def _missing_security(port: int, container: Field, listeners: Sequence[StrimziListener]) -> str:
     for listener in listeners:
         if listener.port.or_else(None) == port and _is_unsecured(container):
-            return (
-                "TLS" if listener.tls.or_else(False) else listener.authentication.or_else("") or ""
-            )
+            return "TLS" if listener.tls.or_else(False) else listener.authentication.or_else("")
     return ""
 
 

@@ -44,7 +44,7 @@ def _generate(draft: ImageConfiguration) -> None:
 
 def _number(draft: ImageConfiguration, key: str, value: Value[str]) -> None:
     """Write semicolon-separated entries as `key.1`, `key.2` and so on."""
-    text = value.or_else("") or ""
+    text = value.or_else("")
     if not value.is_known or any(map(is_placeholder, text.split(";"))):
         draft.settings[f"{key}.1"] = literal(value)
         return

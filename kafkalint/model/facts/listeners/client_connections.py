@@ -196,7 +196,7 @@ def is_unreachable_for_controller(listener: Listener) -> bool:
     container = listener.node.container
     if container is None or not has_own_network(container) or is_kraft(node).or_else(True):
         return False
-    host = listener.advertised_host.or_else("") or ""
+    host = listener.advertised_host.or_else("")
     port = listener.advertised_port
     bound = {other.port.or_else(None) for other in listeners(node)}
     is_open = not port.is_known or None in bound or port.data in bound

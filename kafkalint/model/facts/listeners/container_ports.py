@@ -170,14 +170,14 @@ def is_on_host_network(container: Container | None) -> bool:
 
 def is_in_network_of_another(container: Container) -> bool:
     """Return whether the container has the addresses and ports of another one."""
-    return (container.network_mode.or_else("") or "").startswith(("service:", "container:"))
+    return container.network_mode.or_else("").startswith(("service:", "container:"))
 
 
 def has_own_network(container: Container | None) -> bool:
     """Return whether localhost in the container is neither the host's nor another container's."""
     if container is None or container.network_mode.is_unknown:
         return False
-    mode: str = container.network_mode.or_else("") or ""
+    mode = container.network_mode.or_else("")
     return mode not in ("host", "none") and not mode.startswith(("service:", "container:", "pod:"))
 
 
@@ -324,7 +324,7 @@ def _runs_scripts(container: Container) -> bool:
     """Return whether a custom command, script or library may open other ports."""
     if not container.command.is_absent or not container.entrypoint.is_absent:
         return True
-    targets = (mount.target.or_else("") or "" for mount in container.mounts)
+    targets = (mount.target.or_else("") for mount in container.mounts)
     scripts = (target for target in targets if not target.endswith("/docker.sock"))
     return any(target.endswith((".sh", ".jar")) or "docker" in target for target in scripts)
 
@@ -380,7 +380,7 @@ def mentioned_ports(node: Node) -> frozenset[int]:
 
 def _has_client_port(node: Node) -> bool:
     return "clientPort" in node.settings or any(
-        key.startswith("server.") and ";" in (value.or_else("") or "")
+        key.startswith("server.") and ";" in value.or_else("")
         for key, value in node.settings.items()
     )
 
@@ -496,7 +496,7 @@ def misdirected_port(node: Node) -> Port | None:
     targets = {port.target.data for port in container.ports}
     bound = {listener.port.data for listener in advertised if listener.port.is_known}
     for listener in advertised:
-        host = str(listener.advertised_host.or_else("") or "")
+        host = listener.advertised_host.or_else("")
         is_unpublished = listener.port.is_known and listener.port.data not in targets
         if not is_unpublished or not is_published_host(host, container):
             continue

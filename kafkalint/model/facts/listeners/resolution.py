@@ -130,7 +130,7 @@ def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
     mapping = protocol_map(node)
     if not mapping.is_known or mapping.is_default or is_broker(node).is_false:
         return ()
-    controllers = controller_listener_names(node).or_else(()) or ()
+    controllers = controller_listener_names(node).or_else(())
     names = [name for name in mapping.data if name not in controllers and "CONTROLLER" not in name]
     protocols = {mapping.data[name] for name in names}
     if len(protocols) != 1 or any(map(placeholder, (*names, *protocols))):
@@ -415,7 +415,7 @@ def extended_protocol_map(node: Node, more: Mapping[str, str]) -> str:
     else:
         protocols = {listener.name: listener.protocol.or_else("") for listener in listeners(node)}
         if controllers := node.settings.get("controller.listener.names"):
-            for name in (controllers.or_else("") or "").split(","):
+            for name in controllers.or_else("").split(","):
                 protocols.setdefault(name.strip().upper(), "PLAINTEXT")
         names = {name for name, protocol in protocols.items() if protocol in PROTOCOLS}
         entries = [f"{name}:{protocols[name]}" for name in protocols if name in names]
@@ -523,7 +523,7 @@ def _plaintext_by_default(node: Node, names: Sequence[str]) -> frozenset[str]:
     """Return the controller listeners that Kafka maps to PLAINTEXT by default, since 3.1."""
     if versions.at_least(node.version, "3.1").is_false or not is_kraft(node).or_else(False):
         return frozenset()
-    listed = effective(node, "controller.listener.names").or_else(()) or ()
+    listed = effective(node, "controller.listener.names").or_else(())
     controllers = [str(item).upper() for item in listed]
     secure = any(name in PROTOCOLS and name != "PLAINTEXT" for name in (*controllers, *names))
     return frozenset() if secure else frozenset(controllers)

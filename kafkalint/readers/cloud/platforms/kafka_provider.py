@@ -38,7 +38,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
     if resources:
         topics = stack.of_type("kafka_topic")
         is_confluents = any(
-            ".confluent.cloud" in (text(address).or_else("") or "") for address in _addresses(stack)
+            ".confluent.cloud" in text(address).or_else("") for address in _addresses(stack)
         )
         named = _kafka.external_cluster_fields(
             stack, "the cluster of these topics and ACLs", "kafka", resources

@@ -148,7 +148,7 @@ def read(container: Field, pod: Pod, resources: Resources) -> Environment:
 
 def _undefined(value: Value[str], variables: Mapping[str, Value[str]]) -> str:
     """Return the first `$(NAME)` reference to an undefined variable, if any."""
-    for match in _REFERENCE.finditer(value.or_else("") or ""):
+    for match in _REFERENCE.finditer(value.or_else("")):
         name = match[2]
         if name and name not in variables and not _SERVICE_LINK.search(name):
             return match[0]
@@ -157,7 +157,7 @@ def _undefined(value: Value[str], variables: Mapping[str, Value[str]]) -> str:
 
 def _shell_reference(value: Value[str], names: Collection[str]) -> str:
     """Return the first reference to one of `names` that only a shell would expand."""
-    references = _SHELL_REFERENCE.finditer(value.or_else("") or "")
+    references = _SHELL_REFERENCE.finditer(value.or_else(""))
     return next((match[0] for match in references if (match[1] or match[2]) in names), "")
 
 

@@ -106,7 +106,7 @@ def service_ports(
 def _referenced_hosts(variables: Mapping[str, Value[str]]) -> set[str]:
     hosts: set[str] = set()
     for name, value in variables.items():
-        text = str(value.or_else("") or "")
+        text = value.or_else("")
         hosts.update(address.host for address in find_addresses(text))
         if name.endswith("HOST_NAME") and text:
             hosts.add(text)

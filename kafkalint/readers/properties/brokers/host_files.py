@@ -465,7 +465,7 @@ def _entry_text(node: Node, key: str) -> Value[str] | None:
 
 def release_of(path: Value[str]) -> Value[str]:
     """Return the Kafka release that a directory in a path or command is named after."""
-    unpacked = _UNPACKED.search(path.or_else("") or "")
+    unpacked = _UNPACKED.search(path.or_else(""))
     if unpacked is None:
         return absent()
     if unpacked["kafka"]:

@@ -43,7 +43,7 @@ def _clusters(file: SourceFile, workspace: Workspace) -> Iterator[Cluster]:
 
 def _sets_replication_factor(program: RelatedService) -> bool:
     """Return whether a service with several bootstrap servers sets a replication factor."""
-    servers = program.settings.get("bootstrap.servers", absent()).or_else("") or ""
+    servers = program.settings.get("bootstrap.servers", absent()).or_else("")
     return "," in servers and any(
         key.endswith("replication.factor") and not value.is_default
         for key, value in program.settings.items()

@@ -193,7 +193,7 @@ def _nodes(
 ) -> Iterator[Node]:
     """Yield one node per broker, spread over the zones, or one per zone in a large cluster."""
     broker_count = brokers.or_else(0)
-    zone_names = zones.or_else(()) or ()
+    zone_names = zones.or_else(())
     release = text(resource.value("kafka_version"))  # "3.7.x.kraft"
     version = release.map(versions.minor)
     if release.is_known and not version.data:
