@@ -10,7 +10,7 @@ import logging
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from kafkalint import readers
 from kafkalint.audit import Options, audit_paths, load_rules
@@ -21,7 +21,6 @@ from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.core import log, paths
 from kafkalint.core.errors import InputError, UnavailableError, UsageError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.readers.commands import may_have_commands

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Container
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kafkalint.core import paths
-from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report
 
 

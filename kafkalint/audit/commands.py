@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import cache, partial
 from posixpath import basename
 
@@ -15,7 +16,6 @@ from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.reading import ClustersByUnit
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.commands import CommandEffect, DeployedEffect

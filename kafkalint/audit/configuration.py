@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property
 
 from kafkalint.audit.configuration_types import ClusterEntry, FileValues, LiveEntry, OptionDefaults
@@ -18,7 +19,7 @@ from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.errors import FileError, InputError, UnavailableError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import Record, replace
+from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import FOR_PRODUCTION, Environment

@@ -4,10 +4,11 @@ The parser keeps every scalar as the text that was written, including numbers an
 """
 
 from collections.abc import Mapping, Sequence
+from dataclasses import field
 from typing import NotRequired, TypedDict
 
 from kafkalint.core.environments import EnvironmentName
-from kafkalint.core.record import Record, field
+from kafkalint.core.record import Record
 
 LiveEntry = TypedDict(
     "LiveEntry",

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import field
 
 from kafkalint.audit.configuration_types import LiveEntry
 from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason
-from kafkalint.core.record import Record, field
+from kafkalint.core.record import Record
 from kafkalint.workspace.exclusion import PathPatterns
 
 

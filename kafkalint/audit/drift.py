@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 from kafkalint.audit.evaluation import evaluate, load_rules
 from kafkalint.audit.options import Options
@@ -13,7 +14,6 @@ from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.problems import Effect
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
 from kafkalint.engine.comparison import effects

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from functools import cache, partial
 
 from kafkalint.audit.addresses import with_addresses
@@ -14,7 +15,6 @@ from kafkalint.audit.solutions import with_assignments, with_outlines
 from kafkalint.core import crashes, log
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
-from kafkalint.core.record import replace
 from kafkalint.core.values import HIDDEN, Origin
 from kafkalint.engine import environments, evaluation, readiness, requirements
 from kafkalint.engine.findings import AUTO, Report

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import is_piped
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster

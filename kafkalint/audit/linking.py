@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain
 from typing import NamedTuple
 
@@ -15,7 +16,6 @@ from kafkalint.audit.reading import ClustersByUnit, Parts, files_of
 from kafkalint.core import crashes, paths
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
 from kafkalint.model import Cluster
 from kafkalint.readers.assembly import join, report_scope

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import field, replace
 
 from kafkalint.audit.configuration import Configuration
 from kafkalint.core.environments import EnvironmentChoice
 from kafkalint.core.errors import InputError, UnreadableError, UsageError
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import Record, field, replace
+from kafkalint.core.record import Record
 from kafkalint.engine.findings import Environment
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
 from kafkalint.readers.terraform.layout import TFVARS_ENDINGS

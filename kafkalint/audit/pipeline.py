@@ -6,6 +6,7 @@ import gc
 import logging
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import cache, partial
 
 from kafkalint.audit.declarations import is_within
@@ -17,7 +18,6 @@ from kafkalint.audit.reading import Parts, read
 from kafkalint.audit.units import STANDARD_INPUT, discover
 from kafkalint.core import crashes, log
 from kafkalint.core.notices import Notice
-from kafkalint.core.record import replace
 from kafkalint.core.values import is_piped
 from kafkalint.engine.comparison import effects
 from kafkalint.engine.findings import Report

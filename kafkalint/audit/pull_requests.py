@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache, partial
 
 from kafkalint.audit import Options, audit_paths, load_rules
@@ -17,7 +17,6 @@ from kafkalint.core import crashes
 from kafkalint.core.errors import UnavailableError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine import baseline

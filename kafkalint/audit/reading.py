@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint import readers
@@ -14,7 +15,6 @@ from kafkalint.core import crashes
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
-from kafkalint.core.record import replace
 from kafkalint.engine import environments
 from kafkalint.engine.findings import AUTO
 from kafkalint.knowledge.secrets.detection import without_secret

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping
+from dataclasses import replace
 
 from kafkalint.core import crashes
-from kafkalint.core.record import replace
 from kafkalint.engine.findings import Finding, Report, Solution
 from kafkalint.fixes.outlines import Outliner
 from kafkalint.fixes.short_fixes import Speller

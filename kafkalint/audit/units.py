@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import field, replace
 from functools import cached_property
 
 from kafkalint import readers
@@ -13,7 +14,7 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import Record, field, replace
+from kafkalint.core.record import Record
 from kafkalint.readers.helm import enclosing_chart
 from kafkalint.workspace import discovery, disk
 from kafkalint.workspace.boundary import Boundary

@@ -5,11 +5,11 @@ from __future__ import annotations
 import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable
+from dataclasses import field
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core import shell_words
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value, absent, all_origins, any_of, derive, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.model import (

@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable
+from dataclasses import field
 from typing import Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.settings.hazards import topic_hazards
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Origin,

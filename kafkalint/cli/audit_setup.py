@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import click
 from click.core import ParameterSource
 
@@ -11,7 +13,6 @@ from kafkalint.audit.log_messages import log_options
 from kafkalint.audit.options import with_variables
 from kafkalint.cli.arguments import BaselineArguments, FileArguments, SelectionArguments
 from kafkalint.cli.configured import configuration_of
-from kafkalint.core.record import replace
 from kafkalint.workspace.workspace import report_path
 
 

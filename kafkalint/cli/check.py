@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 
 import click
@@ -23,7 +24,6 @@ from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
-from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 import click
@@ -16,7 +17,6 @@ from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.core import log
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import UsageError, did_you_mean
-from kafkalint.core.record import replace
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report

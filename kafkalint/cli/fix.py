@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import click
@@ -21,7 +22,6 @@ from kafkalint.core import paths
 from kafkalint.core.errors import UsageError
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.problems import Effect
-from kafkalint.core.record import replace
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine import requirements

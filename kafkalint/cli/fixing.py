@@ -5,10 +5,10 @@ from __future__ import annotations
 import logging
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import nullcontext
+from dataclasses import replace
 
 from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core import log
-from kafkalint.core.record import replace
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.fixes.editing.diff import Patch, unified_diff
 from kafkalint.fixes.editing.hcl_edits import keep_alignment

@@ -6,6 +6,7 @@ import os
 import re
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from typing import NamedTuple
 from urllib.parse import quote
 
@@ -35,7 +36,6 @@ from kafkalint.core.errors import InputError, KafkalintError, UsageError
 from kafkalint.core.limits import limited_memory
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase, verbatim
-from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report, UnreadCluster
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster

@@ -10,6 +10,7 @@ import gc
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
@@ -21,7 +22,6 @@ from kafkalint.audit.baselines import with_baseline
 from kafkalint.cli import audit_setup, check, explaining, options
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import Edit, Finding, Report

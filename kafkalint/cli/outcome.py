@@ -6,6 +6,7 @@ import io
 import logging
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -22,7 +23,6 @@ from kafkalint.core import log, paths
 from kafkalint.core.crashes import contained
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
-from kafkalint.core.record import replace
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Verdict

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import click
@@ -17,7 +18,6 @@ from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.core import paths, shell_words
 from kafkalint.core.errors import UsageError
-from kafkalint.core.record import replace
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.core.visible import visible
 from kafkalint.engine.rules.problem_type import Severity

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import dataclass_transform
-
-__all__ = ["Record", "Syntax", "field", "replace"]
 
 
 @dataclass_transform(eq_default=False, frozen_default=True, field_specifiers=(field,))

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain
 from typing import NamedTuple
 
@@ -20,7 +21,7 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, joined, phrase
-from kafkalint.core.record import Record, replace
+from kafkalint.core.record import Record
 from kafkalint.core.visible import visible_json
 from kafkalint.engine.expression.expression import reset_budget
 from kafkalint.engine.findings import Finding, Report

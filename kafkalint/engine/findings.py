@@ -5,7 +5,7 @@ from __future__ import annotations
 import shlex
 from collections import defaultdict
 from collections.abc import Callable, Container, Hashable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from hashlib import sha256
 from typing import Any, Final, NamedTuple
@@ -16,7 +16,7 @@ from kafkalint.core.environments import EnvironmentChoice, EnvironmentName, with
 from kafkalint.core.notices import INCOMPLETE_KINDS, Notice, first_per_chart
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
 from kafkalint.core.problems import Effect
-from kafkalint.core.record import Record, field, replace
+from kafkalint.core.record import Record
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import HIDDEN, Origin
 from kafkalint.engine.requirements import Checklist, Status, Verdict, in_order

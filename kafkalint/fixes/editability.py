@@ -12,7 +12,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from kafkalint.core import crashes, log, record
+from kafkalint.core import crashes, log
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.engine import requirements
@@ -100,5 +100,5 @@ def _as_fix_sees(audit: Audit, *, is_new: bool) -> Audit:
     if not audit.sources.suffices_for_fix:
         return audit.sources.audit_for_fix({}, is_new=is_new, all_rules=False)
     # The review of an edit adds its crashes to the notices.
-    report = record.replace(audit.report, notices=[*audit.report.notices])
+    report = replace(audit.report, notices=[*audit.report.notices])
     return Audit(report, replace(audit.sources, is_new=is_new))

@@ -8,10 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from collections.abc import Container as Keys
 from copy import copy
+from dataclasses import field, replace
 from typing import Literal, NamedTuple, Self
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import Record, field, replace
+from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import platforms

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from kafkalint.core.phrases import NO_REASON, Reason
-from kafkalint.core.record import Record, field
+from kafkalint.core.record import Record
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.kinds import DefinitionKind, MountKind
 from kafkalint.syntax import tree_node

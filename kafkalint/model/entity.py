@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import field
 from typing import Any
 
-from kafkalint.core.record import Record, field
+from kafkalint.core.record import Record
 from kafkalint.core.sentences import quoted_name
 from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible

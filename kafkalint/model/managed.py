@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import field
 
 from kafkalint.core.phrases import NO_REASON, Reason
-from kafkalint.core.record import Record, field
+from kafkalint.core.record import Record
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.addresses import Address

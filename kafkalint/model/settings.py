@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from kafkalint.core.record import field
+from dataclasses import field
+
 from kafkalint.core.values import Value, absent
 from kafkalint.model.cluster import Node
 from kafkalint.model.entity import Entity

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import fields, is_dataclass
+from dataclasses import field, fields, is_dataclass
 from typing import Any
 
 from kafkalint.core.comparison import pair_by_key
 from kafkalint.core.phrases import Reason
-from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.model.cluster import Cluster, Configured, Source, Topic
 from kafkalint.model.entity import Entity

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import is_dataclass
+from dataclasses import is_dataclass, replace
 from functools import cache, cached_property, partial
 from itertools import groupby
 from operator import itemgetter
@@ -18,7 +18,7 @@ from typing import Any
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason
 from kafkalint.core.quoting import split_value
-from kafkalint.core.record import Record, replace
+from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
 from kafkalint.core.visible import visible

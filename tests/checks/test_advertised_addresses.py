@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from model_builders import HERE, cluster, kafka, outcome, written
 
 from kafkalint.checks.listeners.advertised import advertised_addresses
 from kafkalint.core.phrases import verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Cluster, Container, Node, Port, RelatedService, Running, Variable

@@ -7,13 +7,13 @@ import json
 import shlex
 import shutil
 import subprocess
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
 from kafkalint import audit, reporters
 from kafkalint.core import shell_words
-from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report, Solution
 from kafkalint.fixes.cluster_commands import MAX_SUBJECTS
 from kafkalint.readers.live import model, snapshot

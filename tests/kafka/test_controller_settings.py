@@ -7,6 +7,7 @@ becomes of topics.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -24,7 +25,6 @@ from harness.shapes import Place, kraft
 
 from kafkalint import audit
 from kafkalint.checks.durability import mismatched_on_controllers
-from kafkalint.core.record import replace
 from kafkalint.core.values import known
 from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model

@@ -11,6 +11,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
@@ -34,7 +35,6 @@ from msgspec import structs
 from kafkalint import audit
 from kafkalint.advice.recommendations import remedies
 from kafkalint.core.phrases import NO_REASON
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
 from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model

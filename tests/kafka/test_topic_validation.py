@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from concurrent.futures import Future
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,6 @@ from values import of_topics
 
 from kafkalint import audit
 from kafkalint.checks.topics import invalid_definition
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
 from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
@@ -13,7 +14,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from kafkalint.core.notices import Notice
-from kafkalint.core.record import replace
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import load

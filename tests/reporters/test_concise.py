@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import io
+from dataclasses import replace
 
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.reporters import load
 from tests.reporters.reports import report

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +16,6 @@ from multitool import Multitool
 from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.engine.findings import Report, Undecided
 from kafkalint.engine.rules import catalogue

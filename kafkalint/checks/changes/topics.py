@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any, Final, Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
@@ -12,7 +13,6 @@ from kafkalint.checks.changes.transitions import broker_pairs
 from kafkalint.core.comparison import differs
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, known
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings

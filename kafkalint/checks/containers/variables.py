@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import field
 from functools import lru_cache
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import intended_name
-from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, collect, known, unknown
 from kafkalint.knowledge import images, versions

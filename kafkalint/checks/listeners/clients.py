@@ -7,13 +7,13 @@ listener that answered advertises. Both addresses have to work from the client's
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from re import Match
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import jaas

@@ -7,13 +7,13 @@ open files to the hard one when it starts, so only the hard one counts.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import field
 from typing import Any
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.containers.startup import tool_probes
 from kafkalint.checks.containers.variables import EnvironmentVariable, family_of, opened_port
 from kafkalint.core.phrases import NO_REASON, phrase
-from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import field
 from functools import cache
 from typing import NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value, all_origins, known
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Setting, Topic

@@ -9,11 +9,11 @@ reference itself for the value. Other tools fill in `${NAME}` and `${NAME:-defau
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import field
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.settings.validity import address_typo, conflict, is_at_least, version_origins
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import field
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Provenance,

@@ -5,14 +5,13 @@ from __future__ import annotations
 import inspect
 import re
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kafkalint.audit import examples
 from kafkalint.cli import fixing
 from kafkalint.cli.invocation import Invocation
 from kafkalint.cli.pages import migration_page
 from kafkalint.core.environments import ENVIRONMENTS
-from kafkalint.core.record import replace
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import product
 from operator import attrgetter
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.problems import Effect
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names

@@ -5,11 +5,11 @@ from __future__ import annotations
 import glob
 import json
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Effect
-from kafkalint.core.record import replace
 from kafkalint.engine import evaluation
 from kafkalint.engine.evaluation.locations import IsInRepository, any_file
 from kafkalint.engine.findings import Environment, Finding, Report

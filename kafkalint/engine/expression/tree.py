@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import typing
 from collections.abc import Callable, Iterable
+from dataclasses import field
 from typing import Any
 
 from kafkalint.core.errors import did_you_mean
-from kafkalint.core.record import Syntax, field
+from kafkalint.core.record import Syntax
 
 Environment = dict[str, Any]
 """Names to entities or plain data; "#" holds what is left of the work allowed."""

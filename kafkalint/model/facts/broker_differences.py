@@ -8,9 +8,9 @@ differ during a rolling upgrade (versions, protocol versions) are left out.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import field
 from itertools import combinations
 
-from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge.definitions.settings import alternatives, relations, scaled
 from kafkalint.model import Cluster, Entity, Node

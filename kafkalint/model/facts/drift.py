@@ -8,11 +8,11 @@ file without a restart of the broker.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from typing import Any, Literal, NamedTuple, TypedDict, Unpack
 
 from kafkalint.core import shell_words
 from kafkalint.core.comparison import differs, pair_by_key
-from kafkalint.core.record import replace
 from kafkalint.core.values import HIDDEN, Origin, Value, absent, all_origins, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.knowledge.config_commands import KEY, alter_arguments

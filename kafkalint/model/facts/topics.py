@@ -7,10 +7,10 @@ ShareCoordinatorConfig).
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any, Final, NamedTuple, TypeVar, overload
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import versions

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 import msgspec
@@ -11,7 +12,6 @@ import msgspec
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import Reason, joined, phrase, verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value, unknown

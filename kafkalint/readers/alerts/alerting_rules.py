@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple, TypeVar
 
 from kafkalint.core import bounded_patterns
@@ -15,7 +16,6 @@ from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Alert

@@ -6,8 +6,8 @@ Source for Datadog: docs.datadoghq.com/containers, "Integrations" for Kubernetes
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.knowledge import signals

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Alert
 from kafkalint.syntax import datadog_query, placeholders, promql

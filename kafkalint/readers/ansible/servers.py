@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from posixpath import basename, dirname, splitext
 from typing import Literal, NamedTuple
 
@@ -12,7 +13,6 @@ from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, Unit

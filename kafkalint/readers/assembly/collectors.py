@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import partial
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Cluster, Node, platform_of

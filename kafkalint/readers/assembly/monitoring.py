@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import partial
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import signals
 from kafkalint.model import Alert, Cluster, Gaps, ScrapeTarget

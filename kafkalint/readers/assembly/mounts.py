@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from posixpath import basename
 
 from kafkalint.core import paths
-from kafkalint.core.record import replace
 from kafkalint.model import Cluster
 from kafkalint.model.inputs import UnreadInput
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
-from kafkalint.core.record import replace
 from kafkalint.model import Cluster
 
 

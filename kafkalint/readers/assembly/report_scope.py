@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set
+from dataclasses import replace
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import Cluster

@@ -7,9 +7,9 @@ The files never replace anything that the cluster reports.
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.model import Cluster, Listener, Node, Running, platform_of

@@ -6,9 +6,9 @@ Only references within the stack are resolved here. `assembly` links the alerts 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from kafkalint.core.phrases import Reason
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge import signals

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Alert

@@ -8,14 +8,14 @@ time it is written, as in Terraform's own JSON.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from heapq import merge
 from typing import Any
 
 from kafkalint.core.errors import ReasonError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import Record, field
+from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import not_set_here
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown

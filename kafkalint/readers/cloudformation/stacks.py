@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -11,7 +12,6 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import NO_REASON, Argument, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.model.cluster import StackState

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 from functools import partial
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.model import Topic

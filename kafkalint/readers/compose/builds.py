@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import contextlib
 import json
+from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.notices import Notice
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.knowledge.images import recognise
 from kafkalint.model import Image

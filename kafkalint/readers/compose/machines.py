@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from kafkalint.core.hosts import is_local
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Cluster, Node
 from kafkalint.model.addresses import voter_host

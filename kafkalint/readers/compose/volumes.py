@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model import Mount

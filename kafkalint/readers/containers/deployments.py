@@ -5,12 +5,12 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.knowledge.roles import ServiceRole

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Value

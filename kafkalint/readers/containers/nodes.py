@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from posixpath import dirname
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import invalid_value
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown

@@ -8,10 +8,10 @@ configmap.yaml of each role; before chart 24, templates/statefulset.yaml and _he
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, all_origins, derive, known, unknown
 from kafkalint.knowledge import images, versions
 from kafkalint.model import Container, Image, Node, Pod, Port, Variable

@@ -6,10 +6,10 @@ Source: the chart's templates/metrics.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, any_of, known, unknown
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.model.cluster import Collector, MonitoringResource

@@ -10,11 +10,11 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from pathlib import PurePosixPath
 
 from kafkalint.core.hosts import is_zone_label
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import ZonePlacement
 from kafkalint.model.inputs import Caveat

@@ -6,9 +6,9 @@ Source for cp-helm-charts: charts/cp-kafka/templates/statefulset.yaml.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from kafkalint.core.phrases import Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import charts
 from kafkalint.model import Cluster, Container, Node, Pod, RelatedService, Topic

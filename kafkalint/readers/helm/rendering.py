@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
-from kafkalint.core.record import replace
 from kafkalint.readers import helm
 from kafkalint.readers.interface import Rendering, Selection, SourceFile
 from kafkalint.workspace.discovery import Claims, Discovery

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any, Literal, NamedTuple, TypeVar
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
 from kafkalint.core.phrases import Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import (
     Origin,
     Provenance,

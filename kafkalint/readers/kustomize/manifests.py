@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.model import Cluster, DeclaredResource
 from kafkalint.model.kubernetes.resources import DuplicateKeys, KubernetesResource

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.cloud.typed_arguments import boolean, refers_to

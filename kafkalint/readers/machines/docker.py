@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from posixpath import dirname
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, absent, known
 from kafkalint.knowledge.images import Family
 from kafkalint.knowledge.images.configuration import conceal

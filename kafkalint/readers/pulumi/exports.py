@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.cluster import StackState

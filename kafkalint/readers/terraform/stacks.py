@@ -6,6 +6,7 @@ import posixpath
 import sys
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from functools import reduce
 from typing import NamedTuple
@@ -18,7 +19,6 @@ from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.prefixes import common_prefix
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge.platforms import all_platforms, keywords

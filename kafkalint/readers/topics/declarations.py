@@ -7,7 +7,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar
 
-from kafkalint.core import record
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
@@ -68,7 +67,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         word = environment_word(topic.anchor.path)
         # Files for production complete those that name no environment.
         environment = target.environment or ("" if environment_of(word) == "production" else word)
-        managed = record.replace(topic, manager=target.tool.lower())
+        managed = replace(topic, manager=target.tool.lower())
         groups.setdefault(replace(target, environment=environment), []).append(managed)
     reading.clusters.extend(_cluster(target, topics) for target, topics in groups.items())
     return reading

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from model_builders import HERE, cluster, kafka, zookeeper
 
 from kafkalint.checks.listeners.startup import listener_config
 from kafkalint.core.phrases import verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.values import absent, known, unknown
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Listener, Node, Port

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from model_builders import HERE, cluster, contained, kafka, mount, zookeeper
 
 from kafkalint.checks.storage import gets_id_from_zookeeper
 from kafkalint.core.phrases import verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.values import known, unknown
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Directory, Mount, Node

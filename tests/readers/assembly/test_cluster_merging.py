@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.model import Cluster, Container, Gaps, Node, RelatedService, Topic
 from kafkalint.readers.assembly.join import assemble

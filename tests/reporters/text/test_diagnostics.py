@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import io
 import re
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity

@@ -7,9 +7,9 @@ Replicas that a reassignment is still copying count neither as missing nor as pr
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import field
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import field
 from kafkalint.core.values import Origin, Value, all_origins, known, unknown
 from kafkalint.model import Cluster, Entity, Node, Partition, Topic
 from kafkalint.model.facts import fact, once, once_per_key, subject

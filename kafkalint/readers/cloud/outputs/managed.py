@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kafkalint.core import render_commands
 from kafkalint.core.phrases import NO_REASON, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge.platforms import platform
 from kafkalint.model import Cluster, platform_of

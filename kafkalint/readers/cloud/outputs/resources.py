@@ -9,12 +9,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TypeGuard
 
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud.outputs.document import (

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, is_piped, known, unknown
 from kafkalint.model import Cluster, Gaps, Layout, Node, Source

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
-from kafkalint.core.record import replace
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Origin, Value, absent, all_origins, known, unknown
 from kafkalint.model import Cluster, Listener, Node

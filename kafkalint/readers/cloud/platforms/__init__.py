@@ -13,12 +13,12 @@ from __future__ import annotations
 import importlib
 import pkgutil
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from functools import cache
 from typing import Protocol, cast
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.record import replace
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Cluster, Gaps, Unit
 from kafkalint.readers.cloud import alerts

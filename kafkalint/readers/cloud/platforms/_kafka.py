@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, any_of, known

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from kafkalint.core.phrases import phrase, verbatim
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.platforms import PlatformName

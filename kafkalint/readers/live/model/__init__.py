@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import Any
 
 from msgspec import structs
@@ -14,7 +15,6 @@ from msgspec import structs
 from kafkalint.core.crashes import notice, skip_crash
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, absent, known, unknown
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.platforms import Platform, PlatformName

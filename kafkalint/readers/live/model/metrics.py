@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
+from dataclasses import replace
 from datetime import datetime
 
 from msgspec import structs
 
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge import msk_metrics, platforms
 from kafkalint.model import Cluster, ConsumerGroup

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import NamedTuple, Never, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model import Acl, ConsumerGroup, Partition, Topic
 from kafkalint.readers.live.model import running_state

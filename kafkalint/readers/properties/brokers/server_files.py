@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import ChainMap
 from collections.abc import Hashable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property
 from posixpath import basename, dirname, splitext
 
@@ -11,7 +12,6 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions

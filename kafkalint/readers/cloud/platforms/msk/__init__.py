@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.platforms import PlatformName

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.record import replace
 from kafkalint.core.values import Value, any_of
 from kafkalint.model import RelatedService, Topic
 from kafkalint.model.managed import Connector, Credential, Grant, Managed
