@@ -26,7 +26,7 @@ from kafkalint.engine.findings import FOR_PRODUCTION, Environment
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
-from kafkalint.engine.suppression import Entry
+from kafkalint.engine.suppression import ConfiguredSuppression
 from kafkalint.model import Cluster
 from kafkalint.syntax import checked_yaml
 from kafkalint.syntax.placeholders import is_filled_in
@@ -117,7 +117,7 @@ class Configuration(Record):
         return (self._patterns(("exclude",), self.values.exclude),)
 
     @cached_property
-    def suppressions(self) -> Sequence[Entry]:
+    def suppressions(self) -> Sequence[ConfiguredSuppression]:
         """The entries of `suppress`."""
         entries = []
         for index, raw_entry in enumerate(self.values.suppress):
@@ -129,7 +129,9 @@ class Configuration(Record):
             if "until" in raw_entry:
                 reason += f" until {raw_entry['until']}"
             subject = raw_entry.get("subject", "*")
-            entries.append(Entry(self._line(where), raw_entry["rule"], subject, files, reason))
+            entries.append(
+                ConfiguredSuppression(self._line(where), raw_entry["rule"], subject, files, reason)
+            )
         return entries
 
     @cached_property

@@ -391,7 +391,7 @@ def merge(members: Sequence[Finding]) -> Finding:
     return members[0]._replace(members=tuple(members), marks=tuple(marks))
 
 
-class Undecided(NamedTuple):
+class UndecidedRule(NamedTuple):
     """A rule that could not be decided for a subject, why, and what was unknown."""
 
     rule: Rule
@@ -477,7 +477,7 @@ class Report(Record):
     deselected: tuple[Finding, ...] = ()  # violations that are not reported, one per cluster
     implied: tuple[Finding, ...] = ()  # failures that yield to another finding
     changes: tuple[Finding, ...] = ()  # all effects; the harmful ones are in `findings` too
-    undecided: tuple[Undecided, ...] = ()
+    undecided: tuple[UndecidedRule, ...] = ()
     passed: tuple[Passed, ...] = ()
     notices: list[Notice] = field(default_factory=list)  # a reporter adds where it crashes
     hints: tuple[Notice, ...] = ()  # what to do, if no cluster was found

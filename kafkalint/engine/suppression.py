@@ -38,7 +38,7 @@ _RESOURCE = regex(r"(?:^|\*/)\s*(?:resource|module|data)\b(?=[\s/]*[\"\w{/])")
 """Starts a Terraform block, regardless of its indentation."""
 
 
-class Entry(NamedTuple):
+class ConfiguredSuppression(NamedTuple):
     """A suppression in line `number` of the configuration; without `files`, for all places."""
 
     number: int
@@ -78,7 +78,7 @@ class Suppressions:
         self,
         text_of: Callable[[str], str | None] = lambda path: None,
         mandatory: Iterable[str] = (),
-        entries: Sequence[Entry] = (),
+        entries: Sequence[ConfiguredSuppression] = (),
         configuration: str = "",
     ) -> None:
         self.usage = Usage(set(), set(), set())

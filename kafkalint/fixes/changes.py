@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.engine.expression.tree import Environment
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.rules.fix_template import Entry
+from kafkalint.engine.rules.fix_template import RequestedChange
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Entity, Listener, Node, RelatedService, Topic, platform_of
 from kafkalint.model.facts import topics
@@ -95,7 +95,7 @@ def changes(finding: Finding) -> tuple[Change, ...]:
 
 
 def resolve_entries(
-    finding: Finding, entries_for: Callable[[Environment], Iterable[Entry]]
+    finding: Finding, entries_for: Callable[[Environment], Iterable[RequestedChange]]
 ) -> tuple[Change, ...]:
     """Return the distinct changes that the entries for a finding's subjects require."""
     cluster = finding.source_cluster
@@ -141,9 +141,9 @@ class _EntryResolver:
     def __init__(self, cluster: Cluster, *, keeps_broker_defaults: bool) -> None:
         self._cluster = cluster
         self._keeps_broker_defaults = keeps_broker_defaults
-        self._changed_defaults: set[Entry] = set()
+        self._changed_defaults: set[RequestedChange] = set()
 
-    def resolve(self, entry: Entry, subject: Entity) -> Iterable[Change]:
+    def resolve(self, entry: RequestedChange, subject: Entity) -> Iterable[Change]:
         """Return the changes that an entry requires for one subject."""
         if isinstance(subject, Listener):
             listener_key = f"{subject.prefix}{entry.key}"
@@ -160,21 +160,21 @@ class _EntryResolver:
             return self._topic_changes(entry, subject)
         return self._setting_changes(entry, subject)
 
-    def _argument_change(self, entry: Entry, subject: Entity) -> Change:
+    def _argument_change(self, entry: RequestedChange, subject: Entity) -> Change:
         process = _process(subject, self._cluster)
         owner: Entity = self._cluster
         if isinstance(process, Node) and self._cluster.managed is None:
             owner = process  # A Strimzi pool has its own arguments.
         return Change("argument", owner.anchor, owner.name, entry.key, entry.new, entry.old)
 
-    def _service_changes(self, entry: Entry, subject: Entity) -> Iterator[Change]:
+    def _service_changes(self, entry: RequestedChange, subject: Entity) -> Iterator[Change]:
         process = _process(subject, self._cluster)
         owners: Iterable[Process] = self._cluster.nodes if process is None else [process]
         for owner in owners:
             if owner.container is not None:
                 yield Change("service", owner.anchor, owner.name, entry.key, entry.new, entry.old)
 
-    def _topic_changes(self, entry: Entry, topic: Topic) -> Iterator[Change]:
+    def _topic_changes(self, entry: RequestedChange, topic: Topic) -> Iterator[Change]:
         """Yield the change of a topic's setting, or of the broker default that it inherits."""
         if topic.kind == "connector":
             return  # Its settings have other keys, and the brokers' defaults do not replace them.
@@ -189,28 +189,28 @@ class _EntryResolver:
         if is_needed:
             yield Change("topic", topic.anchor, topic.name, entry.key, entry.new)
 
-    def _default_changes(self, entry: Entry, topic: Topic) -> Iterator[Change]:
+    def _default_changes(self, entry: RequestedChange, topic: Topic) -> Iterator[Change]:
         broker_entry = _inherited(topic, entry)
         if broker_entry in self._changed_defaults:
             return  # An earlier topic needs the same change on every broker.
         self._changed_defaults.add(broker_entry)
         yield from self._setting_changes(broker_entry, topic)
 
-    def _setting_changes(self, entry: Entry, subject: Entity) -> Iterator[Change]:
+    def _setting_changes(self, entry: RequestedChange, subject: Entity) -> Iterator[Change]:
         process = _process(subject, self._cluster)
         members = _nodes_using(self._cluster, entry.key) if process is None else [process]
         for member in members:
             yield from _setting_change(member, entry, self._cluster)
 
 
-def _needs_override(topic: Topic, entry: Entry) -> bool:
+def _needs_override(topic: Topic, entry: RequestedChange) -> bool:
     """Return whether an entry adds a setting to a topic that inherits it."""
     if entry.new is None or entry.key.startswith("log."):
         return False
     return entry.target == "override" or not _has_min_isr(topic, entry)
 
 
-def _has_min_isr(topic: Topic, entry: Entry) -> bool:
+def _has_min_isr(topic: Topic, entry: RequestedChange) -> bool:
     """Return whether the entry asks for the min ISR that a topic already has or inherits."""
     return entry.key == "min.insync.replicas" and str(topics.min_isr(topic).known_part) == entry.new
 
@@ -242,7 +242,7 @@ def _explicit_topic_value(topic: Topic, key: str) -> Value[str] | None:
     return None
 
 
-def _inherited(topic: Topic, entry: Entry) -> Entry:
+def _inherited(topic: Topic, entry: RequestedChange) -> RequestedChange:
     """Convert a topic entry to the broker setting that the topic inherits, in its unit."""
     if entry.key == REPLICAS:
         return entry._replace(key=topics.replication_key(topic))
@@ -268,7 +268,7 @@ def _nodes_using(cluster: Cluster, key: str) -> tuple[Node, ...]:
     return (*brokers(cluster), *dedicated)
 
 
-def _setting_change(process: Process, entry: Entry, cluster: Cluster) -> Iterator[Change]:
+def _setting_change(process: Process, entry: RequestedChange, cluster: Cluster) -> Iterator[Change]:
     """Yield the setting change, unless the value is already set or the platform forbids it."""
     key = entry.key
     new = entry.new

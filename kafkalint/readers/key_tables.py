@@ -28,7 +28,7 @@ from kafkalint.core.package_data import read_data
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.model.inputs import Caveat
 from kafkalint.syntax import tree_node
-from kafkalint.syntax.tree_node import Entry, Node, Scalar
+from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar
 
 
 @dataclass(frozen=True)
@@ -139,7 +139,7 @@ def _ancestors(paths: Iterable[str]) -> set[str]:
     return ancestors
 
 
-def _entries(node: Node | None) -> Iterator[tuple[str, Entry]]:
+def _entries(node: Node | None) -> Iterator[tuple[str, MappingEntry]]:
     """Yield the entries of a mapping, or those of the mappings in a list."""
     items = node.items if isinstance(node, tree_node.Sequence) else [node]
     for item in items:

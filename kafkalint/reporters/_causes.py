@@ -13,7 +13,7 @@ from kafkalint.model import Cluster, Directory, Listener
 from kafkalint.model.facts.authentication import can_authenticate
 from kafkalint.reporters._entries import Entry
 
-_Changes = frozenset[fix_template.Entry]
+_Changes = frozenset[fix_template.RequestedChange]
 
 
 @dataclass(frozen=True)

@@ -16,7 +16,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.findings import Environment, Finding, Report, Solution, Undecided
+from kafkalint.engine.findings import Environment, Finding, Report, Solution, UndecidedRule
 from kafkalint.model import Cluster
 from kafkalint.model.facts import nodes
 from kafkalint.model.facts.availability import running_losses
@@ -265,7 +265,7 @@ def change_as_dict(change: Finding, report: Report) -> dict[str, Any]:
     }
 
 
-def _undecided(undecided: Undecided) -> dict[str, Any]:
+def _undecided(undecided: UndecidedRule) -> dict[str, Any]:
     return {
         "rule": undecided.rule.id,
         "cluster": undecided.cluster.id,

@@ -22,7 +22,7 @@ from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Environment, Finding, Report, Undecided
+from kafkalint.engine.findings import Environment, Finding, Report, UndecidedRule
 from kafkalint.engine.requirements import Assessment, Checklist
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.secrets import lines as secret_lines
@@ -346,7 +346,7 @@ class Redaction:
                 values[name] = self._evidence(value)
         return replace(assessment, values=values)
 
-    def _undecided(self, undecided: Undecided) -> Undecided:
+    def _undecided(self, undecided: UndecidedRule) -> UndecidedRule:
         return undecided._replace(
             locations=self._locations(undecided.locations),
             subject=self._sentence(undecided.subject),

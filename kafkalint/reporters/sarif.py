@@ -26,7 +26,7 @@ from kafkalint.core.values import HIDDEN, Origin, Span, is_piped
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine import requirements
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.findings import Edit, Finding, Report, Undecided
+from kafkalint.engine.findings import Edit, Finding, Report, UndecidedRule
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters import PLAIN, Style
@@ -243,7 +243,9 @@ def _notifications(
         yield _notification("results-cut", text, "warning")
 
 
-def _not_decided(undecided: Undecided, rules: Rules, places: LocationFactory) -> om.Notification:
+def _not_decided(
+    undecided: UndecidedRule, rules: Rules, places: LocationFactory
+) -> om.Notification:
     rule = undecided.rule.id
     locations = [
         places.location(origin, undecided.subject)

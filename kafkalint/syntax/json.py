@@ -14,7 +14,7 @@ from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import Reason, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.syntax.text import Lines, Text, check_size, limit_error
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Offset, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Offset, Scalar, Sequence
 
 # Our limits on the stack and memory that an untrusted file can use.
 MAX_DEPTH = 200
@@ -80,7 +80,7 @@ class _Reader:
                 key = self.key()
                 if key.text in node.entries:
                     node.duplicates.append(node.entries[key.text])
-                node.entries[key.text] = Entry(key, self.value(depth))
+                node.entries[key.text] = MappingEntry(key, self.value(depth))
             is_more = self.character() == ","
             self.index += is_more
         if self.character() != closing:

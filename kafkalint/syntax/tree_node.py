@@ -105,7 +105,7 @@ class Node:
         self.uses = origin.uses
         self._start = origin.span or Span(1, 1, 1, 1)
 
-    def entry(self, *keys: str) -> Entry | None:
+    def entry(self, *keys: str) -> MappingEntry | None:
         """Return the mapping entry at a key path, or None."""
         node: Node | None = self
         entry = None
@@ -202,7 +202,7 @@ class Scalar(Node):
         return f"Scalar({self.text!r} @ {self.span.line}:{self.span.column})"
 
 
-class Entry:
+class MappingEntry:
     """A key and value of a mapping, with the aliases through which they were included.
 
     `via` holds the spans of the alias (`*env`) or merge (`<<: *env`) uses, outermost first;
@@ -259,11 +259,11 @@ class Mapping(Node):
         self, path: str, span: Span | Mark, tag: str = "", end: Mark | None = None
     ) -> None:
         super().__init__(path, span, tag, end)
-        self.entries: dict[str, Entry] = {}
-        self.duplicates: list[Entry] = []  # entries overridden by a later duplicate key
+        self.entries: dict[str, MappingEntry] = {}
+        self.duplicates: list[MappingEntry] = []  # entries overridden by a later duplicate key
         self.removed: dict[str, Origin] = {}  # the location that removes each absent key
 
-    def __iter__(self) -> Iterator[Entry]:
+    def __iter__(self) -> Iterator[MappingEntry]:
         return iter(self.entries.values())
 
     def __contains__(self, key: str) -> bool:
@@ -299,7 +299,7 @@ def nested(keys: list[str], value: Node) -> Mapping:
     """Wrap a value in one nested mapping per key, as in `spec: {replicas: 3}`."""
     for key in reversed(keys):
         around = Mapping(value.path, value.span)
-        around.entries[key] = Entry(Scalar(value.path, value.span, key), value)
+        around.entries[key] = MappingEntry(Scalar(value.path, value.span, key), value)
         value = around
     return around
 

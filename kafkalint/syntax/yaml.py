@@ -35,7 +35,16 @@ from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Span, quotable
 from kafkalint.syntax.placeholders import placeholder, unmask
 from kafkalint.syntax.text import Text, check_size, limit_error
-from kafkalint.syntax.tree_node import Content, Entry, Mapping, Mark, Node, Point, Scalar, Sequence
+from kafkalint.syntax.tree_node import (
+    Content,
+    Mapping,
+    MappingEntry,
+    Mark,
+    Node,
+    Point,
+    Scalar,
+    Sequence,
+)
 
 # Our limits on the stack, memory and time that an untrusted file can use.
 MAX_DEPTH = 200
@@ -263,7 +272,7 @@ class _Builder:
                 continue
             if name in entries:
                 mapping.duplicates.append(entries[name])
-            entries[name] = entry = _new(Entry)
+            entries[name] = entry = _new(MappingEntry)
             entry.key = key
             entry.value = value
             entry.via = via
@@ -526,7 +535,7 @@ class Anchors:
                     if isinstance(item, Mapping) and item.tag != "!reset":
                         self._merge(into, item, path, merge, positions)
             else:  # It cannot be merged, so `<<` is an ordinary key.
-                into.entries.setdefault("<<", Entry(merge.key, value, merge.via))
+                into.entries.setdefault("<<", MappingEntry(merge.key, value, merge.via))
 
     def _merge(
         self,
@@ -542,7 +551,7 @@ class Anchors:
             if name not in entries:
                 aliases = (*via, *entry.via)
                 self.merged += len(aliases)
-                entries[name] = Entry(entry.key, entry.value, aliases)
+                entries[name] = MappingEntry(entry.key, entry.value, aliases)
             elif positions.get(name, merge.before) < merge.before and _values_differ(
                 entries[name].value, entry.value
             ):

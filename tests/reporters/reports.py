@@ -7,7 +7,7 @@ from typing import Any
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Provenance, Span, Value
-from kafkalint.engine.findings import Finding, Passed, Report, Undecided
+from kafkalint.engine.findings import Finding, Passed, Report, UndecidedRule
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Node
@@ -123,7 +123,7 @@ def report(**given: Any) -> Report:
         "clusters": (orders,),
         "findings": findings,
         "undecided": (
-            Undecided(
+            UndecidedRule(
                 rule("broker-rack-missing"),
                 orders,
                 "broker kafka1",

@@ -13,7 +13,7 @@ from jsonschema import Draft202012Validator
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin
-from kafkalint.engine.findings import Report, Undecided
+from kafkalint.engine.findings import Report, UndecidedRule
 from kafkalint.reporters import load
 from tests.reporters import running
 from tests.reporters.reports import cluster, node, place, report, rule
@@ -99,7 +99,7 @@ def test_suppressed_finding_has_reason_and_is_not_counted() -> None:
 def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> None:
     origin = Origin("kafka/server.properties")
     orders = cluster(node("kafka1", 2))
-    undecided = Undecided(
+    undecided = UndecidedRule(
         rule("broker-rack-missing"), orders, "broker 1", verbatim("why"), (origin,)
     )
     notice = Notice("skipped", "kafka/values.yaml", 0, verbatim("a template"))
@@ -111,7 +111,7 @@ def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> 
 
 def test_locations_are_deduplicated() -> None:
     orders = cluster(node("kafka1", 2))
-    undecided = Undecided(
+    undecided = UndecidedRule(
         rule("a-rule"), orders, "s", verbatim("r"), (place(3, 1, 2), place(3, 1, 2))
     )
     assert len(written(report(undecided=(undecided,)))["undecided"][0]["locations"]) == 1

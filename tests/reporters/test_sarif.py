@@ -17,7 +17,7 @@ from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin
-from kafkalint.engine.findings import Report, Undecided
+from kafkalint.engine.findings import Report, UndecidedRule
 from kafkalint.engine.rules import catalogue
 from kafkalint.reporters import Style, load
 from kafkalint.reporters.sarif import MOST_RESULTS
@@ -318,7 +318,7 @@ class TestNotifications:
     def test_undecided_checks_are_truncated(self) -> None:
         one = report().undecided[0]
         undecided = tuple(
-            Undecided(one.rule, one.cluster, f"topic t{n}", one.reason, one.locations)
+            UndecidedRule(one.rule, one.cluster, f"topic t{n}", one.reason, one.locations)
             for n in range(MOST_RESULTS + 7)
         )
         _, told = self.told(replace(report(), undecided=undecided), "results-cut")

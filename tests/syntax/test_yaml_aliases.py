@@ -8,7 +8,7 @@ from spans import cut
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, Sequence
 
 COMPOSE = """\
 x-common: &common
@@ -42,7 +42,7 @@ def texts(node: Mapping) -> dict[str, str]:
     return {e.key.text: e.value.text for e in node if isinstance(e.value, Scalar)}
 
 
-def ways(entry: Entry) -> list[str]:
+def ways(entry: MappingEntry) -> list[str]:
     return [cut(COMPOSE, place) for place in entry.via]
 
 

@@ -9,7 +9,7 @@ from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.values import Span
 from kafkalint.syntax import properties, yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 COMPOSE = """\
 # Brüder 🐳
@@ -33,7 +33,7 @@ services:
 """
 
 
-def entry(content: str, *keys: str) -> Entry:
+def entry(content: str, *keys: str) -> MappingEntry:
     (document,) = yaml.read(Text("compose.yml", content))
     node: Node | None = document.root
     for key in keys[:-1]:

@@ -22,7 +22,7 @@ from kafkalint.reporters import _language
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text.paint import Paint
 
-_Advice = str | tuple[runbook.Step, ...]
+_Advice = str | tuple[runbook.RunbookStep, ...]
 """The text of a fix, or the runbook to which it refers."""
 
 _SAFE_ORDER: tuple[RequirementId, ...] = (
@@ -98,7 +98,9 @@ def shows_settings(migration: Migration) -> bool:
     return True
 
 
-def runbook_lines(steps: Sequence[runbook.Step], report: Report, paint: Paint) -> Iterator[str]:
+def runbook_lines(
+    steps: Sequence[runbook.RunbookStep], report: Report, paint: Paint
+) -> Iterator[str]:
     """Yield the numbered steps of a runbook, without the secrets of `report`."""
     for number, step in enumerate(steps, 1):
         yield from ("", paint(f"{number}. {step.title}", "bold"))
@@ -117,7 +119,7 @@ def _findings_by_advice(migration: Migration) -> dict[_Advice, list[Finding]]:
     return parts
 
 
-def _runbook(migration: Migration, finding: Finding) -> tuple[runbook.Step, ...]:
+def _runbook(migration: Migration, finding: Finding) -> tuple[runbook.RunbookStep, ...]:
     """Return the steps of the runbook to which a fix refers, if the files suffice for them."""
     for reference in _RULE_REFERENCE.finditer(finding.fix):
         if rule := migration.rules.get(reference["rule"]):

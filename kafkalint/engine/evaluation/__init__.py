@@ -25,7 +25,7 @@ from kafkalint.engine.evaluation import grouping
 from kafkalint.engine.evaluation.evaluator import ClusterEvaluator
 from kafkalint.engine.evaluation.grouping import IsShown, show_all
 from kafkalint.engine.evaluation.locations import IsInRepository, any_file
-from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Undecided
+from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, UndecidedRule
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.engine.violations import Violations
@@ -52,7 +52,7 @@ class Evaluation:
     implied: list[Finding] = field(default_factory=list)
     deselected: list[Finding] = field(default_factory=list)
     violations: dict[Cluster, Violations] = field(default_factory=dict)
-    undecided: list[Undecided] = field(default_factory=list)
+    undecided: list[UndecidedRule] = field(default_factory=list)
     passed: list[Passed] = field(default_factory=list)
     notices: list[Notice] = field(default_factory=list)
     environments: dict[int, Environment] = field(default_factory=dict)

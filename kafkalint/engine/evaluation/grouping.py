@@ -14,7 +14,7 @@ from kafkalint.engine.evaluation.locations import IsInRepository, locations_of
 from kafkalint.engine.evaluation.outcomes import Failure, UndecidedCheck
 from kafkalint.engine.evaluation.precedence import Precedence
 from kafkalint.engine.evaluation.subjects import join_names, owning_node
-from kafkalint.engine.findings import Finding, Undecided, merge
+from kafkalint.engine.findings import Finding, UndecidedRule, merge
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster
 
@@ -84,7 +84,7 @@ def group_failures(
 
 def group_undecided(
     cluster: Cluster, checks: Iterable[UndecidedCheck], is_shown: IsShown
-) -> list[Undecided]:
+) -> list[UndecidedRule]:
     """Return the undecided checks that the report shows, grouped by rule, reason and location."""
     groups: dict[Hashable, list[UndecidedCheck]] = {}
     for check in checks:
@@ -98,7 +98,7 @@ def group_undecided(
         if is_shown(cluster, locations):
             subject = _subject_names(group)
             reason = cluster.gaps.explained(first.reason)
-            results.append(Undecided(first.rule, cluster, subject, reason, locations))
+            results.append(UndecidedRule(first.rule, cluster, subject, reason, locations))
     return results
 
 

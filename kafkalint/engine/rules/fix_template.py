@@ -92,7 +92,7 @@ ASSIGNMENT = "assignment"
 """The variable of a `short` text that holds the change in the syntax of the user's file."""
 
 
-class Entry(NamedTuple):
+class RequestedChange(NamedTuple):
     """A requested change of one key; `old` is the list element that `new` replaces.
 
     For the target "alert", `key` is the signal that needs an alert.
@@ -158,7 +158,7 @@ class ShortLine:
         """Return whether its condition may hold for one of the subjects."""
         return any(_possible_subjects(self.when, [scope]) for scope in scopes)
 
-    def changes(self, scope: Environment) -> tuple[Entry, ...]:
+    def changes(self, scope: Environment) -> tuple[RequestedChange, ...]:
         """Return the changes that it shows for one subject."""
         return _filled_entries(self.entries, scope)
 
@@ -410,7 +410,7 @@ class FixTemplate:
         topic_keys = {"replication.factor", *topic.settings}
         return all(entry.key.text in topic_keys for entry in self.entries)
 
-    def changes(self, environment: Environment) -> tuple[Entry, ...]:
+    def changes(self, environment: Environment) -> tuple[RequestedChange, ...]:
         """Return the changes for one subject, omitting those with an empty or unknown value."""
         return _filled_entries(self.entries, environment)
 
@@ -498,23 +498,25 @@ def _shows_assignment(text: Template) -> bool:
     return any(expression.text == ASSIGNMENT for expression, _ in text.expressions)
 
 
-def _filled_entries(patterns: Iterable[_Pattern], scope: Environment) -> tuple[Entry, ...]:
-    entries: list[Entry] = []
+def _filled_entries(
+    patterns: Iterable[_Pattern], scope: Environment
+) -> tuple[RequestedChange, ...]:
+    entries: list[RequestedChange] = []
     for pattern in patterns:
         if entry := _fill(pattern, scope):
             entries += [entry._replace(key=key.strip()) for key in entry.key.split(",")]
     return tuple(dict.fromkeys(entries))
 
 
-def _fill(pattern: _Pattern, environment: Environment) -> Entry | None:
+def _fill(pattern: _Pattern, environment: Environment) -> RequestedChange | None:
     key = _text(pattern.key, environment)
     if not key or pattern.new is None:
-        return Entry(pattern.target, key, None) if key else None
+        return RequestedChange(pattern.target, key, None) if key else None
     new = _text(pattern.new, environment)
     old = _text(pattern.old, environment) if pattern.old else ""
     if not new or (pattern.old is not None and not old):
         return None
-    return Entry(pattern.target, key, new, old)
+    return RequestedChange(pattern.target, key, new, old)
 
 
 def _text(template: Template, environment: Environment) -> str:

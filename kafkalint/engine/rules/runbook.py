@@ -21,7 +21,7 @@ from kafkalint.model import Cluster
 
 
 @dataclass(frozen=True)
-class Step:
+class RunbookStep:
     """One step of a runbook. Its paragraphs are prose, or indented settings and commands.
 
     Attributes:
@@ -33,7 +33,7 @@ class Step:
     stops: bool
 
 
-def steps(rule: Rule, cluster: Cluster, language: str = "en") -> Iterator[Step]:
+def steps(rule: Rule, cluster: Cluster, language: str = "en") -> Iterator[RunbookStep]:
     """Yield the steps that a cluster has yet to take; none if the rule has no runbook for it."""
     if "runbook" not in rule.prose or (plan := security_plan(cluster)) is None:
         return
@@ -53,7 +53,7 @@ def steps(rule: Rule, cluster: Cluster, language: str = "en") -> Iterator[Step]:
                 paragraphs.append(prerequisite)
                 prerequisite = ""
             stops = step["stop"].text == "true"
-            yield Step(step["title"].text, tuple(paragraphs), stops)
+            yield RunbookStep(step["title"].text, tuple(paragraphs), stops)
             if stops:
                 return
 

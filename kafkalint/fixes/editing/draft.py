@@ -113,7 +113,7 @@ class Draft:
 
 
 @dataclass(frozen=True)
-class Step:
+class TargetStep:
     """A part of a platform's target configuration.
 
     Attributes:

@@ -4,7 +4,7 @@ A rule's fix changes single values. The steps in this package write what belongs
 listeners with their key stores and super users, and they create files. The configuration itself
 is in `knowledge.targets`, which the rules quote too.
 
-`fix --new` and `explain REQUIREMENT PATH` use these steps. A `Step` changes several values
+`fix --new` and `explain REQUIREMENT PATH` use these steps. A `TargetStep` changes several values
 together. A full audit follows each step, and discards it if it loses a cluster or a met
 requirement, or breaks something. `fixes/new_cluster.py` decides which edits of rules `fix --new`
 makes.

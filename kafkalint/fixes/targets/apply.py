@@ -14,7 +14,7 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
-from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.fixes.new_cluster import NewClusterScope
 from kafkalint.fixes.targets import (
@@ -32,7 +32,7 @@ from kafkalint.knowledge.targets import Instruction, instruction
 from kafkalint.model import Cluster, platform_of
 from kafkalint.workspace import disk
 
-STEPS: tuple[Step, ...] = (
+STEPS: tuple[TargetStep, ...] = (
     *image_defaults.STEPS,
     *strimzi.STEPS,
     *msk.STEPS,
@@ -112,7 +112,7 @@ def has_step_with_edit(check_all: rounds.Check, requirements: Collection[Require
     return False
 
 
-def _steps_for(requirements: Collection[RequirementId]) -> list[Step]:
+def _steps_for(requirements: Collection[RequirementId]) -> list[TargetStep]:
     return [step for step in STEPS if not set(requirements).isdisjoint(step.requirements)]
 
 
@@ -150,14 +150,14 @@ def _unsupported_notice(
     )
 
 
-def _duplicates_datadog(step: Step, cluster: Cluster, checklist: Checklist) -> bool:
+def _duplicates_datadog(step: TargetStep, cluster: Cluster, checklist: Checklist) -> bool:
     """Return whether a step would add monitoring to a cluster that Datadog already watches."""
     if "monitoring" not in step.requirements or checklist["monitoring"].status is not Status.MET:
         return False
     return all(alert.system == "datadog" for alert in cluster.monitoring.alerts)
 
 
-def _is_requested(step: Step, checklist: Checklist, consent: rounds.Consent) -> bool:
+def _is_requested(step: TargetStep, checklist: Checklist, consent: rounds.Consent) -> bool:
     """Return whether its requirement is selected by name, or violated, as `guide` selects it."""
     return any(
         name in consent.selected or checklist[name].status is Status.NOT_MET
@@ -169,7 +169,7 @@ def _is_requested(step: Step, checklist: Checklist, consent: rounds.Consent) -> 
 class _Rejection:
     """A step that was not written, with the reason and the report at that time."""
 
-    step: Step
+    step: TargetStep
     cluster_id: str
     obstacle: str
     report: Report
@@ -221,7 +221,7 @@ class _Writer:
 
     def steps_of(
         self, cluster: Cluster, requirements: Collection[RequirementId], consent: rounds.Consent
-    ) -> list[Step]:
+    ) -> list[TargetStep]:
         """Return the steps for a cluster, and record why if it cannot have its target."""
         hide = self._initial_report.hide
         if cluster.source.outputs:
@@ -255,7 +255,7 @@ class _Writer:
         texts = (step.render(self._language) for step in steps)
         return tuple(dict.fromkeys(map(self.report.hide, texts)))
 
-    def apply(self, step: Step, cluster_id: str) -> None:
+    def apply(self, step: TargetStep, cluster_id: str) -> None:
         """Keep the edits of a step, unless they break something."""
         cluster = next(other for other in self.report.kafka_clusters if other.id == cluster_id)
         checklist = self.report.checklist_of(cluster)

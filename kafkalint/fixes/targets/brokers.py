@@ -17,7 +17,7 @@ from kafkalint.advice.security_target import (
 )
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
-from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.source_text import Replacement
 from kafkalint.fixes.targets import certificate_script, inter_broker
 from kafkalint.fixes.targets.compose_clients import connect_clients
@@ -265,11 +265,11 @@ def _with_commands(key: str, commands: str, **values: str) -> Instruction:
 
 
 STEPS = (
-    Step(("quorum",), _applies, _ask_for_nodes, only_asks=True),
-    Step(("zones",), _applies, _ask_for_zones, only_asks=True),
-    Step(("replication", "min-isr"), _applies, _write_topic_jobs),
-    Step(("storage",), _applies, _write_storage),
-    Step(("storage",), _applies, _write_volumes),
-    Step(("tls", "authentication", "acls"), _applies, inter_broker.select_listener),
-    Step(("tls", "authentication", "acls"), _applies, _write_security),
+    TargetStep(("quorum",), _applies, _ask_for_nodes, only_asks=True),
+    TargetStep(("zones",), _applies, _ask_for_zones, only_asks=True),
+    TargetStep(("replication", "min-isr"), _applies, _write_topic_jobs),
+    TargetStep(("storage",), _applies, _write_storage),
+    TargetStep(("storage",), _applies, _write_volumes),
+    TargetStep(("tls", "authentication", "acls"), _applies, inter_broker.select_listener),
+    TargetStep(("tls", "authentication", "acls"), _applies, _write_security),
 )

@@ -16,7 +16,7 @@ from kafkalint.checks.monitoring.alerts import is_monitored
 from kafkalint.core import paths, shell_words
 from kafkalint.core.regex import regex
 from kafkalint.fixes.changes import Process
-from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.fixes.targets import certificate_script, monitoring
 from kafkalint.fixes.targets.monitoring import JMX, LAG_EXPORTER, fragment, instruction
@@ -281,4 +281,4 @@ def _add_prometheus(broker: _Service, draft: Draft) -> _Service:
     return server
 
 
-STEPS = (Step(("monitoring",), applies, _write),)
+STEPS = (TargetStep(("monitoring",), applies, _write),)

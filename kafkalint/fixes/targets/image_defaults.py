@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.engine.rules.fix_template import image_defaults_note
 from kafkalint.engine.settings_syntax import fragile_defaults, node_with_fragile_defaults
-from kafkalint.fixes.editing.draft import Draft, Step
+from kafkalint.fixes.editing.draft import Draft, TargetStep
 from kafkalint.fixes.targets.node_files import write_settings
 from kafkalint.model import Cluster
 
@@ -36,6 +36,6 @@ def _ask(cluster: Cluster, draft: Draft) -> None:
 
 
 STEPS = (
-    Step(_NEED_SETTINGS, _is_editable, _write),
-    Step(_NEED_SETTINGS, _is_manual, _ask, only_asks=True),
+    TargetStep(_NEED_SETTINGS, _is_editable, _write),
+    TargetStep(_NEED_SETTINGS, _is_manual, _ask, only_asks=True),
 )

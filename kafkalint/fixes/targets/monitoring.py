@@ -19,7 +19,7 @@ from kafkalint.checks.monitoring.emission import runs_exporter
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.shell_words import quote
-from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.edits import alerting_rule
 from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.knowledge import signals, targets
@@ -349,4 +349,4 @@ def _lag_exporter(cluster: Cluster, draft: Draft, directory: str | None) -> None
     )
 
 
-VM_STEPS = (Step(("monitoring",), applies_to_vms, _write),)
+VM_STEPS = (TargetStep(("monitoring",), applies_to_vms, _write),)

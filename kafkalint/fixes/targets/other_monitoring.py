@@ -5,7 +5,7 @@ from __future__ import annotations
 from posixpath import basename, dirname, join, normpath
 from textwrap import indent
 
-from kafkalint.fixes.editing.draft import Draft, Step
+from kafkalint.fixes.editing.draft import Draft, TargetStep
 from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.fixes.targets import compose_monitoring, monitoring
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS, missing_alerts, rule_groups
@@ -44,4 +44,4 @@ def _write(cluster: Cluster, draft: Draft) -> None:
     draft.ask(monitoring.instruction("rules", path=path))
 
 
-STEPS = (Step(("monitoring",), applies, _write),)
+STEPS = (TargetStep(("monitoring",), applies, _write),)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from textwrap import indent
 
 from kafkalint.engine.settings_syntax import format_settings
-from kafkalint.fixes.editing.draft import Draft, Step
+from kafkalint.fixes.editing.draft import Draft, TargetStep
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import broker_count
@@ -27,4 +27,4 @@ def _ask_for_settings(cluster: Cluster, draft: Draft) -> None:
     draft.ask(instruction("general", "replication", settings=indent(settings, "    ")))
 
 
-STEPS = (Step(("replication", "min-isr"), _lacks_brokers, _ask_for_settings, only_asks=True),)
+STEPS = (TargetStep(("replication", "min-isr"), _lacks_brokers, _ask_for_settings, only_asks=True),)

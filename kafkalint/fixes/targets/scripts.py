@@ -8,7 +8,7 @@ from textwrap import indent
 from kafkalint.advice.security_target import authorizer_settings, secured_settings
 from kafkalint.core.values import all_of
 from kafkalint.engine.settings_syntax import format_settings
-from kafkalint.fixes.editing.draft import Draft, Step
+from kafkalint.fixes.editing.draft import Draft, TargetStep
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.authorization import allows_everyone, has_authorizer
@@ -64,8 +64,8 @@ def _ask(cluster: Cluster, draft: Draft, lines: Sequence[str]) -> None:
 
 
 STEPS = (
-    Step(("zones",), _applies, _ask_for_racks, only_asks=True),
-    Step(("replication", "min-isr"), _applies, _ask_for_replication, only_asks=True),
-    Step(("tls", "authentication"), _applies, _ask_for_listeners, only_asks=True),
-    Step(("acls",), _applies, _ask_for_authorizer, only_asks=True),
+    TargetStep(("zones",), _applies, _ask_for_racks, only_asks=True),
+    TargetStep(("replication", "min-isr"), _applies, _ask_for_replication, only_asks=True),
+    TargetStep(("tls", "authentication"), _applies, _ask_for_listeners, only_asks=True),
+    TargetStep(("acls",), _applies, _ask_for_authorizer, only_asks=True),
 )

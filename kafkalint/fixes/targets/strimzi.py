@@ -19,7 +19,7 @@ from kafkalint.core.hosts import is_zone_label
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import known
-from kafkalint.fixes.editing.draft import Draft, EditError, Step
+from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.yaml_edits import KeyPath, Style, YamlDocument, documents, plain_value
 from kafkalint.fixes.targets.monitoring import missing_alerts, rule_groups
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
@@ -445,12 +445,12 @@ def _is_scraped(cluster: Cluster, component: str) -> bool:
     )
 
 
-def _step(write: Callable[[_Deployment], None], *requirements: RequirementId) -> Step:
+def _step(write: Callable[[_Deployment], None], *requirements: RequirementId) -> TargetStep:
     def write_if_harmless(cluster: Cluster, draft: Draft) -> None:
         if draft.is_new or write is _monitoring:
             write(_Deployment(cluster, draft))
 
-    return Step(requirements, _has_kafka_resource, write_if_harmless)
+    return TargetStep(requirements, _has_kafka_resource, write_if_harmless)
 
 
 def _has_kafka_resource(cluster: Cluster) -> bool:
@@ -470,9 +470,9 @@ STEPS = (
     _step(_tls, "tls", "authentication", "acls"),
     _step(_authentication, "authentication", "acls"),
     _step(_acls, "acls"),
-    Step(("acls",), _has_kafka_resource, _first_write, only_asks=True),
+    TargetStep(("acls",), _has_kafka_resource, _first_write, only_asks=True),
     _step(_monitoring, "monitoring"),
-    Step(("monitoring",), _has_kafka_resource, _metric_names),
+    TargetStep(("monitoring",), _has_kafka_resource, _metric_names),
 )
 
 

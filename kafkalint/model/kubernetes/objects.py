@@ -15,7 +15,7 @@ from kafkalint.model.inputs import Unit
 from kafkalint.syntax.placeholders import MORE_ENTRIES, placeholder
 from kafkalint.syntax.scalar import boolean, integer
 from kafkalint.syntax.scalar import text as scalar_text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 T = TypeVar("T")
 
@@ -144,7 +144,7 @@ class Field(NamedTuple):
             return Field(self.owner, None, place, _CONDITION if self.is_open else NO_REASON)
         return self._of(entry)
 
-    def _of(self, entry: Entry) -> Field:
+    def _of(self, entry: MappingEntry) -> Field:
         reason = NO_REASON
         line = entry.key.span.line
         conditional = self.owner.conditional

@@ -9,7 +9,7 @@ from kafkalint.core.values import Origin
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
-from kafkalint.syntax.tree_node import Entry
+from kafkalint.syntax.tree_node import MappingEntry
 
 
 class KubernetesResource(DeclaredResource):
@@ -62,5 +62,5 @@ class HelmRelease(DeclaredResource):
     chart: Chart
     values: Field
     key: str
-    outside: tuple[Entry, ...]
+    outside: tuple[MappingEntry, ...]
     parent_keys: tuple[str, ...]

@@ -12,7 +12,7 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.readers.scripts.files import File, Line, Step, UnknownEdit, edited
+from kafkalint.readers.scripts.files import File, FileStep, Line, UnknownEdit, edited
 from kafkalint.readers.scripts.settings import unknown_line
 
 _PLACEHOLDER = regex(r"\{\{|\$\(")
@@ -49,7 +49,7 @@ class LineInFile:
     backrefs: bool = False
     firstmatch: bool = False
 
-    def applied(self, file: File, step: Step) -> File:
+    def applied(self, file: File, step: FileStep) -> File:
         """Return a file after the task, with the lines in doubt that it may or may not change.
 
         Raises:
@@ -72,7 +72,7 @@ class LineInFile:
             return self._doubted(file, selected, step)
         return self._appended(file, step)
 
-    def _doubted(self, file: File, selected: Collection[int], step: Step) -> File:
+    def _doubted(self, file: File, selected: Collection[int], step: FileStep) -> File:
         if self.backrefs and selected and not _keys(self.lines):
             raise UnknownEdit
         lines = [
@@ -142,7 +142,7 @@ class LineInFile:
                 raise UnknownEdit from None
         return replace(file, lines=(*file.lines[:index], *lines, *file.lines[index + 1 :]))
 
-    def _appended(self, file: File, step: Step) -> File:
+    def _appended(self, file: File, step: FileStep) -> File:
         return terminated(file).followed_by(File(self.lines), step)
 
 
@@ -160,7 +160,7 @@ class Replace:
     budget: Budget
     has_section: bool
 
-    def applied(self, file: File, step: Step) -> File:
+    def applied(self, file: File, step: FileStep) -> File:
         """Return a file after the task. Raises UnknownEdit if it may change any setting."""
         if _BEYOND_LINE.search(_WITHIN_LINE.sub("", self.pattern)) or not file.is_whole:
             raise UnknownEdit

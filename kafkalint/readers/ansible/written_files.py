@@ -70,7 +70,7 @@ class _Run:
     task: Step
     variables: Variables
     local: Locals
-    step: files.Step
+    step: files.FileStep
 
     def text(self, *names: str) -> str:
         return self.variables.text(self.task.argument(*names), self.local)
@@ -138,7 +138,7 @@ class WrittenFiles:
             return
         is_plain = not is_handler and not any(task.task.get(key) for key in _OTHER_EXECUTION)
         for local, is_certain in task.passes(variables):
-            step = files.Step(task.task.origin, is_certain and is_plain)
+            step = files.FileStep(task.task.origin, is_certain and is_plain)
             module(_Run(task, variables, local, step))
 
     def _may_affect_servers(self, task: Step) -> bool:
@@ -242,7 +242,7 @@ class WrittenFiles:
             file = terminated(self._table.read(path)).followed_by(file, run.step)
         if previous or settings.incomplete_reason:
             file = file.invalidated(run.step.origin)
-        self._table.write(path, file, files.Step(run.step.origin))
+        self._table.write(path, file, files.FileStep(run.step.origin))
 
     def _overwrite(self, run: _Run, name: str) -> None:
         """Record a task that writes unknown text to `dest`, or to `name` in that directory."""
@@ -280,7 +280,7 @@ class WrittenFiles:
         except UnknownEdit:
             self._make_unknown(path, run)
             return
-        self._table.write(path, after, files.Step(run.step.origin))
+        self._table.write(path, after, files.FileStep(run.step.origin))
         for settings in self._alternatives[path]:
             _update(settings, before, after)
 
@@ -292,7 +292,7 @@ class WrittenFiles:
             return
         origin = run.step.origin
         lines = File.of_text("".join(f"\n{key}={HIDDEN_COMMAND}\n" for key in keys), origin)
-        self._table.append(path, lines, files.Step(origin, is_certain=False))
+        self._table.append(path, lines, files.FileStep(origin, is_certain=False))
         for settings in self._alternatives[path]:
             settings.settings.update(dict.fromkeys(keys, unknown(_edited_by(run), origin)))
 

@@ -35,7 +35,7 @@ from kafkalint.readers.cloud.resource import (
 from kafkalint.readers.cloudformation.template import Template, read, scalar_text
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.scalar import whole_number
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 _MAX_STACKS = 50
 _MAX_STEPS = 200_000
@@ -112,7 +112,7 @@ class StackContext:
         if all((message, origin.path) != (notice.text, notice.path) for notice in self.notices):
             self.notices.append(Notice(kind, origin.path, origin.line, message))
 
-    def declared(self) -> Iterator[tuple[str, Entry, str, Mapping]]:
+    def declared(self) -> Iterator[tuple[str, MappingEntry, str, Mapping]]:
         """Yield the name, entry, type and body of each resource that no condition disables."""
         for entry in self.template.sections["Resources"]:
             if entry.key.text.startswith("Fn::ForEach::"):

@@ -26,7 +26,7 @@ from kafkalint.readers.cloudformation import is_json, is_template
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import json, yaml
 from kafkalint.syntax.text import Lines, Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence, plain
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, plain
 from kafkalint.workspace.environment_files import PRODUCTION_NAMES, for_production
 
 _EXTENSIONS = "AWS::LanguageExtensions"
@@ -51,7 +51,7 @@ class Template:
         resources = root.entries["Resources"]
         self.anchor = Origin(path, resources.key.span, "Resources")
 
-    def entry(self, section: str, name: str) -> Entry | None:
+    def entry(self, section: str, name: str) -> MappingEntry | None:
         """Return the named entry of a template section, or None."""
         return self.sections[section].entries.get(name)
 

@@ -15,7 +15,7 @@ from kafkalint.readers.compose.trees import merge
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 
 _BROKER = regex(r"(?i)KAFKA_|image[\"']?\s*:.{0,200}(?:kafka|zookeeper)")
 _SERVICES = regex(r"(?m)^(?:[{?!&]\S{0,99}\s{0,9})?[\"']?services[\"']?\s*:")
@@ -180,7 +180,7 @@ def _is_compose_document(root: Mapping) -> bool:
     return lacks_services and bool(sections) and sections <= _TOP_LEVEL
 
 
-def _is_service(entry: Entry) -> bool:
+def _is_service(entry: MappingEntry) -> bool:
     if isinstance(entry.value, Mapping):
         return _NON_SERVICE_KEYS.isdisjoint(entry.value.entries)
     if isinstance(entry.value, Scalar):
@@ -197,7 +197,7 @@ def _from_format_1(root: Mapping) -> Mapping | None:
     return _document(root, Scalar(root.path, root.span, "services"), root.entries)
 
 
-def _is_format_1_service(entry: Entry) -> bool:
+def _is_format_1_service(entry: MappingEntry) -> bool:
     options = entry.value
     if not isinstance(options, Mapping):
         return False
@@ -210,7 +210,7 @@ def _from_ansible(roots: Sequence[Node | None]) -> Mapping | None:
 
     Source: the documentation of community.docker.docker_container.
     """
-    services: dict[str, Entry] = {}
+    services: dict[str, MappingEntry] = {}
     for task in _ansible_mappings(roots):
         for module in _ANSIBLE_MODULES:
             options = task.mapping(module)
@@ -230,7 +230,7 @@ def _ansible_mappings(roots: Sequence[Node | None]) -> Iterator[Mapping]:
             yield from (node for node in root.all() if isinstance(node, Mapping))
 
 
-def _ansible_service(options: Mapping) -> Entry | None:
+def _ansible_service(options: Mapping) -> MappingEntry | None:
     """Translate the options of a container task; return None if it starts no container."""
     name = options.scalar("name")
     if name is None or "image" not in options or options.word("state") == "absent":
@@ -242,21 +242,21 @@ def _ansible_service(options: Mapping) -> Entry | None:
             entries[_ANSIBLE_OPTIONS[key] or key] = entry
     if timeout := options.scalar("stop_timeout"):
         duration = Scalar(timeout.path, timeout.span, f"{timeout.text}s")
-        entries["stop_grace_period"] = Entry(name, duration)
+        entries["stop_grace_period"] = MappingEntry(name, duration)
     # The scale is unknown, because each host of the play runs one container.
-    entries["scale"] = Entry(name, Scalar(name.path, name.span, "{{ ansible_play_hosts }}"))
+    entries["scale"] = MappingEntry(name, Scalar(name.path, name.span, "{{ ansible_play_hosts }}"))
 
     literal_part = _EXPRESSION.sub("", name.text).strip("-_.")
     service_name = literal_part or _NOT_IN_NAME.sub("", name.text)
-    return Entry(Scalar(name.path, name.span, service_name), _section(options, entries))
+    return MappingEntry(Scalar(name.path, name.span, service_name), _section(options, entries))
 
 
-def _document(source: Node, heading: Scalar, services: dict[str, Entry]) -> Mapping:
+def _document(source: Node, heading: Scalar, services: dict[str, MappingEntry]) -> Mapping:
     """Return a Compose document at the location of `source`, with `heading` as its only key."""
-    return _section(source, {"services": Entry(heading, _section(source, services))})
+    return _section(source, {"services": MappingEntry(heading, _section(source, services))})
 
 
-def _section(source: Node, entries: dict[str, Entry]) -> Mapping:
+def _section(source: Node, entries: dict[str, MappingEntry]) -> Mapping:
     section = Mapping(source.path, source.span)
     section.entries = entries
     return section
@@ -275,13 +275,13 @@ def _from_workflow(roots: Iterable[Node | None]) -> Mapping | None:
     return None
 
 
-def _job_services(job: Node) -> dict[str, Entry]:
+def _job_services(job: Node) -> dict[str, MappingEntry]:
     is_container_job = job.entry("container") is not None
     services = {}
     for service in job.mapping("services") or ():
         if isinstance(service.value, Mapping):
             options = _workflow_service(service.value, is_container_job)
-            services[service.key.text] = Entry(service.key, options)
+            services[service.key.text] = MappingEntry(service.key, options)
     return services
 
 

@@ -20,7 +20,7 @@ from kafkalint.readers.containers.files import join
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar
 
 _DEFAULT = ("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")
 _OVERRIDE = (
@@ -270,7 +270,7 @@ def _templates(roots: dict[str, Mapping]) -> set[str]:
     return candidates & reached
 
 
-def _extended(entry: Entry) -> tuple[str, str]:
+def _extended(entry: MappingEntry) -> tuple[str, str]:
     """Return the file and service in `extends`, or empty strings unless it has both."""
     file = entry.value.scalar("extends", "file")
     service = entry.value.scalar("extends", "service")

@@ -38,7 +38,7 @@ from kafkalint.readers.key_tables import key_table
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Lines, Text
-from kafkalint.syntax.tree_node import Entry, Mapping
+from kafkalint.syntax.tree_node import Mapping, MappingEntry
 
 # Conventional variable names; Compose has no standard one for the environment.
 _ENVIRONMENT_VARIABLES = ("ENVIRONMENT", "DEPLOY_ENV", "ENV")
@@ -222,7 +222,7 @@ def _programs(project: Project) -> Iterator[Program]:
             yield Program(name, tuple(dependencies(entry.value)), texts)
 
 
-def _is_template(project: Project, service: Entry) -> bool:
+def _is_template(project: Project, service: MappingEntry) -> bool:
     """Return whether an extended service never runs: it has no replicas or a unique profile."""
     node = service.value
     if service.key.text not in project.extended or not isinstance(node, Mapping):
@@ -237,11 +237,11 @@ def _is_template(project: Project, service: Entry) -> bool:
     return all(profiles.isdisjoint(_profiles(other)) for other in others)
 
 
-def _profiles(service: Entry) -> set[str]:
+def _profiles(service: MappingEntry) -> set[str]:
     return {item.text for item in scalars(service.value.get("profiles"))}
 
 
-def _misplaced_option_notice(service: Entry) -> Notice:
+def _misplaced_option_notice(service: MappingEntry) -> Notice:
     """Return the notice for an under-indented option that is parsed as a service."""
     message = phrase("compose.service-is-list", key=service.key.text)
     return Notice("unreadable", service.key.path, service.key.span.line, message)

@@ -28,7 +28,7 @@ from kafkalint.readers.containers.files import join
 from kafkalint.syntax import dotenv, tree_node
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar, Sequence
 from kafkalint.workspace import environment_files
 
 T = TypeVar("T")
@@ -83,7 +83,7 @@ class Project:
         self.is_cut_short = False
         self.files: list[str] = []
         self.scopes: dict[str, FileContext] = {}
-        self.services: dict[str, Entry] = {}
+        self.services: dict[str, MappingEntry] = {}
         self.headings: dict[str, Origin] = {}
         self.overlay = ""
         self.is_swarm = False
@@ -112,7 +112,9 @@ class Project:
         """Return the interpolated text of `scalar` with its origins."""
         return self.text(scalar.text, scalar, (Origin(scalar.path, scalar.span, logical), *via))
 
-    def entry_value(self, entry: Entry, logical: str, via: tuple[Origin, ...] = ()) -> Value[str]:
+    def entry_value(
+        self, entry: MappingEntry, logical: str, via: tuple[Origin, ...] = ()
+    ) -> Value[str]:
         """Return an entry's interpolated value, located at its key; unknown if not a scalar."""
         origins = (entry_origin(entry, logical), *entry.via, *via)
         if isinstance(entry.value, Scalar):
@@ -237,7 +239,7 @@ class Project:
         return self.root.mapping(name) or tree_node.Mapping(self.files[0], self.root.span)
 
 
-def entry_origin(entry: Entry, logical: str) -> Origin:
+def entry_origin(entry: MappingEntry, logical: str) -> Origin:
     """Return the origin of `entry` with the given logical path."""
     return Origin(entry.key.path, entry.span, logical)
 
@@ -381,17 +383,17 @@ def _extended(
     services = tree_node.Mapping(declared.path, declared.span)
     for entry in declared:
         if inherited := _Extension(project, entry, earlier).resolve(declared):
-            services.entries[entry.key.text] = Entry(entry.key, inherited, entry.via)
+            services.entries[entry.key.text] = MappingEntry(entry.key, inherited, entry.via)
     layer = tree_node.Mapping(root.path, root.span)
     if services.entries:
-        layer.entries["services"] = Entry(root.entries["services"].key, services)
+        layer.entries["services"] = MappingEntry(root.entries["services"].key, services)
     return layer
 
 
 class _Extension:
     """A service and the services that it extends, in this file and in others."""
 
-    def __init__(self, project: Project, entry: Entry, earlier: tree_node.Mapping) -> None:
+    def __init__(self, project: Project, entry: MappingEntry, earlier: tree_node.Mapping) -> None:
         self.project = project
         self.entry = entry
         self.earlier = earlier
@@ -414,7 +416,7 @@ class _Extension:
         return reduce(merge, reversed(layers[1:]), tree_node.Mapping(services.path, services.span))
 
     def _step(
-        self, extends: Entry, services: tree_node.Mapping, seen: set[tuple[str, str]]
+        self, extends: MappingEntry, services: tree_node.Mapping, seen: set[tuple[str, str]]
     ) -> tuple[tree_node.Mapping, tree_node.Mapping] | None:
         """Return the parent's `services` section and the parent, or None if it is unresolvable."""
         project = self.project

@@ -17,7 +17,7 @@ from kafkalint.readers.compose.project import Project, entry_origin, read_env_fi
 from kafkalint.readers.compose.trees import PERHAPS_RESET, boolean, one_or_more, pairs, stringified
 from kafkalint.syntax.placeholders import placeholder, variables_in
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 
 # Deliberately broad: a missing env file is disregarded only if nothing links it to Kafka.
 _SERVER_HINT = regex(r"(?i)kafka|broker|controller|zoo|zk|confluent|cp-")
@@ -32,7 +32,7 @@ class _EnvFileEntry(NamedTuple):
     path: Scalar
 
 
-def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], Reason]:
+def read(project: Project, service: MappingEntry) -> tuple[dict[str, Value[str]], Reason]:
     """Return a container's variables in order, and why there may be more (or NO_REASON).
 
     Unresolved references remain as `${X}`. A name without a value is inherited from the shell
@@ -61,7 +61,7 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], Reaso
 
 
 def _variable(
-    project: Project, item: Entry, logical: str, via: tuple[Origin, ...]
+    project: Project, item: MappingEntry, logical: str, via: tuple[Origin, ...]
 ) -> tuple[str, Value[str]]:
     """Return a variable's name and value; list items are interpolated before being split."""
     name = item.key.text
@@ -94,7 +94,9 @@ def _over_env_file(name: str, value: Value[str], overridden: Value[str] | None) 
     return unknown(reason, *value.origins)
 
 
-def _value(project: Project, item: Entry, logical: str, via: tuple[Origin, ...]) -> Value[str]:
+def _value(
+    project: Project, item: MappingEntry, logical: str, via: tuple[Origin, ...]
+) -> Value[str]:
     value = item.value
     origins = (entry_origin(item, logical), *item.via, *via)
     if value.tag == PERHAPS_RESET:
@@ -104,7 +106,7 @@ def _value(project: Project, item: Entry, logical: str, via: tuple[Origin, ...])
     return _inherited(project, item, origins)
 
 
-def _inherited(project: Project, item: Entry, origins: tuple[Origin, ...]) -> Value[str]:
+def _inherited(project: Project, item: MappingEntry, origins: tuple[Origin, ...]) -> Value[str]:
     name = item.key.text
     scope = project.scopes.get(item.key.path)
     value = scope.variables.get(name) if scope else None

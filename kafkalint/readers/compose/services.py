@@ -28,7 +28,7 @@ from kafkalint.readers.containers.image_references import parse_image, repositor
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.placeholders import is_placeholder, literal, may_stand_for, placeholder, typed
 from kafkalint.syntax.scalar import whole_number
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 
 T = TypeVar("T")
 
@@ -66,7 +66,7 @@ SINGLE_HOST = "the Docker host"
 class Reader:
     """An accessor for one service's options; `nothing` is the value of an absent option."""
 
-    def __init__(self, project: Project, service: Entry) -> None:
+    def __init__(self, project: Project, service: MappingEntry) -> None:
         """Wrap a service entry, treating a value that is not a mapping as empty."""
         self.project = project
         self.service = service
@@ -81,11 +81,11 @@ class Reader:
         """All mounts of the service."""
         return volumes.read(self.project, self.service)
 
-    def find(self, *keys: str) -> tuple[Entry, tuple[Origin, ...]] | None:
+    def find(self, *keys: str) -> tuple[MappingEntry, tuple[Origin, ...]] | None:
         """Return the entry at a key path and the alias locations that its parents came through."""
         node: Node | None = self.node
         via = self.service.via
-        entry: Entry | None = None
+        entry: MappingEntry | None = None
         for key in keys:
             if not isinstance(node, Mapping) or (entry := node.entries.get(key)) is None:
                 return None

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 NOWHERE = Span(0, 0, 0, 0)
 PERHAPS_RESET = "!perhaps-reset"
@@ -49,7 +49,7 @@ def merge(base: Mapping, over: Mapping, within: str = "") -> Mapping:
         if entry.value.tag == _RESET:
             if below is not None and within in _PAIRS and isinstance(base, _Merged):
                 doubtful = Scalar(entry.value.path, entry.value.span, "", tag=PERHAPS_RESET)
-                merged.entries[name] = Entry(entry.key, doubtful, entry.via)
+                merged.entries[name] = MappingEntry(entry.key, doubtful, entry.via)
         elif below is None or (within in _PAIRS and isinstance(entry.value, Scalar)):
             merged.entries[name] = _without_resets(entry)
         else:
@@ -57,28 +57,28 @@ def merge(base: Mapping, over: Mapping, within: str = "") -> Mapping:
     return merged
 
 
-def _without_resets(entry: Entry) -> Entry:
+def _without_resets(entry: MappingEntry) -> MappingEntry:
     node = entry.value
     if isinstance(node, Scalar) or all(child.tag != _RESET for child in node.all()):
         return entry
     if isinstance(node, Mapping):
         kept = Mapping(node.path, node.span, node.tag)
         kept.entries = merge(kept, node).entries
-        return Entry(entry.key, kept, entry.via)
+        return MappingEntry(entry.key, kept, entry.via)
     items = Sequence(node.path, node.span, node.tag)
     items.items = (
         [item for item in node.items if item.tag != _RESET] if isinstance(node, Sequence) else []
     )
-    return Entry(entry.key, items, entry.via)
+    return MappingEntry(entry.key, items, entry.via)
 
 
-def unless_reset(node: Mapping, key: str) -> Entry | None:
+def unless_reset(node: Mapping, key: str) -> MappingEntry | None:
     """Return the entry for `key`, or None if it is missing or tagged `!reset`."""
     entry = node.entries.get(key)
     return _without_resets(entry) if entry is not None and entry.value.tag != _RESET else None
 
 
-def _merge_entry(name: str, below: Entry, entry: Entry) -> Entry:
+def _merge_entry(name: str, below: MappingEntry, entry: MappingEntry) -> MappingEntry:
     value = entry.value
     if value.tag == "!override" or name in _REPLACED:
         return _without_resets(entry)
@@ -88,11 +88,13 @@ def _merge_entry(name: str, below: Entry, entry: Entry) -> Entry:
     base = _canonical(name, below.value)
     over = _canonical(name, value)
     if isinstance(base, Mapping) and isinstance(over, Mapping):
-        return Entry(below.key, merge(_with_via(base, below.via), _with_via(over, entry.via), name))
+        return MappingEntry(
+            below.key, merge(_with_via(base, below.via), _with_via(over, entry.via), name)
+        )
     if isinstance(base, Sequence) and isinstance(over, Sequence):
         joined = Sequence(over.path, over.span, over.tag)
         joined.items = [*base.items, *over.items]
-        return Entry(entry.key, joined, entry.via)
+        return MappingEntry(entry.key, joined, entry.via)
     return _without_resets(entry)
 
 
@@ -108,7 +110,7 @@ def _canonical(name: str, node: Node) -> Node:
         return alone
     if name == "build" and isinstance(node, Scalar):
         whole = Mapping(node.path, node.span)
-        whole.entries["context"] = Entry(Scalar(node.path, node.span, "context"), node)
+        whole.entries["context"] = MappingEntry(Scalar(node.path, node.span, "context"), node)
         return whole
     return node
 
@@ -119,7 +121,7 @@ def _with_via(node: Mapping, via: tuple[Origin, ...]) -> Mapping:
         return node
     marked = type(node)(node.path, node.span, node.tag)
     for entry in node:
-        marked.entries[entry.key.text] = Entry(entry.key, entry.value, (*via, *entry.via))
+        marked.entries[entry.key.text] = MappingEntry(entry.key, entry.value, (*via, *entry.via))
     return marked
 
 
@@ -134,19 +136,19 @@ def pairs(node: Node | None) -> Mapping:
         if isinstance(item, Mapping):  # Compose rejects "- K: V"; keep the colon as evidence.
             for entry in item:
                 wrong = Scalar(item.path, entry.key.span, f"{entry.key.text}:")
-                mapping.entries[wrong.text] = Entry(wrong, Scalar(item.path, wrong.span, ""))
+                mapping.entries[wrong.text] = MappingEntry(wrong, Scalar(item.path, wrong.span, ""))
         elif isinstance(item, Scalar):
             name, equals, text = item.text.partition("=")
             key = Scalar(item.path, item.span, name, item.style)  # blanks belong to the name
             value = Scalar(item.path, item.span, text, "'" if equals else "")
-            mapping.entries[key.text] = Entry(key, value)
+            mapping.entries[key.text] = MappingEntry(key, value)
     return mapping
 
 
 def _names(node: Sequence) -> Mapping:
     mapping = Mapping(node.path, node.span, node.tag)
     for item in scalars(node):
-        mapping.entries[item.text] = Entry(item, Scalar(item.path, item.span, ""))
+        mapping.entries[item.text] = MappingEntry(item, Scalar(item.path, item.span, ""))
     return mapping
 
 

@@ -20,7 +20,7 @@ from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import is_placeholder, literal, placeholder
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 _WINDOWS = regex(r"[A-Za-z]:[\\/]")
 _MOUNT_FIELD = regex(r"(?:\$\{[^}]{0,300}+\}|[^:])+")
@@ -43,7 +43,7 @@ class _MountPoint(NamedTuple):
         return Mount(kind, value, self.target, self.origins[0], self.read_only)
 
 
-def read(project: Project, service: Entry) -> tuple[Mount, ...]:
+def read(project: Project, service: MappingEntry) -> tuple[Mount, ...]:
     """Return all mounts of a service; the last mount at a target wins."""
     mounts: dict[str, Mount] = {}
     seen: set[str] = set()

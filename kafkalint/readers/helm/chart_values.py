@@ -30,7 +30,7 @@ from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence, nested
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, nested
 
 T = TypeVar("T")
 
@@ -67,7 +67,9 @@ def merged(base: Mapping, overrides: Mapping) -> Mapping:
             and isinstance(overridden.value, Mapping)
             and isinstance(entry.value, Mapping)
         ):
-            entry = Entry(overridden.key, merged(overridden.value, entry.value), overridden.via)
+            entry = MappingEntry(
+                overridden.key, merged(overridden.value, entry.value), overridden.via
+            )
         result.entries[key] = entry
     return result
 
@@ -80,9 +82,11 @@ def with_indexed_items(values: Mapping) -> Mapping:
         if indexed := _INDEXED_KEY.fullmatch(key):
             name = indexed["name"]
             items = _with_item(result.sequence(name), int(indexed["index"]), entry.value)
-            result.entries[name] = Entry(Scalar(entry.key.path, entry.key.span, name), items)
+            result.entries[name] = MappingEntry(Scalar(entry.key.path, entry.key.span, name), items)
         elif isinstance(entry.value, Mapping):
-            result.entries[key] = Entry(entry.key, with_indexed_items(entry.value), entry.via)
+            result.entries[key] = MappingEntry(
+                entry.key, with_indexed_items(entry.value), entry.via
+            )
         else:
             result.entries[key] = entry
     return result
@@ -124,7 +128,7 @@ class ChartValues(NamedTuple):
     files: tuple[str, ...]
     unseen: Reason = NO_REASON
     key: str = ""
-    outside: tuple[Entry, ...] = ()
+    outside: tuple[MappingEntry, ...] = ()
     unit: Unit | None = None
     ensemble: Field | None = None  # the values of a ZooKeeper chart installed next to it
     name: str = ""  # of the release; this and its namespace are empty if unknown
@@ -387,5 +391,5 @@ def _to_node(data: Any, origin: Origin) -> Node:
         return Scalar(origin.path, span, str(data).lower() if isinstance(data, bool) else str(data))
     mapping = Mapping(origin.path, span)
     for key, item in data.items():
-        mapping.entries[key] = Entry(Scalar(origin.path, span, key), _to_node(item, origin))
+        mapping.entries[key] = MappingEntry(Scalar(origin.path, span, key), _to_node(item, origin))
     return mapping

@@ -31,7 +31,7 @@ from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.syntax import TemplateError, parse
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, nested
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, nested
 from kafkalint.workspace.environment_files import environment_word
 
 _SOURCE_REFERENCE = regex(r"(?:\$[\w-]+)?/")
@@ -395,7 +395,9 @@ class ApplicationSet:
         if isinstance(node, Mapping):
             mapping = Mapping(node.path, node.span)
             for key, entry in node.entries.items():
-                mapping.entries[key] = Entry(entry.key, self._substitute(entry.value, parameters))
+                mapping.entries[key] = MappingEntry(
+                    entry.key, self._substitute(entry.value, parameters)
+                )
             return mapping
         if isinstance(node, tree_node.Sequence):
             sequence = tree_node.Sequence(node.path, node.span)

@@ -23,7 +23,7 @@ from kafkalint.readers.helm.releases import Release
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.go_templates.data import from_node
 from kafkalint.syntax.source_map import Marks
-from kafkalint.syntax.tree_node import Entry, Mapping, Scalar, plain
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, plain
 
 _REMOTE = ("http", "oci:", "@", "alias:")
 _PRIVATE = charts.chart(charts.PRIVATE)
@@ -178,7 +178,9 @@ class KnownCharts:
             outside = tuple(self._outside(directory, values, marks))
             yield bound.below(key)._replace(key=key, outside=outside)
 
-    def _outside(self, directory: str, values: Mapping, marks: Collection[str]) -> Iterator[Entry]:
+    def _outside(
+        self, directory: str, values: Mapping, marks: Collection[str]
+    ) -> Iterator[MappingEntry]:
         """Yield top-level values that belong to a subchart and that the parent never uses."""
         present = (mark.split(".") for mark in marks if values.entry(*mark.split(".")))
         for name in sorted({keys[0] for keys in present}):

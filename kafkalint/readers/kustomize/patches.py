@@ -12,7 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.readers.kustomize import resources
 from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
 from kafkalint.syntax import scalar
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence, plain
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, plain
 
 _DIRECTIVE = "$patch"
 _INDEX = regex(r"-?[0-9]{1,9}")
@@ -106,7 +106,7 @@ def _merge(
                 result.removed[key] = change.origin
         else:
             source = old if old and old.value.origin == value.origin else change
-            result.entries[key] = Entry(source.key, value, source.via)
+            result.entries[key] = MappingEntry(source.key, value, source.via)
     return result
 
 
@@ -182,7 +182,7 @@ def _as_json(node: Node, budget: Budget) -> Node:
     if isinstance(node, Sequence):
         return resources.sequence(node, (_as_json(item, budget) for item in node))
     if isinstance(node, Mapping):
-        entries = (Entry(item.key, _as_json(item.value, budget), item.via) for item in node)
+        entries = (MappingEntry(item.key, _as_json(item.value, budget), item.via) for item in node)
         return resources.mapping(node, entries)
     return node
 

@@ -14,7 +14,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 Change = Callable[[Node | None], Node | None]
 """Returns the new value of a field; None stands for a missing field."""
@@ -54,12 +54,12 @@ def string(text: str, at: Node) -> Scalar:
     return Scalar(at.path, at.span, text, '"')
 
 
-def entry(key: str, value: Node) -> Entry:
+def entry(key: str, value: Node) -> MappingEntry:
     """Return an entry with the position of its value."""
-    return Entry(Scalar(value.path, value.span, key), value)
+    return MappingEntry(Scalar(value.path, value.span, key), value)
 
 
-def mapping(at: Node, entries: Iterable[Entry] = ()) -> Mapping:
+def mapping(at: Node, entries: Iterable[MappingEntry] = ()) -> Mapping:
     """Return a mapping with the position of another node. The last entry of a key wins."""
     result = Mapping(at.path, at.span)
     result.entries = {item.key.text: item for item in entries}
@@ -90,7 +90,7 @@ def with_field(parent: Mapping, key: str, value: Node | None) -> Mapping:
     if value is None:
         del result.entries[key]
     elif old and old.value.origin == value.origin:
-        result.entries[key] = Entry(old.key, value, old.via)
+        result.entries[key] = MappingEntry(old.key, value, old.via)
     else:
         result.entries[key] = entry(key, value)
     return result

@@ -12,7 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers.key_tables import has_effect, key_table
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 
 _PARAMETER = regex(r"\$\{[^{}]*\}|\{\{[^{}]*\}\}")
 _PATCH_KEYS = ("patches", "components")
@@ -39,7 +39,7 @@ class Source:
         return posixpath.normpath(self.spec.word("path").strip("/"))
 
     @property
-    def changes(self) -> list[Entry]:
+    def changes(self) -> list[MappingEntry]:
         """The options that are evaluated like those of a kustomization."""
         if self.is_flux:
             entries = [self.spec.entry(key) for key in _FLUX_KEYS]

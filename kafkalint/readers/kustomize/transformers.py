@@ -19,7 +19,7 @@ from kafkalint.core.values import Span
 from kafkalint.readers.kustomize import patches, resources
 from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
 from kafkalint.syntax.text import Text, split_lines
-from kafkalint.syntax.tree_node import Content, Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Content, Mapping, MappingEntry, Node, Scalar, Sequence
 
 _SCALED = ("Deployment", "StatefulSet", "ReplicaSet", "ReplicationController")
 _WORKLOADS = (*_SCALED, "DaemonSet", "Job")
@@ -171,7 +171,7 @@ def change_fields(build: Build, specs: Iterable[FieldSpec], change: resources.Ch
 def add_entries(pairs: Mapping) -> resources.Change:
     """Return the change that adds labels or annotations to a mapping."""
     new = [
-        Entry(pair.key, resources.string(resources.text_of(pair.value), pair.value))
+        MappingEntry(pair.key, resources.string(resources.text_of(pair.value), pair.value))
         for pair in pairs
     ]
 
@@ -274,7 +274,7 @@ def set_images(build: Build, items: list[Node], custom_fields: Iterable[FieldSpe
             return node
         build.budget.spend()
         result = resources.mapping(
-            node, (Entry(old.key, visit(old.value), old.via) for old in node)
+            node, (MappingEntry(old.key, visit(old.value), old.via) for old in node)
         )
         for key in filter(result.sequence, _CONTAINERS):
             result = resources.update(result, f"{key}/image", change)
@@ -479,7 +479,7 @@ def _env_files(item: Node) -> list[str]:
     ]
 
 
-def _data(item: Node, texts: dict[str, Text]) -> Iterator[Entry]:
+def _data(item: Node, texts: dict[str, Text]) -> Iterator[MappingEntry]:
     for name in _env_files(item):
         for number, line in enumerate(split_lines(texts[name].content), 1):
             key, _, value = line.lstrip().partition("=")
@@ -494,9 +494,9 @@ def _data(item: Node, texts: dict[str, Text]) -> Iterator[Entry]:
         key, _, name = resources.text_of(file).rpartition("=")
         content = Scalar(texts[name].path, Span(1, 1, 1, 1), texts[name].content, "|")
         content.content = Content(line=1, indent=0)
-        yield Entry(resources.string(key or posixpath.basename(name), file), content)
+        yield MappingEntry(resources.string(key or posixpath.basename(name), file), content)
 
 
-def _encoded(entry: Entry) -> Entry:
+def _encoded(entry: MappingEntry) -> MappingEntry:
     text = b64encode(resources.text_of(entry.value).encode(errors="replace")).decode()
-    return Entry(entry.key, resources.string(text, entry.key))
+    return MappingEntry(entry.key, resources.string(text, entry.key))

@@ -16,7 +16,7 @@ from kafkalint.readers.machines import docker
 from kafkalint.readers.properties import service_environment
 from kafkalint.readers.properties.service_environment import ServiceFiles, ServiceUnit
 from kafkalint.readers.scripts.evaluation import Evaluator
-from kafkalint.readers.scripts.files import File, FileTable, Obstacle, Step
+from kafkalint.readers.scripts.files import File, FileStep, FileTable, Obstacle
 from kafkalint.readers.scripts.programs import SHELLS, Call, parse_arguments
 from kafkalint.readers.scripts.source import ScriptSource
 from kafkalint.readers.scripts.words import Variables, Word
@@ -73,10 +73,10 @@ class Boot:
         self.memory_paths: list[str] = []
         self.obstacles: list[Obstacle] = []
         self._evaluator = Evaluator(self.files, self._handle)
-        self._stops: dict[str, Step] = {}  # of the servers that no longer run, by their file
+        self._stops: dict[str, FileStep] = {}  # of the servers that no longer run, by their file
         self._service = ""  # the one that is being started
         self._unit: ServiceFiles = {}
-        self._enabled: dict[str, Step] = {}  # the services that start only after a reboot
+        self._enabled: dict[str, FileStep] = {}  # the services that start only after a reboot
 
     def run(self, script: ScriptSource) -> None:
         """Evaluate the script as cloud-init runs it. Raises BudgetExceeded."""
@@ -124,7 +124,7 @@ class Boot:
         if any(map(STARTS_KAFKA.search, call.texts)):
             self.obstacles.append(Obstacle(phrase("script.uncertain-start"), call.step.origin))
 
-    def _is_certain_start(self, step: Step) -> bool:
+    def _is_certain_start(self, step: FileStep) -> bool:
         if not step.is_certain:
             self.obstacles.append(Obstacle(phrase("script.uncertain-start"), step.origin))
         elif self._evaluator.early_exit:
@@ -135,7 +135,7 @@ class Boot:
         self,
         software: Software,
         path: str,
-        step: Step,
+        step: FileStep,
         options: Sequence[Word] = (),
         environment: Variables | None = None,
     ) -> None:
@@ -155,7 +155,7 @@ class Boot:
             unit=self._unit,
         )
 
-    def _stop(self, step: Step, *, software: str = "", service: str = "") -> None:
+    def _stop(self, step: FileStep, *, software: str = "", service: str = "") -> None:
         for path, start in self.servers.items():
             if start.software == software or (service and start.service == service):
                 self._stops[path] = step
@@ -200,7 +200,7 @@ class Boot:
             *(join(directory, file) for file in self.files.paths_below(directory)),
         ]
 
-    def _start_service(self, name: str, step: Step) -> None:
+    def _start_service(self, name: str, step: FileStep) -> None:
         if self._service:
             return  # Units that start each other would never end.
         self._service = name
@@ -211,7 +211,7 @@ class Boot:
             self._start_packaged_service(paths, step)
         self._service = ""
 
-    def _start_packaged_service(self, drop_ins: Sequence[str], step: Step) -> None:
+    def _start_packaged_service(self, drop_ins: Sequence[str], step: FileStep) -> None:
         """Start Kafka with the only server.properties that the script has written."""
         paths = [
             path
@@ -225,7 +225,7 @@ class Boot:
         else:
             self.obstacles.append(Obstacle(phrase("script.file-not-written"), step.origin))
 
-    def _start_unit(self, paths: Sequence[str], step: Step) -> None:
+    def _start_unit(self, paths: Sequence[str], step: FileStep) -> None:
         """Run the commands of a unit with its variables (systemd.service(5))."""
         files = {path: self._unit_lines(path) for path in paths}
         unit = service_environment.unit_at(files, paths[0])

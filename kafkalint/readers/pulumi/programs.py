@@ -33,7 +33,7 @@ from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.pulumi.terraform_shapes import GUARDS, resource_arguments, terraform_type
 from kafkalint.syntax import scalar
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 _MAX_DEPTH = 80
 _MAX_STEPS = 100_000
@@ -98,7 +98,7 @@ class _Program:
         """Return a function for each resource that loads it as it is written, whatever its type."""
         return {entry.key.text: partial(self._other_resource, entry) for entry in self._resources}
 
-    def _other_resource(self, entry: Entry) -> Resource:
+    def _other_resource(self, entry: MappingEntry) -> Resource:
         try:
             body = self._evaluate(entry.value, (entry.origin,))
         except BudgetExceeded as error:
@@ -253,7 +253,7 @@ class _Program:
         return self._variable_values[name]
 
 
-def _entry_origin(entry: Entry, parent_path: str) -> Origin:
+def _entry_origin(entry: MappingEntry, parent_path: str) -> Origin:
     return entry.origin._replace(logical=f"{parent_path}.{entry.key.text}")
 
 

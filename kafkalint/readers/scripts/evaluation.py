@@ -10,7 +10,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.readers.scripts import file_commands, programs
-from kafkalint.readers.scripts.files import File, FileTable, Line, Step, absolute
+from kafkalint.readers.scripts.files import File, FileStep, FileTable, Line, absolute
 from kafkalint.readers.scripts.programs import Call, parse_arguments
 from kafkalint.readers.scripts.source import ScriptSource
 from kafkalint.readers.scripts.words import (
@@ -60,7 +60,7 @@ class _Shell:
     def subshell(self) -> _Shell:
         return _Shell(self.variables.copy(), self.directory, dict(self.functions))
 
-    def make_local(self, name: str, step: Step) -> None:
+    def make_local(self, name: str, step: FileStep) -> None:
         if self.shadowed is None or name in self.shadowed:
             return
         if not step.is_certain:
@@ -232,7 +232,7 @@ class _Run:
 
     def _run_command(self, command: shell.Command, state: _Shell) -> None:
         origin = self._source.locate(command.start, command.end)
-        step = Step(origin, self._is_certain and not command.is_conditional)
+        step = FileStep(origin, self._is_certain and not command.is_conditional)
         if command.is_unparsed:
             self._files.run_unread_code(step)
             step = replace(step, is_certain=False)
@@ -287,7 +287,7 @@ class _Run:
             yield name, word
 
     def _declare(
-        self, command: shell.Command, words: Sequence[Word], variables: Variables, step: Step
+        self, command: shell.Command, words: Sequence[Word], variables: Variables, step: FileStep
     ) -> None:
         names = [word.text for word in words[1:]]
         if not all(map(is_known, names)):  # export $(cat .env)
@@ -302,7 +302,7 @@ class _Run:
             variables.exported.update(names)
 
     def _run_builtin(
-        self, command: shell.Command, words: Sequence[Word], state: _Shell, step: Step
+        self, command: shell.Command, words: Sequence[Word], state: _Shell, step: FileStep
     ) -> bool:
         """Evaluate a command that changes the shell itself. Return False for any other."""
         name, *operands = (word.text for word in words)
@@ -329,7 +329,7 @@ class _Run:
         return True
 
     def _call_function(
-        self, command: shell.Command, words: Sequence[Word], state: _Shell, step: Step
+        self, command: shell.Command, words: Sequence[Word], state: _Shell, step: FileStep
     ) -> None:
         name, *arguments = words
         function = state.functions[name.text]
@@ -353,7 +353,7 @@ class _Run:
         state.restore_shadowed()
         state.shadowed = outer
 
-    def _include(self, path: str, state: _Shell, step: Step) -> None:
+    def _include(self, path: str, state: _Shell, step: FileStep) -> None:
         file = self._files.read(path)
         if file.lines:
             source = file.as_source()
@@ -363,7 +363,7 @@ class _Run:
             self._files.run_unread_code(step)
             state.variables.forget_all()
 
-    def _exit(self, command: shell.Command, operands: Sequence[str], step: Step) -> None:
+    def _exit(self, command: shell.Command, operands: Sequence[str], step: FileStep) -> None:
         is_in_function = self._shells[()].shadowed is not None
         if not (command.is_conditional or command.subshells or is_in_function):
             self._has_exited = True
@@ -376,7 +376,7 @@ class _Run:
         if not is_failure:
             self._evaluator.early_exit = self._evaluator.early_exit or step.origin
 
-    def _input(self, command: shell.Command, state: _Shell, step: Step) -> File | None:
+    def _input(self, command: shell.Command, state: _Shell, step: FileStep) -> File | None:
         redirect = command.redirect_of(shell.STDIN)
         if redirect is None:
             return None
@@ -407,7 +407,7 @@ class _Run:
         return File(tuple(lines))
 
     def _write_output(
-        self, command: shell.Command, output: File, state: _Shell, step: Step
+        self, command: shell.Command, output: File, state: _Shell, step: FileStep
     ) -> None:
         last = command.redirect_of(shell.STDOUT)
         if last is not None and last.operator == "|":
@@ -419,13 +419,15 @@ class _Run:
                     text = File.unknown(step.origin)
                 self._write_file(redirect, text, state, step)
 
-    def _write_pipe(self, pipe: int, output: File, step: Step) -> None:
+    def _write_pipe(self, pipe: int, output: File, step: FileStep) -> None:
         if pipe in self._pipes or not step.is_certain:
             output = self._pipes.get(pipe, File()).followed_by(output, step)
         self._files.budget.spend(len(output.lines))
         self._pipes[pipe] = output
 
-    def _write_file(self, redirect: shell.Redirect, text: File, state: _Shell, step: Step) -> None:
+    def _write_file(
+        self, redirect: shell.Redirect, text: File, state: _Shell, step: FileStep
+    ) -> None:
         if redirect.start in self._opened:
             self._files.append(self._opened[redirect.start], text, step)
             return
@@ -438,7 +440,7 @@ class _Run:
             self._files.write(path, text, step)
 
 
-def _declare_locals(command: shell.Command, state: _Shell, step: Step) -> None:
+def _declare_locals(command: shell.Command, state: _Shell, step: FileStep) -> None:
     if any(word.startswith("-") and "g" in word for word in command.words):
         return
     for assignment in command.assignments:
@@ -448,7 +450,7 @@ def _declare_locals(command: shell.Command, state: _Shell, step: Step) -> None:
         state.variables.forget(name, step.origin)
 
 
-def _new_directory(operands: Sequence[str], state: _Shell, step: Step) -> str:
+def _new_directory(operands: Sequence[str], state: _Shell, step: FileStep) -> str:
     if len(operands) != 1 or operands == ["-"] or not step.is_certain:
         return UNKNOWN_DIRECTORY
     return absolute(operands[0], state.directory)

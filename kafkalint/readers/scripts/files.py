@@ -45,7 +45,7 @@ class Obstacle:
 
 
 @dataclass(frozen=True)
-class Step:
+class FileStep:
     """The location of a step, and whether it certainly runs."""
 
     origin: Origin
@@ -149,7 +149,7 @@ class File:
         obstacle = self.unknown_edit or Obstacle(reason or _UNKNOWN_EDIT, origin)
         return replace(self, unknown_edit=obstacle)
 
-    def followed_by(self, other: File, step: Step) -> File:
+    def followed_by(self, other: File, step: FileStep) -> File:
         """Return the file with the text of another one appended."""
         added = [line if step.is_certain else line.doubted(line.origin) for line in other.lines]
         lines = list(self.lines)
@@ -177,7 +177,7 @@ def _joined_lines(unterminated: Line, added: Line) -> list[Line]:
     return [joined.doubted(added.origin), added.doubted(added.origin)]
 
 
-def edited(file: File, edit: Edit, step: Step) -> File:
+def edited(file: File, edit: Edit, step: FileStep) -> File:
     """Return a file after an edit of each line."""
     lines: list[Line] = []
     length = 0
@@ -261,7 +261,7 @@ class FileTable:
         self._files: dict[str, File] = {}
         self._links: dict[str, str] = {}
         self._directories: set[str] = set()
-        self._unknown_edits: dict[str, Step] = {}  # also of the files that are not loaded yet
+        self._unknown_edits: dict[str, FileStep] = {}  # also of the files that are not loaded yet
 
     def items(self) -> list[tuple[str, File]]:
         """Return the files that steps have changed, with their paths."""
@@ -305,10 +305,10 @@ class FileTable:
                 return file.invalidated(step.origin)
         return file
 
-    def write(self, path: str, file: File, step: Step) -> None:
+    def write(self, path: str, file: File, step: FileStep) -> None:
         """Replace the text of a file."""
 
-        def written(previous: File, step: Step) -> File:
+        def written(previous: File, step: FileStep) -> File:
             if step.is_certain:
                 return file
             either = previous.followed_by(file, step) if previous.lines else file
@@ -316,15 +316,15 @@ class FileTable:
 
         self._change(path, written, step)
 
-    def append(self, path: str, file: File, step: Step) -> None:
+    def append(self, path: str, file: File, step: FileStep) -> None:
         """Add text to the end of a file."""
         self._change(path, lambda previous, step: previous.followed_by(file, step), step)
 
-    def substitute(self, path: str, edit: Edit, step: Step) -> None:
+    def substitute(self, path: str, edit: Edit, step: FileStep) -> None:
         """Edit each line of a file."""
         self._change(path, lambda previous, step: edited(previous, edit, step), step)
 
-    def invalidate(self, path: str, step: Step) -> None:
+    def invalidate(self, path: str, step: FileStep) -> None:
         """Record a step that may change a file, or any below a directory, in any way."""
         path = self.resolve(path)
         self._spend_on_matching(path, self._files)
@@ -333,7 +333,7 @@ class FileTable:
             if may_contain(path, name):
                 self._files[name] = file.invalidated(step.origin)
 
-    def run_unread_code(self, step: Step) -> None:
+    def run_unread_code(self, step: FileStep) -> None:
         """Record a script or program that may change every file that is written so far."""
         obstacle = Obstacle(phrase("script.unread-code"), step.origin)
         self.budget.spend(len(self._files))
@@ -349,7 +349,7 @@ class FileTable:
         prefix = _below(self.resolve(path))
         return any(_below(name).startswith(prefix) for name in self._known_directories())
 
-    def link(self, name: str, target: str, step: Step) -> None:
+    def link(self, name: str, target: str, step: FileStep) -> None:
         """Make a path another name of a file or a directory."""
         name = posixpath.join(self.resolve(posixpath.dirname(name)), posixpath.basename(name))
         self._links.pop(name, None)
@@ -394,7 +394,7 @@ class FileTable:
         yield from self._directories
         yield from map(posixpath.dirname, self._files)
 
-    def _change(self, path: str, change: Callable[[File, Step], File], step: Step) -> None:
+    def _change(self, path: str, change: Callable[[File, FileStep], File], step: FileStep) -> None:
         """Apply a step to a file, and as a doubtful one to the others that may be the same."""
         path = self.resolve(path)
         if path.startswith("/dev/"):

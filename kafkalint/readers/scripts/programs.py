@@ -8,7 +8,7 @@ from posixpath import basename, dirname
 
 from kafkalint.core.regex import regex
 from kafkalint.readers.scripts import SEARCH_PATH
-from kafkalint.readers.scripts.files import File, Step, absolute
+from kafkalint.readers.scripts.files import File, FileStep, absolute
 from kafkalint.readers.scripts.words import Variables, Word
 
 SHELLS = frozenset("sh bash dash ash zsh".split())
@@ -136,7 +136,7 @@ class Call:
 
     path: str
     arguments: tuple[Word, ...]
-    step: Step
+    step: FileStep
     directory: str
     environment: Variables
     input: File | None

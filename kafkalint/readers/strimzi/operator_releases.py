@@ -24,7 +24,7 @@ from kafkalint.model.kubernetes.strimzi import (
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import is_kustomization
-from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar
 
 KINDS = (
     *("Application", "ApplicationSet", "Deployment", "HelmChart", "HelmRelease"),
@@ -174,7 +174,7 @@ def _terraform_releases(file: SourceFile, workspace: Workspace) -> Iterator[Mapp
         release = Mapping(file.path, span)
         for key, text in (("chart", _CHART), ("version", version.or_else(""))):
             value = Scalar(origin.path, span, text)
-            release.entries[key] = Entry(Scalar(origin.path, span, key), value)
+            release.entries[key] = MappingEntry(Scalar(origin.path, span, key), value)
         yield release
 
 

@@ -18,7 +18,7 @@ from kafkalint.readers.helm import chart_values, installations, installers, know
 from kafkalint.readers.helm.releases import ChartReference, Layer
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 _ANYWHERE = Span(1, 1, 1, 1)
 
@@ -143,7 +143,7 @@ def _node(value: Value[Any], parent_origin: Origin) -> Node:
         mapping = Mapping(origin.path, span)
         for key, item in value.data.items():
             node = _node(item, origin)
-            mapping.entries[key] = Entry(Scalar(node.path, node.span, key), node)
+            mapping.entries[key] = MappingEntry(Scalar(node.path, node.span, key), node)
         return mapping
     if value.is_known and isinstance(value.data, tuple) and not isinstance(value.data, Reference):
         items = Sequence(origin.path, span)

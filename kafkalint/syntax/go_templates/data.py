@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.syntax.scalar import boolean, integer, is_text, number
 from kafkalint.syntax.source_map import Marks, without_marks
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 Function = Callable[..., Any]
 UNKNOWN = "${random}"
@@ -104,7 +104,7 @@ def from_node(node: Node | None, marks: Marks) -> Any:
     return _of_scalar(node, marks) if isinstance(node, Scalar) else None
 
 
-def _of_entry(entry: Entry, marks: Marks) -> tuple[str, Any]:
+def _of_entry(entry: MappingEntry, marks: Marks) -> tuple[str, Any]:
     key = _text(entry.key, marks)
     value = from_node(entry.value, marks)
     if isinstance(value, bool):

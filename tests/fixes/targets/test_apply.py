@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli import run
-from kafkalint.fixes.editing.draft import Draft, Step
+from kafkalint.fixes.editing.draft import Draft, TargetStep
 from kafkalint.fixes.targets import apply
 from kafkalint.model import Cluster
 
@@ -34,7 +34,7 @@ def fix(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
     Path("server.properties").write_text(BROKER)
 
     def with_step(write: Write, *options: str) -> tuple[str, str]:
-        monkeypatch.setattr(apply, "STEPS", (Step(("tls",), lambda _: True, write),))
+        monkeypatch.setattr(apply, "STEPS", (TargetStep(("tls",), lambda _: True, write),))
         run(["fix", "--select", "tls", *options])
         output = capsys.readouterr()
         return output.out, " ".join(output.err.split())

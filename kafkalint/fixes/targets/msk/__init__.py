@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.fixes.editing.draft import Step
+from kafkalint.fixes.editing.draft import TargetStep
 from kafkalint.fixes.targets.msk import access, alarms, configuration
 from kafkalint.model import Cluster
 
@@ -17,11 +17,11 @@ def _is_provisioned(cluster: Cluster) -> bool:
 
 
 STEPS = (
-    Step(("quorum", "zones"), _is_provisioned, configuration.ask_for_zones, only_asks=True),
-    Step(("tls", "authentication", "acls"), _is_msk, access.secure),
-    Step(("replication", "min-isr", "acls"), _is_provisioned, configuration.attach),
-    Step(("replication", "min-isr"), _is_provisioned, configuration.replicate),
-    Step(("acls",), _is_provisioned, configuration.deny_by_default),
-    Step(("monitoring",), _is_msk, alarms.add_actions),
-    Step(("monitoring",), _is_msk, alarms.add_alarms),
+    TargetStep(("quorum", "zones"), _is_provisioned, configuration.ask_for_zones, only_asks=True),
+    TargetStep(("tls", "authentication", "acls"), _is_msk, access.secure),
+    TargetStep(("replication", "min-isr", "acls"), _is_provisioned, configuration.attach),
+    TargetStep(("replication", "min-isr"), _is_provisioned, configuration.replicate),
+    TargetStep(("acls",), _is_provisioned, configuration.deny_by_default),
+    TargetStep(("monitoring",), _is_msk, alarms.add_actions),
+    TargetStep(("monitoring",), _is_msk, alarms.add_alarms),
 )

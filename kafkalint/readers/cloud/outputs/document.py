@@ -9,7 +9,7 @@ from kafkalint.readers.cloud.outputs.vocabulary import Form, is_printable, term_
 from kafkalint.readers.cloud.resource import snake
 from kafkalint.syntax import json, scalar
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 KeyPath = tuple[str | int, ...]
 """The name of an output, followed by keys and indexes. The top level has the empty path."""
@@ -61,7 +61,7 @@ def is_map_of_data(key: str) -> bool:
     return term is not None and term.form in (Form.HOSTS, Form.ZONES)
 
 
-def _entries(node: Node | None) -> Iterable[Entry]:
+def _entries(node: Node | None) -> Iterable[MappingEntry]:
     return node if isinstance(node, Mapping) else ()
 
 

@@ -25,7 +25,7 @@ from kafkalint.readers.containers.written_files import command_source
 from kafkalint.readers.kubernetes.workloads import pod_environment
 from kafkalint.readers.kubernetes.workloads.pods import DataEntry, Pod, Resources, command_words
 from kafkalint.readers.scripts.evaluation import Evaluator
-from kafkalint.readers.scripts.files import File, FileTable, Step
+from kafkalint.readers.scripts.files import File, FileStep, FileTable
 from kafkalint.readers.scripts.settings import unknown_line
 from kafkalint.readers.scripts.words import UNKNOWN_DIRECTORY, Variables, Word
 from kafkalint.syntax import properties
@@ -333,7 +333,7 @@ def _run_writer(writer: _Writer, earlier: Mapping[str, File], pod: Pod) -> dict[
     table = FileTable(provided, {posixpath.basename(path) for path in writer.files})
     table.make_directory(writer.directory)
     for relative, file in earlier.items():
-        table.write(f"{writer.directory}/{relative}", file, Step(location))
+        table.write(f"{writer.directory}/{relative}", file, FileStep(location))
 
     words = [word for _, word in command_words(writer.container)]
     line = expander.run(" ".join(word.text for word in words))
