@@ -17,10 +17,10 @@ from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.tasks import RoleDirectory
 from kafkalint.readers.ansible.variables import Locals, Resolved, definitions, unresolved
+from kafkalint.readers.jinja.expressions import UNDEFINED, Key, combine
 from kafkalint.readers.properties.brokers.host_files import release_of
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Key, combine
-from kafkalint.readers.properties.service_environment import Line
+from kafkalint.readers.systemd import Line
 from kafkalint.syntax.tree_node import Node, Scalar
 
 BROKERS = "kafka_broker"

@@ -20,8 +20,8 @@ from kafkalint.readers.ansible.variables import (
     variable_files,
 )
 from kafkalint.readers.ansible.written_files import WrittenFiles
+from kafkalint.readers.jinja.expressions import UNDEFINED, Lazy, UnresolvedError, combine
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Lazy, UnresolvedError, combine
 from kafkalint.syntax.tree_node import Node, Scalar
 
 Layer = dict[str, Node]

@@ -24,15 +24,15 @@ from kafkalint.readers.ansible.variables import Locals, Variables
 from kafkalint.readers.commands import may_have_commands
 from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.interface import read_or_none
+from kafkalint.readers.jinja.templates import read_lines, render_script
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.service_environment import (
+from kafkalint.readers.systemd import (
     ENVIRONMENT_FILE,
     PACKAGED_UNITS,
     Line,
     installed_path,
     unit_of,
 )
-from kafkalint.readers.properties.templates import read_lines, render_script
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
 

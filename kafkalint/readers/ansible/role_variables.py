@@ -28,7 +28,7 @@ from kafkalint.readers.ansible.variables import (
 )
 from kafkalint.readers.ansible.whitespace import UNKNOWN_OPTIONS
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.properties.jinja_expressions import UNDEFINED, UnresolvedError
+from kafkalint.readers.jinja.expressions import UNDEFINED, UnresolvedError
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar

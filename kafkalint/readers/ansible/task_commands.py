@@ -13,7 +13,7 @@ from kafkalint.readers.ansible.tasks import Step, Tasks, words
 from kafkalint.readers.ansible.variables import Variables
 from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.interface import read_or_none
-from kafkalint.readers.properties.templates import render_script
+from kafkalint.readers.jinja.templates import render_script
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
 

@@ -15,7 +15,7 @@ from kafkalint.core.values import Origin
 from kafkalint.knowledge.secrets.detection import placeholder_for
 from kafkalint.readers.ansible.whitespace import ANSIBLE_DEFAULTS, Whitespace
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.properties.jinja_expressions import (
+from kafkalint.readers.jinja.expressions import (
     UNDEFINED,
     Evaluator,
     Key,

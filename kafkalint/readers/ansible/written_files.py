@@ -31,12 +31,11 @@ from kafkalint.readers.ansible.tasks import (
 )
 from kafkalint.readers.ansible.variables import Locals, Variables
 from kafkalint.readers.interface import read_or_none
+from kafkalint.readers.jinja.expressions import passes_value
+from kafkalint.readers.jinja.templates import render_file
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.file_grouping import is_named_properties
-from kafkalint.readers.properties.jinja_expressions import passes_value
-from kafkalint.readers.properties.service_environment import installed_path
 from kafkalint.readers.properties.settings import read_settings
-from kafkalint.readers.properties.templates import render_file
 from kafkalint.readers.scripts import files
 from kafkalint.readers.scripts.file_commands import RELEASE_ARCHIVE
 from kafkalint.readers.scripts.files import (
@@ -50,6 +49,7 @@ from kafkalint.readers.scripts.files import (
 from kafkalint.readers.scripts.settings import read_properties, unknown_line
 from kafkalint.readers.scripts.source import ScriptSource
 from kafkalint.readers.scripts.words import UNKNOWN_DIRECTORY
+from kafkalint.readers.systemd import installed_path
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar

@@ -16,13 +16,13 @@ from kafkalint.knowledge.images.jvm import start_script_options
 from kafkalint.knowledge.jaas import logins_from_options
 from kafkalint.model import Node, Topic
 from kafkalint.model.commands import CommandEffect
+from kafkalint.readers import systemd
 from kafkalint.readers.commands import ADMIN_TOOLS, SERVER_FILES, topics
 from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import PRINTERS, Script
 from kafkalint.readers.commands.overrides import STARTS_KAFKA
 from kafkalint.readers.machines import docker
 from kafkalint.readers.machines.starts import Boot, ServerStart
-from kafkalint.readers.properties import service_environment
 from kafkalint.readers.properties.brokers.host_files import memory_limit, release_of, restart_policy
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.zookeeper.ensembles import Server
@@ -208,10 +208,10 @@ def _node(start: ServerStart, name: str, files: FileTable) -> Node:
         if key in file.settings:
             file.replaced[key] = (*file.replaced.get(key, ()), file.settings[key])
 
-    unit = service_environment.ServiceUnit()
+    unit = systemd.ServiceUnit()
     if start.unit:
-        unit = service_environment.unit_at(start.unit, next(iter(start.unit)))
-    environment = service_environment.broker_environment(start.unit, unit) if start.unit else {}
+        unit = systemd.unit_at(start.unit, next(iter(start.unit)))
+    environment = systemd.broker_environment(start.unit, unit) if start.unit else {}
     for variable, word in start.environment.values.items():
         environment.setdefault(variable, Value(word.text, (word.origin,)))
     jvm_options = tuple(start_script_options(environment))

@@ -11,15 +11,15 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.model.kinds import Software
+from kafkalint.readers import systemd
 from kafkalint.readers.commands.overrides import STARTS_KAFKA
 from kafkalint.readers.machines import docker
-from kafkalint.readers.properties import service_environment
-from kafkalint.readers.properties.service_environment import ServiceFiles, ServiceUnit
 from kafkalint.readers.scripts.evaluation import Evaluator
 from kafkalint.readers.scripts.files import File, FileStep, FileTable, Obstacle
 from kafkalint.readers.scripts.programs import SHELLS, Call, parse_arguments
 from kafkalint.readers.scripts.source import ScriptSource
 from kafkalint.readers.scripts.words import Variables, Word
+from kafkalint.readers.systemd import ServiceFiles, ServiceUnit
 
 _START_SCRIPT = regex(r"(kafka|zookeeper)-server-(start|stop)(?:\.sh)?")
 _MENTIONS_BROKER = regex(r"KAFKA_(?:CFG_)?(?:ADVERTISED_|PROCESS_ROLES|BROKER_ID|NODE_ID)")
@@ -228,7 +228,7 @@ class Boot:
     def _start_unit(self, paths: Sequence[str], step: FileStep) -> None:
         """Run the commands of a unit with its variables (systemd.service(5))."""
         files = {path: self._unit_lines(path) for path in paths}
-        unit = service_environment.unit_at(files, paths[0])
+        unit = systemd.unit_at(files, paths[0])
         for line in unit.directives("EnvironmentFile"):
             name = line.value.data.removeprefix("-")
             if self.files.read(name).is_whole:
@@ -245,7 +245,7 @@ class Boot:
             for file in map(self.files.read, paths):
                 self.obstacles += filter(None, (file.unknown_edit, file.unread_code))
 
-    def _unit_lines(self, path: str) -> list[service_environment.Line]:
+    def _unit_lines(self, path: str) -> list[systemd.Line]:
         lines = []
         pending = ""
         for line in self.files.read(path).lines:
@@ -254,7 +254,7 @@ class Boot:
             key, equals, value = text.partition("=")
             if equals and not pending and not text.startswith(("#", ";")):
                 located = Value(value.strip(), (line.origin,))
-                lines.append(service_environment.Line(key.strip(), located, line.is_certain))
+                lines.append(systemd.Line(key.strip(), located, line.is_certain))
         return lines
 
     def _run_docker(self, call: Call) -> bool:
@@ -282,9 +282,9 @@ def _is_written_anew(file: File) -> bool:
 
 def _unit_variables(files: ServiceFiles, unit: ServiceUnit) -> Variables:
     variables = Variables(is_complete=False)
-    if service_environment.has_missing_environment_file(files, unit):
+    if systemd.has_missing_environment_file(files, unit):
         return variables  # That file may replace any of them.
-    for name, value in service_environment.broker_environment(files, unit).items():
+    for name, value in systemd.broker_environment(files, unit).items():
         if value.is_known:
             variables.assign(name, Word(value.data, value.origins[0]))
             variables.exported.add(name)

@@ -14,7 +14,7 @@ from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.cluster import KeysUnder
 from kafkalint.model.inputs import Unit, UnreadInput
 from kafkalint.readers.commands.invocations import Script
-from kafkalint.readers.properties.service_environment import ServiceFiles, installed_path
+from kafkalint.readers.systemd import ServiceFiles, installed_path
 from kafkalint.syntax.properties import Property
 
 SED_MARK = "#init#"

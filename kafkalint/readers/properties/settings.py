@@ -9,17 +9,14 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.readers.ansible.variables import Variables
 from kafkalint.readers.interface import Workspace
+from kafkalint.readers.jinja.templates import is_template, unsupported_syntax_line
 from kafkalint.readers.properties.file import (
     SED_MARK,
     PropertyFile,
     explicit,
     has_placeholder_in_key,
 )
-from kafkalint.readers.properties.templates import (
-    is_template,
-    read_template,
-    unsupported_syntax_line,
-)
+from kafkalint.readers.properties.templates import read_template
 from kafkalint.syntax import properties
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text

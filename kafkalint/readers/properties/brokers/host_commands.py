@@ -15,7 +15,7 @@ from kafkalint.readers.commands import SERVER, SERVER_FILES, topics
 from kafkalint.readers.commands.effects import effect_of, has_unresolved_key
 from kafkalint.readers.commands.invocations import Invocation, Script, is_resolved
 from kafkalint.readers.commands.overrides import is_optional, read_overrides
-from kafkalint.readers.properties.service_environment import (
+from kafkalint.readers.systemd import (
     ServiceFiles,
     ServiceUnit,
     broker_environment,

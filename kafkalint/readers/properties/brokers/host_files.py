@@ -38,13 +38,15 @@ from kafkalint.readers.commands import (
 from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.commands.overrides import STARTS_KAFKA
 from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.jinja.templates import read_lines
 from kafkalint.readers.properties.brokers.host_commands import (
     HostCommands,
     unit_scripts,
     with_called_scripts,
 )
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.service_environment import (
+from kafkalint.readers.properties.settings import read_settings
+from kafkalint.readers.systemd import (
     ENVIRONMENT_FILE,
     PACKAGED_UNITS,
     UNIT,
@@ -56,8 +58,6 @@ from kafkalint.readers.properties.service_environment import (
     unit_at,
     unit_of,
 )
-from kafkalint.readers.properties.settings import read_settings
-from kafkalint.readers.properties.templates import read_lines
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node, Scalar

@@ -14,7 +14,7 @@ from typing import Any
 
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.values import Origin
-from kafkalint.readers.properties import confluent_filters
+from kafkalint.readers.jinja import confluent_filters
 
 MAX_EXPRESSION = 2_000
 MAX_RESULT = 20_000
