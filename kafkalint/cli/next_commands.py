@@ -15,7 +15,7 @@ from kafkalint.cli.invocation import Invocation, invocation_of
 from kafkalint.core.notices import INCOMPLETE_KINDS
 from kafkalint.core.phrases import phrase
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.readiness_hints import yaml_path
+from kafkalint.engine.readiness.hints import yaml_path
 from kafkalint.engine.requirements import Verdict
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import editability

@@ -7,7 +7,7 @@ Each violation of a readiness requirement is decided once, by a rule:
    `requirements`.
 2. These rules run whatever the selection and the environment are. Violations that the user does not
    want are kept in `Report.deselected`, so that they still explain their ✗.
-3. `readiness.py` marks the violated requirements as not met. For the others it proves "met" from
+3. `readiness` marks the violated requirements as not met. For the others it proves "met" from
    the model, or explains "unknown". An unknown condition or an unproven failure gives "unknown".
 4. If a proof meets a violation that no rule reported, the status is unknown and the report has a
    bug notice. A gap in the rules therefore cannot produce a ✓.
@@ -19,7 +19,7 @@ With `live --against`, the rules of `storage` and `monitoring` also run on the f
 violations become findings of the running cluster. For the other requirements,
 `readers/assembly/supplements.py` completes the running model: hidden values come from the files,
 and so do the settings of unread nodes, on which only the rules of requirements run.
-`readiness_sources.py` marks a ✓ that rests on the files or covers only the brokers.
+`readiness/sources.py` marks a ✓ that rests on the files or covers only the brokers.
 
 Rules word their advice with Kafka's keys and the arguments of resources. `settings_syntax.py` and
 `fixes/short_fixes.py` translate them to what sets the value in the user's files: a variable, an

@@ -2,7 +2,7 @@
 #
 # A requirement is not met exactly when a finding violates it. `violated-by` maps a rule, or
 # `rule/code`, to the condition under which its failure does: an expression about the rule's subject.
-# Without a violation, kafkalint/engine/readiness.py proves that it is met, or explains why it is unknown.
+# Without a violation, kafkalint/engine/readiness proves that it is met, or explains why it is unknown.
 #
 # A row shows the worst violation, of the rules under `shown-first` if there is one.
 # `abbreviation` shortens the title in a narrow matrix. `guide` lists the sections of the guide

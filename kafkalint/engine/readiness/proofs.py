@@ -1,4 +1,4 @@
-"""The status of the readiness requirements.
+"""The proof of each readiness requirement.
 
 A requirement is not met exactly when a finding violates it. The absence of a violation proves
 nothing, so each requirement has a proof: a function that shows from the model that the requirement
@@ -21,14 +21,12 @@ from typing import NamedTuple
 
 from kafkalint.checks.authorization import lacks_working_authorizer
 from kafkalint.checks.monitoring.alerts import is_monitored, working_alerts
-from kafkalint.core import crashes
-from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Undecided, Value, all_of, any_of, negate
-from kafkalint.engine.readiness_hints import general_hint, with_specific_hints
-from kafkalint.engine.readiness_sources import FROM_FILES, qualifiers, with_output_names
-from kafkalint.engine.requirements import Assessment, Checklist, EvidenceValue, Status
+from kafkalint.engine.readiness.hints import general_hint
+from kafkalint.engine.readiness.sources import FROM_FILES, qualifiers
+from kafkalint.engine.requirements import Assessment, EvidenceValue, Status
 from kafkalint.engine.violations import Violations, is_provided, lacks_brokers
 from kafkalint.knowledge.platforms import defaults_by_zones, is_undocumented_default
 from kafkalint.model import Cluster, Listener, Node, Quorum, Topic, platform_of
@@ -48,7 +46,6 @@ from kafkalint.model.facts.quorum import quorum, serves_only_its_node
 from kafkalint.model.facts.storage import data_directories
 from kafkalint.model.facts.tokens import accepts_unsigned_tokens
 from kafkalint.model.facts.topics import broker_variants, min_isr, replication_factor, used_topics
-from kafkalint.syntax.placeholders import is_filled_in
 
 _MIN_NODES = 3
 """The required number of brokers, and of voters in the quorum."""
@@ -60,46 +57,12 @@ class UnreportedViolationError(AssertionError):
     """A proof met a violation that no rule reported: the rules or `violated-by` have a gap."""
 
 
-def checklist(
-    cluster: Cluster,
-    violations: Violations | None,
-    declared: Mapping[str, str],
-    notices: list[Notice],
-    directory: str = "",
-) -> Checklist:
-    """Return the status of every requirement.
+def assess(requirement_id: RequirementId, cluster: Cluster, violations: Violations) -> Assessment:
+    """Return the status of a requirement, with a general hint if it is unknown.
 
-    Args:
-        cluster: The cluster to evaluate.
-        violations: The violations that the rules found, or None if their evaluation crashed.
-        declared: The user's reasons why requirements are met, by requirement id. They decide only
-            those that would be unknown.
-        notices: Receives a notice for each proof that crashes or meets an unreported violation.
-            The status of that requirement is unknown.
-        directory: The directory of the configuration file, for the paths in hints.
-
-    Returns:
-        The assessments by requirement id; empty for resources without their cluster.
+    Raises:
+        UnreportedViolationError: The model violates it, but `violations` does not list it.
     """
-    if not cluster.is_kafka:
-        return {}
-
-    assessments = dict.fromkeys(_PROOFS, _unknown("crashed", hint="bug"))
-    if violations is None:
-        return assessments
-
-    for requirement_id in _PROOFS:
-        activity = f"evaluating the requirement {requirement_id}"
-        with crashes.contained(notices, activity, cluster.anchor.path):
-            assessment = _assess(requirement_id, cluster, violations)
-            declaration = declared.get(requirement_id, "")
-            if assessment.status is Status.UNKNOWN and is_filled_in(declaration):
-                assessment = _met("declared", reason=declaration)
-            assessments[requirement_id] = with_output_names(requirement_id, assessment, cluster)
-    return with_specific_hints(assessments, cluster, directory)
-
-
-def _assess(requirement_id: RequirementId, cluster: Cluster, violations: Violations) -> Assessment:
     if requirement_id in violations.certain:
         return Assessment(Status.NOT_MET)
     if requirement_id not in violations.possible:

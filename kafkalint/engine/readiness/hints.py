@@ -14,7 +14,7 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import is_piped
-from kafkalint.engine.readiness_sources import as_code
+from kafkalint.engine.readiness.sources import as_code
 from kafkalint.engine.requirements import Assessment, Checklist
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.nodes import brokers
