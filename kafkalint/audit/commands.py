@@ -37,7 +37,7 @@ from kafkalint.readers.commands import (
 from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import EDITORS, Script
 from kafkalint.readers.interface import SourceFile, Workspace
-from kafkalint.readers.unread_forms import sets_up_machine
+from kafkalint.readers.unsupported_formats import sets_up_machine
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.environment_files import environment_of, environment_word
 

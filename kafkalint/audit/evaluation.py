@@ -25,7 +25,7 @@ from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster
 from kafkalint.model.data_coverage import uncovered_version_notices
 from kafkalint.readers.assembly.report_scope import context_file_filter
-from kafkalint.readers.unread_forms import is_unchecked_in_cloud
+from kafkalint.readers.unsupported_formats import is_unchecked_in_cloud
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace.used_files import UsedFiles
 from kafkalint.workspace.workspace import report_path

@@ -55,7 +55,7 @@ _READERS = (
     "terraform.plans",
     "machines.loose_scripts",
     "topics",
-    "unread_forms",
+    "unsupported_formats",
     "properties.zookeeper",
 )
 

@@ -1,7 +1,7 @@
 """Commands that give readable input, for files in which no cluster was found.
 
-Unlike those in `unread_forms`, these files need not show any sign of Kafka. So they are mentioned
-only if the whole audit finds nothing.
+Unlike those in `unsupported_formats`, these files need not show any sign of Kafka. So they are
+mentioned only if the whole audit finds nothing.
 """
 
 from __future__ import annotations

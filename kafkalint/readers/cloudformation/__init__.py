@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
+from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.readers.interface import reader
-from kafkalint.readers.unread_forms import may_run_broker
 from kafkalint.syntax.tree_node import Node
 
 NAME = "cloudformation"

@@ -9,7 +9,7 @@ from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.readers import unread_forms
+from kafkalint.readers import unsupported_formats
 from kafkalint.readers.compose import WORKFLOWS, is_named_compose
 from kafkalint.readers.compose.trees import merge
 from kafkalint.readers.interface import Workspace, read_or_none
@@ -145,7 +145,7 @@ class Documents:
 
     def _report_invalid(self, text: Text, problem: InputError) -> None:
         if isinstance(problem, SyntaxProblem) and _TEMPLATE_TAG.search(text.content):
-            if notice := unread_forms.broker_template(text):
+            if notice := unsupported_formats.broker_template(text):
                 self.notices.append(notice)
             return
         # Docker may still run a file that exceeds the limits, but not one with invalid YAML.

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
+from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.readers.helm import chart_values
-from kafkalint.readers.unread_forms import is_broker_chart
 from kafkalint.syntax import semver, yaml
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.go_templates.data import DependencyValues, from_node

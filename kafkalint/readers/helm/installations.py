@@ -15,6 +15,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts, images
+from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import Unit
 from kafkalint.model.container import flatten
@@ -30,7 +31,6 @@ from kafkalint.readers.helm.chart_values import ChartValues, Command, merged
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.readers.nearby_files import referring_files
-from kafkalint.readers.unread_forms import is_broker_chart
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text

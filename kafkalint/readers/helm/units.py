@@ -18,6 +18,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin
+from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.fingerprint import digest
@@ -46,7 +47,6 @@ from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
 from kafkalint.readers.kubernetes import MANIFEST_READERS, workloads
-from kafkalint.readers.unread_forms import is_broker_chart
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, plain
 from kafkalint.workspace.discovery import Claims, Discovery

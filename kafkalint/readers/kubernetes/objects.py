@@ -13,7 +13,7 @@ from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import is_piped
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers import helm, unread_forms
+from kafkalint.readers import helm, unsupported_formats
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import placeholders, tree_node, yaml
 from kafkalint.syntax.text import Text
@@ -40,7 +40,7 @@ class BrokenDocument(NamedTuple):
         if not is_template or not isinstance(self.problem, SyntaxProblem):
             return Notice("unreadable", path, line, self.problem.reason)
 
-        kind: NoticeKind = "unreadable" if unread_forms.has_brokers(self.text) else "skipped"
+        kind: NoticeKind = "unreadable" if unsupported_formats.has_brokers(self.text) else "skipped"
         chart = _chart_of_template(path, workspace)
         if not chart:
             message = phrase("template.invalid-or-unrendered", problem=self.problem.reason)

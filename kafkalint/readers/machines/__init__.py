@@ -11,7 +11,8 @@ is not read, none is, and a notice gives the reason.
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.unread_forms import SCRIPT_PATH, may_run_broker
+from kafkalint.knowledge.broker_markers import may_run_broker
+from kafkalint.readers.unsupported_formats import SCRIPT_PATH
 
 LAUNCH_TYPES = frozenset({"aws_launch_configuration", "aws_launch_template"})
 """The resource types that stand for any number of machines."""

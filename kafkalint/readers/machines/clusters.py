@@ -15,7 +15,7 @@ from kafkalint.model import Cluster, Gaps, Node, Source
 from kafkalint.model.addresses import VOTERS_KEY, voters
 from kafkalint.model.cluster import Machine, without_keys
 from kafkalint.model.inputs import UnreadInput
-from kafkalint.readers import unread_forms
+from kafkalint.readers import unsupported_formats
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.commands import SERVER_FILES, broker_setup, topics
 from kafkalint.readers.interface import Reading
@@ -57,7 +57,7 @@ def _unread_notice(groups: Sequence[Sequence[Instance]], stack: Stack) -> Notice
         if obstacle := _obstacle(group):
             instance = next((member for member in group if member.obstacle), group[0])
             script = instance.user_data.script.content
-            return unread_forms.machine_notice(
+            return unsupported_formats.machine_notice(
                 instance.block, script, stack.state, obstacle.reason, obstacle.origin
             )
     return None

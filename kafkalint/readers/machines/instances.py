@@ -9,6 +9,7 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.model.cluster import without_keys
 from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.cloud.typed_arguments import text
@@ -17,7 +18,6 @@ from kafkalint.readers.machines.servers import Setup, read_setup
 from kafkalint.readers.machines.user_data import UserData
 from kafkalint.readers.machines.zones import Zone
 from kafkalint.readers.scripts.files import Obstacle
-from kafkalint.readers.unread_forms import may_run_broker
 from kafkalint.syntax.escapes import has_keyword
 
 _MAX_STEPS = 1_500_000

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from kafkalint.core.phrases import phrase
 from kafkalint.model import Cluster, Gaps, Source
-from kafkalint.readers import unread_forms
+from kafkalint.readers import unsupported_formats
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.machines import is_broker_script
 from kafkalint.syntax.text import Text
@@ -24,7 +24,7 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     reading = Reading()
     for file in files:
         is_candidate = claims(file.path, file.text.content.encode(errors="replace"))
-        if not is_candidate or not unread_forms.is_loose_deployment(file.path, workspace):
+        if not is_candidate or not unsupported_formats.is_loose_deployment(file.path, workspace):
             continue
         if cluster := _cluster(file.text):
             reading.clusters.append(cluster)

@@ -16,6 +16,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
 from kafkalint.core.unknown_reasons import because, lacking
 from kafkalint.core.values import Origin, Provenance, Value
+from kafkalint.knowledge.broker_markers import installs_broker_chart
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -48,7 +49,6 @@ from kafkalint.readers.terraform.module_files import (
 from kafkalint.readers.terraform.remote_modules import FETCHED
 from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, as_uncommitted
 from kafkalint.readers.terraform.terragrunt import Unit
-from kafkalint.readers.unread_forms import installs_broker_chart
 from kafkalint.syntax.hcl.tree import Attribute, Block, Literal, Object
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.file_tree import module_source_hash

@@ -21,6 +21,7 @@ from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
+from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.knowledge.platforms import all_platforms, keywords
 from kafkalint.model import Alert, Cluster, Unit
 from kafkalint.model.commands import CommandEffect, DeployedEffect
@@ -48,7 +49,6 @@ from kafkalint.readers.terraform.module import RootModule
 from kafkalint.readers.terraform.module_files import ModuleLoader, configuration_files
 from kafkalint.readers.terraform.module_resources import Deployment
 from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, variable_sets
-from kafkalint.readers.unread_forms import may_run_broker
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, environment_word

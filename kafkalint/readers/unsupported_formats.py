@@ -15,6 +15,20 @@ from kafkalint.core.phrases import NO_REASON, Argument, Reason, joined, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
+from kafkalint.knowledge.broker_markers import (
+    BROKER,
+    BROKER_SETTING,
+    BROKER_VARIABLE,
+    CHART,
+    CHART_ARGUMENT,
+    CHART_NAME,
+    COMMAND_TEXT,
+    IMAGE,
+    IMAGE_REFERENCE,
+    KEYWORDS,
+    RUNS_BROKER,
+    SERVICE,
+)
 from kafkalint.model import Cluster
 from kafkalint.model.cluster import StackState
 from kafkalint.readers.commands import is_test_or_documentation
@@ -25,7 +39,7 @@ from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import is_for_ci
 from kafkalint.workspace.exclusion import is_program
 
-NAME = "unread forms"
+NAME = "unsupported formats"
 
 _RUNS_KAFKA = phrase("input.runs", product="Kafka")
 _SETS_UP_BROKER = phrase("input.sets-up-broker")
@@ -157,24 +171,6 @@ _SCRIPT = r"\.(?:ba)?sh\Z|(?:^|/)(?:Makefile|justfile)\Z"
 _PULUMI_YAML = r"(?:^|/)(?:Pulumi|Main)\.ya?ml\Z"
 _PROGRAM = r"\.(?:ts|[cm]?js|py|go|java|kt|cs)\Z"
 
-_IMAGE = (
-    r"(?<![\w-])(?:cp-(?:enterprise-)?kafka|cp-server"
-    r"|(?:apache|bitnami\w{0,10}|wurstmeister|strimzi)/kafka)(?![\w/-])"
-)
-_IMAGE_REFERENCE = rf"(?:image\w{{0,20}}: [^\n]{{0,99}}|confluentinc/){_IMAGE}|{_IMAGE}:[\d{{]"
-"""An image by its key, publisher or tag. The bare name may be an account or a directory."""
-_CHART_NAME = (
-    r"(?:(?:(?:apache|bitnami|confluent|cp|strimzi)-)?kafka(?:-(?:cluster|brokers?|kraft|ha))?"
-    r"|strimzi-cluster|cp-helm-charts)"
-)
-"""Charts of brokers. Any other word beside "kafka" may mean a console, an exporter or a client."""
-_CHART = rf"[\"']?(?:\w[\w:./-]{{0,99}}/)?{_CHART_NAME}(?![\w./-])"
-_CHART_ARGUMENT = rf"[cC]hart(?:_name|_ref)?[\"']? {{0,40}}[=:] {{0,9}}{_CHART}"
-_BROKER = (
-    r"kafka-server-start|\bKAFKA_(?:CFG_)?(?:ADVERTISED_(?:LISTENERS|HOST_NAME)|PROCESS_ROLES)\b"
-    r"|(?i:kafka)[^\n]{0,99}(?<![\w.-])server\.properties"
-)
-_SERVICE = r"[\"']?(?:confluent-)?kafka(?:-server|-broker)?(?![\w-])"
 _STRIMZI = (r"\b[kK]ind\b[\"']?\s{0,99}[=:] {0,9}[\"']?Kafka\b", r"kafka\.strimzi\.io/")
 _MANAGED_CONSTRUCTOR = (
     r"(?:(?i:msk(?:_?alpha)?|managedkafka)\.(?:New)?(?:Cfn)?(?:Serverless)?Cluster"
@@ -188,7 +184,7 @@ _CONSTRUCTOR = (
     r"|\bCfnServerlessCluster(?:\(|\.Builder)|\.KafkaSpecKafkaArgs\b"
     r"|\b[kK]ind[\"']? ?[=:] {0,20}(?:pulumi\.String\()?[\"']Kafka[\"']"
     r"|\b[cC]hart ?[=:] {0,20}(?:pulumi\.String\()?[\"'](?:[\w:./-]{0,99}/)?kafka[\"']"
-    rf"|{_BROKER}"
+    rf"|{BROKER}"
 )
 _OPERATOR_API = r"(?:kafka\.strimzi|platform\.confluent|kafka\.banzaicloud)\.io/"
 _KIND = r"(?:\bkind[\"']?: {0,9}[\"']?|[(,]\s{0,40}[\"'])Kafka(?:Cluster)?(?=[\"',}]|\s{0,9}$)"
@@ -196,21 +192,20 @@ _KIND = r"(?:\bkind[\"']?: {0,9}[\"']?|[(,]\s{0,40}[\"'])Kafka(?:Cluster)?(?=[\"
 _OTHER_USE_OF_IMAGE = (
     r"kafka-(?:topics|console|configs|acls)|connect-distributed|mirror-maker|STRIMZI_|KafkaConnect"
 )
-_COMMAND_TEXT = r"(?:\\\r?\n|[^\n]){0,500}?"
 
 
 def _with_brokers(form: _Format) -> Iterator[_Format]:
     """Yield a format for each sign of a broker in a language that can deploy anything."""
-    for markers in ((_KIND, _OPERATOR_API), (_BROKER,), (_CHART_ARGUMENT,)):
+    for markers in ((_KIND, _OPERATOR_API), (BROKER,), (CHART_ARGUMENT,)):
         yield replace(form, markers=(*markers, *form.markers))
-    yield replace(form, markers=(_IMAGE, *form.markers), unless=_OTHER_USE_OF_IMAGE)
+    yield replace(form, markers=(IMAGE, *form.markers), unless=_OTHER_USE_OF_IMAGE)
 
 
 def _jsonnet_formats(path: str, command: str) -> Iterator[_Format]:
     form = _Format(phrase("format.jsonnet"), path, (), command)
     yield from _with_brokers(form)
     yield replace(form, markers=(r"\bkafka\.new\(", "strimzi"))
-    yield replace(form, markers=(rf"\bhelm\.template\([^()]{{0,200}}/{_CHART_NAME}[\"']",))
+    yield replace(form, markers=(rf"\bhelm\.template\([^()]{{0,200}}/{CHART_NAME}[\"']",))
 
 
 def _has_broker_container(path: str, workspace: Workspace) -> bool:
@@ -275,7 +270,7 @@ def _deploys_broker(path: str, workspace: Workspace) -> bool:
 
 
 def _starts_compose(content: bytes) -> bool:
-    command = rf"\b(?:docker|podman)[-, \"']{{1,4}}compose[, \"']{_COMMAND_TEXT}\bup\b"
+    command = rf"\b(?:docker|podman)[-, \"']{{1,4}}compose[, \"']{COMMAND_TEXT}\bup\b"
     return _compiled(command).search(_COMMENT.sub(b"", content)) is not None
 
 
@@ -297,22 +292,8 @@ _OPENSHIFT = _Format(
     (r"\bobjects\"? ?:", r"kind\"? ?: {0,9}[\"']?Template\b"),
     "oc process --local -o yaml -f {file}",
 )
-_BROKER_VARIABLE = (
-    r"KAFKA_(?:CFG_)?(?:ADVERTISED_(?:LISTENERS|HOST_NAME)|PROCESS_ROLES|BROKER_ID|NODE_ID)\b"
-)
-_BROKER_SETTING = (
-    rf"{_BROKER_VARIABLE}|(?:^[ \t]{{0,40}}|\b(?:sed|echo|printf)\b[^\n]{{0,99}}?)"
-    r"(?:broker\.id|process\.roles|log\.dirs|advertised\.listeners)="
-)
-_RUNS_BROKER = (
-    rf"kafka-server-start|kafka-storage(?:\.sh)? format|{_BROKER_SETTING}"
-    rf"|systemctl[, ]{{1,2}}(?:--now )?(?:start|restart|enable)[, ]{{1,2}}(?:--now )?{_SERVICE}"
-    rf"|service {_SERVICE} (?:re)?start"
-    rf"|(?:docker|podman) run\b{_COMMAND_TEXT}(?:-p|--publish)[ =][\d.:]{{1,30}}:9092\b"
-)
-"""Commands that start or configure a broker. A download is not one: clients need Kafka's tools."""
 _OWN_SETTINGS = (
-    rf"{_BROKER_VARIABLE}|^[ \t-]{{0,40}}(?:path: )?[\"']?/\S{{0,200}}/server\.properties[\"']?:?$"
+    rf"{BROKER_VARIABLE}|^[ \t-]{{0,40}}(?:path: )?[\"']?/\S{{0,200}}/server\.properties[\"']?:?$"
 )
 """A container's variables, or a file that cloud-init or cfn-init writes."""
 _PROVISIONING = (
@@ -366,7 +347,7 @@ _FORMATS = (
         r"\.pp\Z",
         (
             r"(?:\b(?:class|include|contain|require)[\s{('\"]{1,20})[\w:]{0,99}"
-            rf"kafka(?:::|_)(?:broker|server)(?!\w|::)|\bservice\s?\{{\s{{0,20}}{_SERVICE}"
+            rf"kafka(?:::|_)(?:broker|server)(?!\w|::)|\bservice\s?\{{\s{{0,20}}{SERVICE}"
             r"|kafka-server-start|\bfile\s?\{[^\n]{0,99}/server\.properties",
         ),
         is_spread_over_files=True,
@@ -377,7 +358,7 @@ _FORMATS = (
         (
             r"\binclude_recipe[ (][\"'](?:[\w-]{0,40}kafka(?:-cluster)?"
             r"(?:::(?:default|server|broker))?|confluent[\w-]{0,20}::kafka)[\"']"
-            rf"|(?:service|systemd_unit)[ (]{_SERVICE}|\bkafka_service\b|{_BROKER}"
+            rf"|(?:service|systemd_unit)[ (]{SERVICE}|\bkafka_service\b|{BROKER}"
             r"|[\"'/]server\.properties",
         ),
         is_spread_over_files=True,
@@ -385,13 +366,13 @@ _FORMATS = (
     _Format(
         phrase("format.salt"),
         r"\.sls\Z",
-        (rf"{_BROKER}|^kafka(?:[-_](?:service|server|broker))?:\s{{1,20}}service\.running",),
+        (rf"{BROKER}|^kafka(?:[-_](?:service|server|broker))?:\s{{1,20}}service\.running",),
         is_spread_over_files=True,
     ),
     _Format(
         phrase("format.salt"),
         r"\.sls\Z",
-        (rf"service\.running:\s{{1,20}}- name: {_SERVICE}",),
+        (rf"service\.running:\s{{1,20}}- name: {SERVICE}",),
         is_spread_over_files=True,
     ),
     _Format(
@@ -408,9 +389,9 @@ _FORMATS = (
         phrase("format.nomad"),
         r"\.(?:nomad|hcl)(?:\.(?:j2|tpl|tmpl|tftpl))?\Z",
         (
-            rf"{_IMAGE}|{_BROKER}",
+            rf"{IMAGE}|{BROKER}",
             r"^[ \t]{0,9}job\s",
-            rf"{_BROKER}|\b(?:task|group) \"(?:kafka|broker|kafka[-_]broker)[-_\d]{{0,4}}\"",
+            rf"{BROKER}|\b(?:task|group) \"(?:kafka|broker|kafka[-_]broker)[-_\d]{{0,4}}\"",
         ),
     ),
     _Format(
@@ -432,10 +413,10 @@ _FORMATS = (
     replace(
         _USER_DATA,
         path=_PROGRAM,
-        markers=(_RUNS_BROKER, _PULUMI_MACHINE, r"[pP]ulumi"),
+        markers=(RUNS_BROKER, _PULUMI_MACHINE, r"[pP]ulumi"),
         unless=_MANAGED_CONSTRUCTOR,
     ),
-    replace(_USER_DATA, path=_PULUMI_YAML, markers=(_RUNS_BROKER, _PULUMI_MACHINE)),
+    replace(_USER_DATA, path=_PULUMI_YAML, markers=(RUNS_BROKER, _PULUMI_MACHINE)),
     _Format(
         phrase("format.pulumi"),
         _PROGRAM,
@@ -455,7 +436,7 @@ _FORMATS = (
     *_jsonnet_formats(r"\.libsonnet\Z", render_commands.JSONNET_LIBRARY),
     *_with_brokers(_Format(phrase("format.cue"), r"\.cue\Z", (), render_commands.CUE)),
     *_with_brokers(_OPENSHIFT),
-    replace(_OPENSHIFT, markers=(_BROKER_SETTING, *_OPENSHIFT.markers)),
+    replace(_OPENSHIFT, markers=(BROKER_SETTING, *_OPENSHIFT.markers)),
     replace(_OPENSHIFT, confirm=_has_broker_container),
     replace(
         _OPENSHIFT,
@@ -494,7 +475,7 @@ _FORMATS = (
     _Format(
         phrase("format.terragrunt-charts"),
         r"(?:^|/)terragrunt\.hcl\Z",
-        (_CHART_ARGUMENT, r"\bsource {0,40}= \"(?:tfr:|git|https:)"),
+        (CHART_ARGUMENT, r"\bsource {0,40}= \"(?:tfr:|git|https:)"),
         render_commands.HELM,
     ),
     _Format(
@@ -502,7 +483,7 @@ _FORMATS = (
         _YAML,
         # Ansible, Skaffold, Fleet, Helmsman and K3s
         (
-            _CHART_ARGUMENT,
+            CHART_ARGUMENT,
             r"\bchart_ref:|\bremoteChart:|^helm(?:Repos)?:|helm\.cattle\.io/",
             "hart",
         ),
@@ -512,11 +493,11 @@ _FORMATS = (
         phrase("format.helm-commands"),
         _SCRIPT,
         (
-            rf"helm (?:install|upgrade)\b{_COMMAND_TEXT}\s"
-            rf"(?!(?:helm|charts?)/)(?=\S{{1,99}}/){_CHART}",
+            rf"helm (?:install|upgrade)\b{COMMAND_TEXT}\s"
+            rf"(?!(?:helm|charts?)/)(?=\S{{1,99}}/){CHART}",
         ),
         render_commands.HELM,
-        unless=rf"kafka{_COMMAND_TEXT}\s(?:-f|--values)\b|\s(?:-f|--values)\b{_COMMAND_TEXT}kafka",
+        unless=rf"kafka{COMMAND_TEXT}\s(?:-f|--values)\b|\s(?:-f|--values)\b{COMMAND_TEXT}kafka",
     ),
     _Format(
         phrase("format.bicep"),
@@ -546,25 +527,25 @@ _FORMATS = (
     _Format(
         phrase("format.ecs"),
         r"\.json\Z",
-        (_BROKER, r"^\s{0,4}\"containerDefinitions\"", "containerDefinitions"),
+        (BROKER, r"^\s{0,4}\"containerDefinitions\"", "containerDefinitions"),
     ),
-    _Format(phrase("format.podman"), r"\.container\Z", (_IMAGE,)),
+    _Format(phrase("format.podman"), r"\.container\Z", (IMAGE,)),
     _Format(
         phrase("format.systemd"),
         r"[._-]service(?:\.(?:j2|erb|tpl|template))?\Z",
-        (rf"kafka-server-start|{_IMAGE}",),
+        (rf"kafka-server-start|{IMAGE}",),
         outputs=(_PROPERTY_FILES,),
     ),
     _Format(
         phrase("format.application-sets"),
         _YAML,
-        (rf"\bchart[\"']?:\s*{_CHART}", r"kind[\"']?:\s*[\"']?ApplicationSet\b"),
+        (rf"\bchart[\"']?:\s*{CHART}", r"kind[\"']?:\s*[\"']?ApplicationSet\b"),
         render_commands.HELM,
     ),
     _Format(
         phrase("format.kustomize-charts"),
         r"(?:^|/)(?:kustomization\.ya?ml|Kustomization)\Z",
-        (r"\bhelmCharts[\"']?:", rf"\bname[\"']?:\s*{_CHART}"),
+        (r"\bhelmCharts[\"']?:", rf"\bname[\"']?:\s*{CHART}"),
         render_commands.KUSTOMIZE_WITH_HELM,
     ),
     _Format(
@@ -577,39 +558,39 @@ _FORMATS = (
         phrase("format.cloud-containers"),
         rf"\.t(?:f|ofu)\Z|{_CLOUD_TEMPLATE}",
         (
-            _BROKER_VARIABLE,
+            BROKER_VARIABLE,
             rf"{_AWS_RESOURCE}ECS::TaskDefinition"
             r"|resource \"(?:aws_ecs_task_definition|docker_container"
             r"|azurerm_container_(?:app|group)|kubernetes_(?:stateful_set|deployment))",
         ),
     ),
-    replace(_USER_DATA, path=_MACHINE_DEFINITION.pattern, markers=(_RUNS_BROKER, _PROVISIONING)),
+    replace(_USER_DATA, path=_MACHINE_DEFINITION.pattern, markers=(RUNS_BROKER, _PROVISIONING)),
     replace(
         _USER_DATA,
         path=_CLOUD_TEMPLATE,
         markers=(
-            _RUNS_BROKER,
+            RUNS_BROKER,
             _PROVISIONING,
             rf"{_AWS_RESOURCE}(?:EC2|AutoScaling)::|OS::Nova::|Microsoft\.Compute/|\"builders\"",
         ),
     ),
-    replace(_USER_DATA, markers=(_RUNS_BROKER, r"\n(?:runcmd|bootcmd|write_files):")),
+    replace(_USER_DATA, markers=(RUNS_BROKER, r"\n(?:runcmd|bootcmd|write_files):")),
     replace(
         _USER_DATA,
         path=SCRIPT_PATH,
-        markers=(_RUNS_BROKER,),
+        markers=(RUNS_BROKER,),
         confirm=_provisions_machine,
     ),
     _Format(phrase("format.resources-in-scripts"), _SCRIPT, _STRIMZI, render_commands.KUBECTL),
     _Format(
         phrase("format.ansible-images"),
         _YAML,
-        (_IMAGE, r"\bimage:\s*[\"']?\{\{", r"docker_container:"),
+        (IMAGE, r"\bimage:\s*[\"']?\{\{", r"docker_container:"),
     ),
     _Format(
         phrase("format.ansible-images"),
         r"(?:^|/)(?:defaults|(?:\w+_)?vars)/.+\.ya?ml\Z",
-        (_IMAGE_REFERENCE,),
+        (IMAGE_REFERENCE,),
         kind="skipped",
     ),
     _Format(
@@ -621,13 +602,13 @@ _FORMATS = (
     _Format(
         phrase("format.dockerfiles"),
         r"(?:^|/)(?:Docker|Container)file(?:\.[\w.-]+)?\Z",
-        (rf"^FROM\s[^\n]{{0,300}}{_IMAGE}",),
+        (rf"^FROM\s[^\n]{{0,300}}{IMAGE}",),
         kind="skipped",
     ),
     _Format(
         phrase("format.installation-scripts"),
         r"\.(?:ba)?sh\Z",
-        (_RUNS_BROKER, r"\.properties"),
+        (RUNS_BROKER, r"\.properties"),
         outputs=(_PROPERTY_FILES,),
         confirm=_deploys_broker,
         is_script=True,
@@ -642,7 +623,7 @@ _FORMATS = (
     _Format(
         phrase("format.docker-run"),
         _SCRIPT,
-        (_IMAGE, r"(?:docker|podman)\s+run\s", r"-e\s+KAFKA_"),
+        (IMAGE, r"(?:docker|podman)\s+run\s", r"-e\s+KAFKA_"),
         kind="skipped",
         is_script=True,
     ),
@@ -653,7 +634,6 @@ _CLOUD_TITLES = (
     phrase("format.cdktf"),
     phrase("format.pulumi"),
 )
-_KEYWORDS = (b"kafka", b"msk", b"cp-server", b"cp-helm-charts", b"redpanda")
 _COMMENT = regex(rb"(?m)^[ \t]*(?:#|//|/?\*).*")
 _NODE_TEMPLATE = regex(r"\.(?:properties|ya?ml)\.\w+\Z")
 _NOT_DEPLOYED = regex(r"(?:^|/)(?:__tests__|cdk\.out|\.gen)/|[._](?:test|spec|d)\.\w+\Z")
@@ -674,13 +654,6 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         if file.named:
             reading.notices.extend(_notices(_FORMATS, file.text, workspace))
     return reading
-
-
-def may_run_broker(content: bytes) -> bool:
-    """Return whether a text has a command, a setting or an image that only brokers need."""
-    if not has_keyword(content, _KEYWORDS):
-        return False
-    return _compiled(rf"{_RUNS_BROKER}|{_IMAGE}").search(content) is not None
 
 
 def sets_up_machine(text: Text, workspace: Workspace) -> bool:
@@ -740,16 +713,6 @@ def broker_template(text: Text) -> Notice | None:
 def has_brokers(text: Text) -> bool:
     """Return whether text that cannot be parsed has a cluster resource or a broker's container."""
     return bool(_notices(_with_brokers(replace(_MANIFEST_TEMPLATE, markers=())), text))
-
-
-def is_broker_chart(reference: str) -> bool:
-    """Return whether the name or URL of a remote chart shows that it deploys brokers."""
-    return re.fullmatch(_CHART, reference) is not None
-
-
-def installs_broker_chart(arguments: str) -> bool:
-    """Return whether the source text of a module's arguments selects a chart of brokers."""
-    return re.search(_CHART_ARGUMENT, arguments) is not None
 
 
 def revise_notices(notices: Iterable[Notice], clusters: Sequence[Cluster]) -> Iterator[Notice]:
@@ -848,7 +811,7 @@ def _covered_directories(
 
 def _may_deploy(path: str, content: bytes) -> bool:
     is_test_or_generated = is_program(path) and _NOT_DEPLOYED.search(path)
-    return has_keyword(content, _KEYWORDS) and not is_test_or_generated
+    return has_keyword(content, KEYWORDS) and not is_test_or_generated
 
 
 def _notices(
