@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import ParamSpec
 from unittest.mock import patch
 
-from kafkalint.cli import fixing
+from kafkalint.cli import proposed_edits
 from kafkalint.fixes.rounds import Outcome
 
 P = ParamSpec("P")
@@ -30,5 +30,6 @@ def recording(fix_paths: Callable[P, Outcome], record: Path) -> Callable[P, Outc
 
 
 if __name__ == "__main__":
-    with patch.object(fixing, "fix_paths", recording(fixing.fix_paths, Path(sys.argv.pop(1)))):
+    recorder = recording(proposed_edits.fix_paths, Path(sys.argv.pop(1)))
+    with patch.object(proposed_edits, "fix_paths", recorder):
         runpy.run_module("kafkalint", run_name="__main__")

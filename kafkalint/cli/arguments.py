@@ -60,6 +60,14 @@ class FileArguments(Record):
     no_gitignore: bool
 
 
+class ExplainArguments(FileArguments):
+    """The arguments of `kafkalint explain`. `paths` is empty unless the user gives some."""
+
+    name: str
+    rules_dirs: tuple[str, ...]
+    color: ColorChoice
+
+
 class BaselineArguments(Record):
     """The files from which accepted findings are read, and to which they are written."""
 

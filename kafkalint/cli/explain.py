@@ -5,19 +5,10 @@ from __future__ import annotations
 import click
 
 from kafkalint.cli import options
-from kafkalint.cli.arguments import FileArguments, pass_arguments
+from kafkalint.cli.arguments import ExplainArguments, pass_arguments
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.local_path import LocalPath
-from kafkalint.cli.terminal import ColorChoice
 from kafkalint.cli.verbose import verbose_option
-
-
-class ExplainArguments(FileArguments):
-    """The arguments of `kafkalint explain`. `paths` is empty unless the user gives some."""
-
-    name: str
-    rules_dirs: tuple[str, ...]
-    color: ColorChoice
 
 
 @click.command(
@@ -65,6 +56,6 @@ def command(ctx: click.Context, args: ExplainArguments) -> None:
     no-client-authentication, this is the whole procedure to TLS, SCRAM and ACLs.
     """
     # Deferred, because `check` imports this module to offer the command with the same options.
-    from kafkalint.cli.explaining import show_page
+    from kafkalint.cli.pages.selection import show_page
 
     show_page(ctx, args)

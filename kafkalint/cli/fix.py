@@ -11,7 +11,7 @@ from click.core import ParameterSource
 
 from kafkalint.audit import Audit, with_edits
 from kafkalint.audit.configuration import Configuration
-from kafkalint.cli import audit_setup, fixing, options, outcome, terminal
+from kafkalint.cli import audit_setup, options, outcome, proposed_edits, terminal
 from kafkalint.cli.arguments import FileArguments, SelectionArguments, pass_arguments
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.invocation import Invocation, invocation_of
@@ -106,12 +106,14 @@ def command(ctx: click.Context, args: FixArguments) -> int:
             audit_setup.selection_of(ctx, args), is_new=args.is_new, progress=show_progress
         )
         audit_options = audit_setup.for_files(ctx, args, selection)
-        fixed = fixing.fix_paths(args.paths, audit_options, consent, _requirements(args, consent))
+        fixed = proposed_edits.fix_paths(
+            args.paths, audit_options, consent, _requirements(args, consent)
+        )
         paint = Paint(Style(width=MAX_PROSE), fixed.first.hide)
         # The summary verifies further edits, so it is built while progress is shown.
         summary = list(_summary(fixed, args, consent, invocation_of(ctx), paint))
 
-    _show_on_stderr(fixing.unsupported_lines(fixed, paint))
+    _show_on_stderr(proposed_edits.unsupported_lines(fixed, paint))
     _deliver_edits(fixed, args, audit_options.configuration, paint)
     _show_on_stderr(summary)
     report = fixed.left if args.write else fixed.first
@@ -147,7 +149,7 @@ def _summary(
         yield from _new_cluster_summary(fixed, invocation, paint)
     else:
         yield from _remaining_findings(fixed, consent, paint)
-        yield from fixing.open_items(fixed, paint)
+        yield from proposed_edits.open_items(fixed, paint)
     if commands := list(_next_commands(fixed, args, invocation)):
         yield ""
         yield from map(fixed.first.hide, footer.next_commands(commands, paint))
@@ -190,7 +192,7 @@ def _new_cluster_summary(fixed: Outcome, invocation: Invocation, paint: Paint) -
     report = localized(fixed.left)
     yield from _open_requirements(report, invocation, paint, has_edits=bool(fixed.contents))
     last_steps = [*_unknown_steps(report), *fixed.first_writes, *_finding_steps(fixed)]
-    yield from fixing.open_items(fixed, paint, last_steps)
+    yield from proposed_edits.open_items(fixed, paint, last_steps)
 
 
 def _unknown_steps(report: Report) -> Iterator[str]:
@@ -291,7 +293,7 @@ def _write(fixed: Outcome, path: str, roots: Sequence[str]) -> None:
 
 
 def _print_diff(fixed: Outcome, path: str) -> None:
-    patch = fixing.patch(fixed, path)
+    patch = proposed_edits.patch(fixed, path)
     click.echo(patch.content, nl=False)
     if not patch.applies:
         click.echo(say("fixing.masked-diff", path=visible(path)), err=True)

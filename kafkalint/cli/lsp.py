@@ -19,7 +19,8 @@ import click
 from kafkalint import __version__
 from kafkalint.audit import Audit, audit_with_sources, with_edits
 from kafkalint.audit.baselines import with_baseline
-from kafkalint.cli import audit_setup, check, explaining, options
+from kafkalint.cli import audit_setup, check, options
+from kafkalint.cli.pages.selection import documentation_lines
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
 from kafkalint.core.values import Origin
@@ -158,7 +159,7 @@ def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]
     def hover(params: types.HoverParams) -> types.Hover | None:
         document = server.workspace.get_text_document(params.text_document.uri)
         name = document.word_at_position(params.position, _BEFORE, _AFTER)
-        lines = [*explaining.lines(name, "", catalogue.built_in(), Paint(Style(width=80)))]
+        lines = [*documentation_lines(name, "", catalogue.built_in(), Paint(Style(width=80)))]
         text = "\n".join(["```text", *lines, "```"])
         return types.Hover(types.MarkupContent(types.MarkupKind.Markdown, text)) if lines else None
 

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from kafkalint.audit import examples
-from kafkalint.cli import fixing
+from kafkalint.cli import proposed_edits
 from kafkalint.cli.invocation import Invocation
 from kafkalint.cli.pages import migration_page
 from kafkalint.core.environments import ENVIRONMENTS
@@ -237,12 +237,14 @@ def _running_cluster_lines(
 
 
 def _new_cluster_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:
-    lines = list(fixing.unsupported_lines(fixed, paint))
+    lines = list(proposed_edits.unsupported_lines(fixed, paint))
     for path in sorted(fixed.contents):
         lines += ("", *paint.wrap(paint.text(path, "bold"), 0))
-        for line in fixing.patch(fixed, path).content.decode(errors="replace").splitlines()[2:]:
+        for line in (
+            proposed_edits.patch(fixed, path).content.decode(errors="replace").splitlines()[2:]
+        ):
             lines.append(paint(line, {"+": "green", "-": "red"}.get(line[:1], "dim")))
-    lines += fixing.open_items(fixed, paint)
+    lines += proposed_edits.open_items(fixed, paint)
     if lines:
         yield from _section(say("explain.new"), paint)
         yield from lines

@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.audit import Options, audit_paths
-from kafkalint.cli.fixing import fix_paths
+from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status

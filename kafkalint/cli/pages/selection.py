@@ -1,15 +1,15 @@
-"""The work of `kafkalint explain`: it chooses a page, and audits the paths for it."""
+"""Selection of the page for a name, and the audit of the paths that the page is about."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 import click
 
 from kafkalint.audit import Options, audit_paths, audit_with_sources
-from kafkalint.cli import audit_setup, fixing
+from kafkalint.cli import audit_setup, proposed_edits
+from kafkalint.cli.arguments import ExplainArguments
 from kafkalint.cli.invocation import invocation_of
 from kafkalint.cli.outcome import next_steps
 from kafkalint.cli.pages import rule_page, setting_page
@@ -27,9 +27,6 @@ from kafkalint.fixes.rounds import Consent
 from kafkalint.knowledge.definitions.unknown_keys import owner
 from kafkalint.reporters.text.paint import Paint
 
-if TYPE_CHECKING:
-    from kafkalint.cli.explain import ExplainArguments
-
 
 def show_page(ctx: click.Context, args: ExplainArguments) -> None:
     """Print the page that the arguments ask for. Raises UsageError if there is none."""
@@ -45,7 +42,7 @@ def show_page(ctx: click.Context, args: ExplainArguments) -> None:
 def _show_documentation(args: ExplainArguments, rules: Sequence[Rule]) -> None:
     name = args.name
     paint = Paint(stdout_style(args.color))
-    page = [*lines(name, args.kafka_version or "", rules, paint)]
+    page = [*documentation_lines(name, args.kafka_version or "", rules, paint)]
     if not page or name in rule_page.kinds():  # "port" is both a setting and a kind.
         subject_class = rule_page.find_kind(name)
         if subject_class is not None:
@@ -67,8 +64,8 @@ def _show_rule_for_paths(ctx: click.Context, args: ExplainArguments, rules: Sequ
         )
         raise UsageError(f"no rule is called '{name}'", remedy=remedy)
     selector = f"{rule.id}{slash}{code}"
-    selection = Options(select=(selector,), rules_dirs=args.rules_dirs, suppressions=False)
-    report = audit_paths(args.paths or ["."], audit_setup.for_files(ctx, args, selection))
+    selected = Options(select=(selector,), rules_dirs=args.rules_dirs, suppressions=False)
+    report = audit_paths(args.paths or ["."], audit_setup.for_files(ctx, args, selected))
     _require_clusters(report)
     show(rule_page.deployment_lines(rule, report, Paint(stdout_style(args.color), report.hide)))
 
@@ -78,12 +75,14 @@ def _show_target(ctx: click.Context, args: ExplainArguments, rules: Sequence[Rul
     ids = REQUIREMENT_IDS
     if args.name != requirements.GUIDE:
         ids = (parse_member(args.name, ids),)
-    selection = Options(
+    selected = Options(
         select=(args.name,), rules_dirs=args.rules_dirs, suppressions=False, is_new=True
     )
-    audit_options = audit_setup.for_files(ctx, args, selection)
+    audit_options = audit_setup.for_files(ctx, args, selected)
     paths = args.paths or ["."]
-    fixed = fixing.fix_paths(paths, audit_options, Consent(unsafe=True), ids, is_preview=True)
+    fixed = proposed_edits.fix_paths(
+        paths, audit_options, Consent(unsafe=True), ids, is_preview=True
+    )
     _require_clusters(fixed.first)
 
     paint = Paint(stdout_style(args.color), fixed.first.hide)
@@ -110,7 +109,9 @@ def _has_monitoring_edits(paths: Sequence[str], audit_options: Options) -> bool:
     selected = ("monitoring",)
     for_running = replace(audit_options, select=selected, suppressions=True, is_new=False)
     with log.muted():
-        fixed = fixing.fix_paths(paths, for_running, Consent(selected=selected), ["monitoring"])
+        fixed = proposed_edits.fix_paths(
+            paths, for_running, Consent(selected=selected), ["monitoring"]
+        )
     return bool(fixed.contents)
 
 
@@ -122,7 +123,9 @@ def _require_clusters(report: Report) -> None:
         )
 
 
-def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) -> Iterable[str]:
+def documentation_lines(
+    name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint
+) -> Iterable[str]:
     """Return the page of a requirement, rule, setting or variable; empty for other names."""
     if name == requirements.GUIDE:
         return rule_page.guide_lines(paint)

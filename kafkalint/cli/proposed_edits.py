@@ -1,4 +1,4 @@
-"""What `fix` and `explain REQUIREMENT PATH` share: running the edits and listing what is left."""
+"""The edits that `fix` and `explain REQUIREMENT PATH` propose, with their diffs and open items."""
 
 from __future__ import annotations
 
