@@ -5,7 +5,6 @@ Values of type `any` are checked at run time.
 
 from __future__ import annotations
 
-import builtins
 import inspect
 import sys
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
@@ -108,7 +107,11 @@ def subject_type(kind: str) -> Type | None:
 
 
 def annotation_type(annotation: Any, home: dict[str, Any]) -> Type:
-    """Convert a Python annotation to a type, resolving names in the globals `home`."""
+    """Convert a Python annotation to a type, resolving names in the globals `home`.
+
+    Raises:
+        NameError: It has a name that is neither in `home` nor the name of an entity.
+    """
     return _read(eval(annotation, {}, _Names(home)) if isinstance(annotation, str) else annotation)
 
 
@@ -122,7 +125,7 @@ class _Names(dict[str, Any]):
             if kind.__name__ == name:
                 return kind
             waiting += kind.__subclasses__()
-        return getattr(builtins, name, Any)
+        raise KeyError(name)  # `eval` then tries the builtins, and raises NameError.
 
 
 def _read(annotation: Any) -> Type:

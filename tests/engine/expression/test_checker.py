@@ -137,3 +137,12 @@ def test_every_kind_of_subject_has_a_type() -> None:
 def test_reading_annotations(annotation: str, expected: str) -> None:
     home = {"Container": Container, "Node": Node, "Value": Value}
     assert str(checker.annotation_type(annotation, home)) == expected
+
+
+def test_annotation_may_name_an_entity_that_its_module_does_not_import() -> None:
+    assert str(checker.annotation_type("list[Topic]", {})) == "list(Topic)"
+
+
+def test_annotation_with_an_unresolved_name_is_an_error() -> None:
+    with pytest.raises(NameError, match="Topik"):
+        checker.annotation_type("list[Topik]", {})
