@@ -24,6 +24,7 @@ from kafkalint.engine.expression.expression import Expression
 from kafkalint.engine.findings import AUTO
 from kafkalint.engine.requirements import Status, Verdict
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS
+from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.readers.live.permissions import NEEDS
 from kafkalint.reporters._entries import NOTICE_KINDS
@@ -35,6 +36,7 @@ EVIDENCE_NOUNS = {
     for _, _, noun, _ in Formatter().parse(text)
     if noun
 }
+KEY = re.compile(r"[a-z-]+\.[a-z0-9-]+")
 PROSE = re.compile(r"[A-Za-z]+ [a-z]+")
 COMPUTED = {
     "answer.": [request.answer for request in NEEDS.values()],
@@ -94,6 +96,45 @@ def python_uses(source: str) -> Iterator[Use]:
                 yield keys_of(node.args[0]), {str(keyword.arg) for keyword in node.keywords}
 
 
+def dotted_literals(expression: ast.AST) -> Iterator[ast.Constant]:
+    for node in ast.walk(expression):
+        if isinstance(node, ast.Constant) and KEY.fullmatch(str(node.value)):
+            yield node
+
+
+def lookups(module: ast.Module) -> Iterator[ast.Constant]:
+    """Yield the literals that are passed to `find`, or compared with an attribute `key`."""
+    constants = {}
+    for statement in module.body:
+        match statement:
+            case ast.Assign(targets=[ast.Name(name)]):
+                constants[name] = statement.value
+
+    for node in ast.walk(module):
+        match node:
+            case ast.Call(func=ast.Attribute(attr="find"), args=[keys]):
+                yield from dotted_literals(keys)
+            case ast.Call(func=ast.Name("map"), args=[ast.Attribute(attr="find"), ast.Name(name)]):
+                yield from dotted_literals(constants.get(name, node))
+            case ast.Compare(left=ast.Attribute(attr="key"), comparators=[keys]):
+                yield from dotted_literals(keys)
+            case ast.Match(subject=ast.Attribute(attr="key")):
+                for case in node.cases:
+                    yield from dotted_literals(case.pattern)
+
+
+def unchecked_keys(module: ast.Module) -> Iterator[ast.Constant]:
+    """Yield the literals that equal a key, but are neither a lookup nor the key of a call."""
+    checked = set(lookups(module))
+    for node in ast.walk(module):
+        match node:
+            case ast.Call(func=ast.Name("say" | "phrase") | ast.Attribute(attr="say" | "phrase")):
+                checked.update(dotted_literals(node.args[0]))
+    for literal in dotted_literals(module):
+        if literal.value in templates() and literal not in checked:
+            yield literal
+
+
 def template_uses(source: str) -> Iterator[Use]:
     for call in jinja2.Environment(autoescape=True).parse(source).find_all(nodes.Call):
         if isinstance(call.node, nodes.Name) and call.node.name == "say":
@@ -113,6 +154,26 @@ def uses() -> list[Use]:
 @pytest.mark.slow
 def test_no_key_is_missing_or_unused(uses: list[Use]) -> None:
     assert {key for keys, _ in uses for key in keys} == set(templates())
+
+
+@pytest.mark.slow
+def test_every_key_that_steers_logic_exists() -> None:
+    missing = []
+    unchecked = []
+    for path in PACKAGE.rglob("*.py"):
+        module = ast.parse(path.read_text(encoding="utf-8"))
+        for literal in lookups(module):
+            # Entries of property files have a `key` too.
+            if literal.value not in templates() and not exists_in_any_version(literal.value):
+                missing.append((path.name, literal.value))
+        unchecked += [(path.name, literal.value) for literal in unchecked_keys(module)]
+
+    assert missing == []
+    assert unchecked == [], "`lookups` does not recognise how these keys are used"
+
+
+def test_every_key_has_the_form_that_lookups_recognise() -> None:
+    assert [key for key in templates() if not KEY.fullmatch(key)] == []
 
 
 def test_no_key_is_defined_twice() -> None:
