@@ -183,13 +183,12 @@ def test_rejected_token_is_reported(bearers: tuple[Cluster, str], tmp_path: Path
     token.write_text("planted-nonsense-token")
 
     with pytest.raises(UnreachableCluster) as told:
-        snapshot = look(
+        look(
             "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=OAUTHBEARER\n"
             f"sasl.oauthbearer.token.endpoint.url=file://{token}\n",
             bearers[1],
             tmp_path,
         )
-        pytest.fail(f"it was let in, and told: {snapshot}")
 
     assert "OAUTHBEARER" in told.value.message
     assert "planted-nonsense-token" not in str(told.value)

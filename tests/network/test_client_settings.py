@@ -329,8 +329,8 @@ class TestTls:
         Path("conf/client.properties").write_text(
             "security.protocol=SSL\nssl.truststore.location=trust.jks\n"
         )
+        given = properties.load("conf/client.properties", ())
         with pytest.raises(UsageError) as refused:
-            given = properties.load("conf/client.properties", ())
             client_settings.settings(("a:1",), given)
         assert "conf/trust.jks" in refused.value.remedy
 

@@ -133,6 +133,7 @@ def test_a_damaged_store_is_refused_wherever_it_is_cut(name: str, tmp_path: Path
         path.write_bytes(whole[:length])
         with pytest.raises(KeystoreProblem):
             trusted_certificates(str(path), None)
+        with pytest.raises(KeystoreProblem):
             client_certificate(str(path), "store-word", "key-word")
 
 
