@@ -11,7 +11,7 @@ from directories import commit, git, write
 
 from kafkalint.cli import run
 
-pytestmark = pytest.mark.conformance
+pytestmark = pytest.mark.slow
 
 RULES = "data-left-behind,nodes-restarted,kubernetes-update-restricted,cluster-removed"
 COMPOSE = """\

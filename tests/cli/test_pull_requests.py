@@ -14,7 +14,7 @@ from directories import commit, git, write
 from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
 
-pytestmark = pytest.mark.conformance
+pytestmark = pytest.mark.slow
 
 Tree = Callable[[Mapping[str, str]], Path]
 

@@ -27,7 +27,7 @@ from kafkalint.reporters import Style
 from kafkalint.reporters.redaction import Redaction, redact_error, without_credentials
 from kafkalint.workspace.workspace import Files
 
-pytestmark = pytest.mark.conformance
+pytestmark = pytest.mark.slow
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -178,6 +178,7 @@ def test_one_slip_in_a_key_does_not_show_its_secret(key: str) -> None:
         assert is_secret("KAFKA_" + slip.upper().replace(".", "_"), "abc"), slip
 
 
+@pytest.mark.conformance
 @pytest.mark.parametrize("key", [*SENSITIVE, "sasl.jaas.config", "datadog.api.key"])
 def test_the_secret_of_a_misspelt_key_is_in_no_report(key: str) -> None:
     chance = random.Random(key)
@@ -231,6 +232,7 @@ def elsewhere(secret: str) -> Iterator[str]:
     )
 
 
+@pytest.mark.conformance
 @pytest.mark.parametrize("number", range(len([*elsewhere("")])))
 def test_a_secret_under_another_key_is_in_no_report(number: int) -> None:
     secret = password(random.Random(number))
@@ -238,6 +240,7 @@ def test_a_secret_under_another_key_is_in_no_report(number: int) -> None:
     assert secret not in everything(audited(server_properties=f"{BROKER}{line}\n"))
 
 
+@pytest.mark.conformance
 @pytest.mark.parametrize(
     ("first", "later"),
     [("\\n\\ \n", "\\n\\\n"), ("\n", "\\n\\\n"), ("\\n\n", "\\n\n"), ("\n", ""), ("\n", "\n")],
@@ -258,6 +261,7 @@ def test_malformed_private_key_is_fully_redacted(first: str, later: str, kind: s
     assert not [line for line in lines if line[:20] in everything(report)]
 
 
+@pytest.mark.conformance
 @pytest.mark.parametrize("separator", ["=", ": ", " = ", " "])
 @pytest.mark.parametrize(
     "line",
@@ -297,6 +301,7 @@ def in_services(secret: str) -> Iterator[str]:
     yield f"    healthcheck:\n      test: curl -uadmin:{secret} a && kafka-topics --zookeeper b:1\n"
 
 
+@pytest.mark.conformance
 @pytest.mark.parametrize("number", range(10))
 def test_a_secret_of_a_service_is_in_no_report(number: int) -> None:
     secret = password(random.Random(number))
@@ -511,12 +516,14 @@ def test_addresses_images_and_principals_are_not_redacted(text: str) -> None:
     assert not CREDENTIALS.search(text)
 
 
+@pytest.mark.conformance
 def test_a_long_value_is_soon_seen_to_be_no_secret() -> None:
     with effort() as spent:
         assert not is_secret("some.unknown.thing", "a" * 30_000)
     assert spent.seconds < 1
 
 
+@pytest.mark.conformance
 def test_many_notices_for_one_file_are_redacted_quickly() -> None:
     services = "".join(f"  s{n}:\n    extends: missing\n" for n in range(1000))
     with effort() as spent:

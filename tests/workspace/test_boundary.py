@@ -16,7 +16,7 @@ from directories import commit, git, write
 
 from kafkalint.cli import run
 
-pytestmark = pytest.mark.conformance
+pytestmark = pytest.mark.slow
 
 OBSERVED = """
 import os, sys
@@ -250,6 +250,7 @@ class TestReferencesOutOfTheRepository:
         assert skipped(check()).keys() == {"a\\udcff\\n.yml"}
 
 
+@pytest.mark.conformance
 class TestWhatIsNamed:
     def test_path_outside_of_the_working_directory_is_read(
         self, project: Path, tmp_path: Path
@@ -320,6 +321,7 @@ class TestWhatIsNamed:
         assert skipped(report).keys() == {"../kafka.env"}
 
 
+@pytest.mark.conformance
 class TestRepositoriesOfAllKinds:
     def test_one_that_is_reached_through_a_link(self, project: Path, tmp_path: Path) -> None:
         write(project, {"infra/compose.yml": BROKER + "    env_file: ../a.env\n", "a.env": "A=1\n"})
@@ -345,6 +347,7 @@ class TestRepositoriesOfAllKinds:
         assert skipped(check("../tree")).keys() == {"../tree/.git"}
 
 
+@pytest.mark.conformance
 class TestWhatGitTracks:
     def test_tracked_file_is_read_whatever_is_ignored(self, project: Path) -> None:
         write(project, {"a.yml": BROKER, "out/deep/b.yml": BROKER})
@@ -509,6 +512,7 @@ class TestWhatGitTracks:
         assert {"own/server.properties", "compose.yml"} <= clusters(report)
 
 
+@pytest.mark.conformance
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have shorter limits")
 @pytest.mark.parametrize("by_link", [False, True])
 def test_link_at_the_limit_of_a_path_leads_nowhere_outside(project: Path, by_link: bool) -> None:
