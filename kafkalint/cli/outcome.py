@@ -70,9 +70,12 @@ def deliver(
     for line in _omitted_notices(report, args.outputs, exit_status):
         click.echo(line, err=True)
     if not args.quiet and TERMINAL_OUTPUT not in args.outputs:
-        with contained(report.notices, "writing the summary"):
+        crashes: list[Notice] = []  # The reports are written, so they cannot show these.
+        with contained(crashes, "writing the summary"):
             for line in _summary_for_stderr(report, args, exit_status):
                 click.echo(line, err=True)
+        for crash in crashes:
+            click.echo(f"kafkalint: {visible(crash.message)}", err=True)
     return exit_status
 
 
