@@ -183,7 +183,7 @@ def _quorum_of_one_file(broker_count: Value[int], voters: Quorum) -> Assessment 
     """Return the status of a lone file with what it shows of the voters, or else None."""
     if not broker_count.reason.find("quorum.one-file"):
         return None
-    values: dict[str, EvidenceValue] = {"reason": broker_count.reason}
+    values: dict[str, EvidenceValue] = {}
     if voters.size.is_known:
         values["voters"] = voters.size.data
         evidence = "one-file-zookeeper" if voters.kind == "zookeeper" else "one-file-controllers"
