@@ -99,6 +99,14 @@ def test_command_clears_its_progress_before_the_output(
     assert output.endswith("\n")
 
 
+def test_verifying_edits_is_a_step(monkeypatch: pytest.MonkeyPatch, checkout: Path) -> None:
+    terminal = watch(monkeypatch)
+
+    run(["check", str(checkout / "examples/msk"), "--full"])
+
+    assert "\rkafkalint: verifying the edits" in terminal.getvalue()
+
+
 def test_verbose_log_replaces_the_progress_line(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
-from checklists import statuses_of
+from checklists import checklists_of, statuses_of
 from directories import write
 
 from kafkalint.audit import Options, audit_paths
@@ -62,6 +62,14 @@ def test_machine_is_in_one_zone(machines: str, racks: str, status: str) -> None:
     hosts = [f"10.0.0.{machine}" for machine in machines]
 
     assert statuses_of(brokers(hosts, racks))["zones"] == status
+
+
+def test_two_racks_on_one_machine_ask_for_its_zone() -> None:
+    hosts = ["10.0.0.1", "10.0.0.1", "10.0.0.2", "10.0.0.3"]
+
+    (checklist,) = checklists_of(brokers(hosts, "abcc"))
+
+    assert checklist["zones"].hint == "rack-per-machine"
 
 
 def test_advice_for_one_machine_is_more_machines_instead_of_racks() -> None:

@@ -7,6 +7,7 @@ import json
 
 import pytest
 import yaml
+from ready_clusters import example
 
 from kafkalint.cli import run
 
@@ -59,8 +60,7 @@ def hints(tree, capsys):
 
 
 def entry_of(hint):
-    (entry,) = yaml.safe_load(hint.split("`")[1])["clusters"].values()
-    return entry
+    return yaml.safe_load(hint.split("`")[1])["clusters"]["NAME"]
 
 
 @pytest.mark.parametrize(
@@ -121,6 +121,19 @@ def test_hint_declares_the_missing_values_file(hints):
     hint = hints(RELEASE)["tls"]
     assert "private.yaml" in hint
     assert entry_of(hint) == {"path": "bus", "values": ["base.yaml", "FILE"]}
+
+
+def test_chart_whose_values_a_script_selects_is_to_be_rendered(hints):
+    files = {
+        "bus/Chart.yaml": "apiVersion: v2\nname: bus\nversion: 1.0.0\n",
+        "bus/values.yaml": "brokers: 1\n",
+        "bus/values-prod.yaml": "brokers: 3\n",
+        "bus/templates/kafka.yaml": example("strimzi")["kafka.yaml"].replace(
+            "replicas: 3", "replicas: {{ .Values.brokers }}"
+        ),
+        "deploy.sh": 'helm upgrade --install bus ./bus -f bus/values-prod.yaml -f "$EXTRA"\n',
+    }
+    assert hints(files)["quorum"].startswith("run `helm template ")
 
 
 def test_hint_names_a_missing_env_file(hints):

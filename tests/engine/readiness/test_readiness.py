@@ -364,3 +364,15 @@ def test_useless_alert_beside_a_working_one_does_not_fail_the_check(check: Check
     )
 
     assert (result.deviations(), result.severities("alert-ineffective")) == ({}, {"medium"})
+
+
+@pytest.mark.parametrize(("datapoints", "status"), [(3, "met"), (4, "not-met")])
+def test_alarm_may_require_every_evaluated_period(
+    datapoints: int, status: str, check: Check
+) -> None:
+    periods = f"evaluation_periods = 3\n  datapoints_to_alarm = {datapoints}"
+
+    result = check("msk", ("alarms.tf", "evaluation_periods  = 5", periods))
+
+    assert result.requirement("monitoring")["status"] == status
+    assert bool(result.severities("alert-ineffective")) is (status == "not-met")

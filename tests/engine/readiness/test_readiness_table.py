@@ -26,6 +26,7 @@ from portable_cluster import (
     Spec,
 )
 
+from kafkalint.audit import Options, audit_paths
 from kafkalint.cli import run
 from kafkalint.engine import requirements
 
@@ -218,6 +219,34 @@ def test_status(
     assert (requirement in violated) == (expected == NOT_MET)
     assert bool(row["hint"]) == (expected == UNKNOWN)
     assert not [notice for notice in report["notices"] if notice["kind"] == "bug"]
+
+
+def violations() -> Iterator[tuple[str, str, str]]:
+    """Yield each case that violates its requirement, on one platform."""
+    for requirement, cases in TABLE.items():
+        for case, (_, status, platforms) in cases.items():
+            if status == NOT_MET:
+                yield requirement, case, next(name for name in WRITERS if name in platforms)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("requirement", "case", "platform"), list(violations()))
+def test_gap_in_the_rules_cannot_make_a_violated_requirement_met(
+    requirement: str, case: str, platform: str, tree, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    conditions = requirements.load()[requirement].violated_by
+    for selector in conditions:
+        monkeypatch.setitem(conditions, selector, "false")
+    spec, _, _ = TABLE[requirement][case]
+    tree(WRITERS[platform](spec))
+
+    report = audit_paths(["."], Options(environment="production"))
+
+    (cluster,) = report.clusters
+    assessment = report.checklist_of(cluster)[requirement]
+    assert (assessment.status, assessment.hint) == (UNKNOWN, "bug")
+    (crash,) = report.crashes
+    assert f"evaluating the requirement {requirement}" in crash.message
 
 
 @pytest.mark.parametrize("requirement", requirements.load())

@@ -119,6 +119,23 @@ def test_files_of_the_controllers_replace_the_limit() -> None:
     assert "taken from the files: controller" in report.notices[0].message
 
 
+def test_authorizer_alone_does_not_meet_acls_if_they_were_not_read() -> None:
+    write_files()
+
+    assert rows(compare())["acls"].status == "met"
+    assert rows(compare(acls=None))["acls"].status == "unknown"
+
+
+def test_command_beside_the_files_puts_in_doubt_what_rests_on_them() -> None:
+    write_files()
+    Path("tune.sh").write_text("sed -i 's/^log.dirs=.*/log.dirs=/' kafka-1.properties\n")
+
+    statuses = {name: row.status for name, row in rows(compare()).items()}
+
+    assert (statuses["tls"], statuses["acls"]) == ("unknown", "unknown")
+    assert statuses["authentication"] == "met"  # The brokers show it themselves.
+
+
 def test_files_without_the_controllers_keep_the_limit() -> None:
     write_files()
     for number in CONTROLLERS:
@@ -143,6 +160,19 @@ def test_hidden_value_is_that_of_the_files(in_files: str, status: str) -> None:
     report = compare(brokers=[broker(number, hidden=ALLOW_EVERYONE) for number in BROKERS])
 
     assert rows(report)["acls"].status == status
+
+
+@pytest.mark.parametrize(("hidden", "based"), [(ALLOW_EVERYONE, {"acls"}), ("", set())])
+def test_only_the_requirement_of_a_hidden_value_rests_on_the_files(
+    hidden: str, based: set[str]
+) -> None:
+    write_files({ALLOW_EVERYONE: "false"})
+    for number in CONTROLLERS:
+        Path(f"kafka-{number}.properties").unlink()
+
+    report = compare(brokers=[broker(number, hidden=hidden) for number in BROKERS])
+
+    assert rows_with("based on the files", report) == {"storage", *based}
 
 
 def test_files_stand_in_for_brokers_that_deny_their_settings() -> None:

@@ -60,11 +60,16 @@ def test_new_claim_holds_the_data_and_starts_empty(
     assert "1. Copy data that has no other replica" in finding.fix
 
 
-def test_pods_of_a_deployment_share_their_claim(check: Callable[..., Report]) -> None:
+@pytest.mark.parametrize(("replicas", "is_shared"), [(1, False), (2, True)])
+def test_pods_of_a_deployment_share_their_claim(
+    check: Callable[..., Report], replicas: int, is_shared: bool
+) -> None:
     pod = "volumes: [{name: data, persistentVolumeClaim: {claimName: kafka}}]"
-    manifest = stateful_set(container=MOUNT, pod=pod, replicas=2, kind="Deployment")
+    manifest = stateful_set(container=MOUNT, pod=pod, replicas=replicas, kind="Deployment")
 
-    assert rules(check({"kafka.yaml": manifest}, "storage-shared-between-brokers"))
+    report = check({"kafka.yaml": manifest}, "storage-shared-between-brokers")
+
+    assert bool(rules(report)) is is_shared
 
 
 @pytest.mark.parametrize(

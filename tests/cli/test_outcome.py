@@ -1,0 +1,190 @@
+"""The exit status, and what each output says about it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+from ready_clusters import example
+
+from kafkalint.cli import run
+from kafkalint.reporters.text import footer
+
+pytestmark = pytest.mark.slow
+
+READY = example("msk")
+HIGH = READY | {"main.tf": READY["main.tf"].replace("insync.replicas=2", "insync.replicas=1")}
+MEDIUM = READY | {"main.tf": READY["main.tf"].replace("enabled   = true", "enabled = false")}
+UNCONFIRMED = {"main.tf": READY["main.tf"]}
+UNREADABLE = READY | {"kafka/compose.yml": "services:\n  kafka: {image: apache/kafka\n"}
+NO_KAFKA = {"compose.yml": "services: {web: {image: nginx}}\n"}
+
+
+class Result(NamedTuple):
+    status: int
+    stdout: str
+    stderr: str
+
+
+Check = Callable[..., Result]
+
+
+@pytest.fixture
+def check(
+    tree: Callable[[Mapping[str, str]], Path],
+    capsys: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
+) -> Check:
+    monkeypatch.setenv("COLUMNS", "120")
+
+    def checked(files: Mapping[str, str], *options: str) -> Result:
+        tree(files)
+        status = run(["check", *options])
+        return Result(status, *capsys.readouterr())
+
+    return checked
+
+
+@pytest.mark.parametrize(
+    ("files", "options", "status", "verdict"),
+    [
+        (READY, ["--require-ready"], 0, "READY: 9 of 9"),
+        (READY, ["--require-ready", "--env=development"], 3, "INCOMPLETE: checked only for"),
+        (HIGH, [], 1, "NOT READY: 1 of 9"),
+        (HIGH, ["--fail-on=critical"], 0, "NOT READY: 1 of 9 requirements not met; passes"),
+        (HIGH, ["--fail-on=never", "--require-ready"], 1, "NOT READY: 1 of 9"),
+        (MEDIUM, [], 0, "READY"),
+        (MEDIUM, ["--fail-on=medium"], 1, "FAILED"),
+        (UNCONFIRMED, [], 0, "UNCONFIRMED: 8 of 9"),
+        (UNCONFIRMED, ["--require-ready"], 3, "INCOMPLETE"),
+        (UNCONFIRMED, ["--require-ready", "--allow-incomplete"], 0, "UNCONFIRMED: 8 of 9"),
+        (UNREADABLE, [], 3, "INCOMPLETE: 1 deployment not checked"),
+        (UNREADABLE, ["--allow-incomplete"], 0, "INCOMPLETE: 1 deployment not checked"),
+    ],
+)
+def test_last_line_agrees_with_the_exit_status(
+    check: Check, files: Mapping[str, str], options: list[str], status: int, verdict: str
+) -> None:
+    result = check(files, *options)
+
+    assert result.status == status
+    assert result.stdout.splitlines()[-1].startswith(verdict)
+
+
+@pytest.mark.parametrize(
+    ("files", "options", "reason"),
+    [
+        (UNCONFIRMED, ["--require-ready"], "a readiness requirement is unknown (--require-ready)"),
+        (
+            READY,
+            ["--require-ready", "--env=development"],
+            "no cluster was checked for production (--require-ready); see --env",
+        ),
+        (UNREADABLE, [], "kafka/compose.yml:2: not valid YAML"),
+        (NO_KAFKA, [], "no file describes a Kafka cluster"),
+    ],
+)
+def test_standard_error_says_why_a_json_report_is_incomplete(
+    check: Check, files: Mapping[str, str], options: list[str], reason: str
+) -> None:
+    result = check(files, "--format=json", *options)
+
+    assert result.status == 3
+    assert result.stderr.startswith(f"kafkalint: incomplete: {reason}")
+
+
+@pytest.mark.parametrize("files", [READY, HIGH, UNREADABLE], ids=["0", "1", "3"])
+def test_standard_error_does_not_repeat_the_text_report(
+    check: Check, files: Mapping[str, str]
+) -> None:
+    assert check(files).stderr == ""
+
+
+def test_standard_error_has_the_result_if_every_report_goes_to_a_file(check: Check) -> None:
+    result = check(HIGH, "--format=text=report.txt", "--format=sarif=report.sarif")
+
+    assert result.stdout == ""
+    assert result.stderr.splitlines() == [
+        "Wrote report.txt, report.sarif",
+        "1 finding (1 high)",
+        "NOT READY: 1 of 9 requirements not met",
+    ]
+    assert "min.insync.replicas is 1" in Path("report.txt").read_text()
+
+
+def test_crash_in_the_summary_keeps_the_report_and_the_status(
+    check: Check, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delattr(footer, "verdict")
+
+    result = check(HIGH, "--format=json=report.json")
+
+    assert result.status == 1
+    assert json.loads(Path("report.json").read_text())["findings"]
+    assert "writing the summary" in result.stderr
+
+
+def test_hints_on_standard_error_are_wrapped_like_a_report_file(check: Check) -> None:
+    files = {"platform/streaming/brokers/Pulumi.yaml": "name: brokers\nruntime: nodejs\n"}
+
+    lines = check(files, "--format=json").stderr.splitlines()
+
+    assert lines[1] == (
+        "hint: platform/streaming/brokers/Pulumi.yaml: If these Pulumi sources deploy Kafka, run"
+    )
+
+
+def test_output_in_a_missing_directory_is_a_usage_error(check: Check) -> None:
+    result = check(READY, "--format=json=out/report.json")
+
+    assert (result.status, result.stdout) == (2, "")
+    assert "directory 'out' does not exist" in result.stderr
+
+
+@pytest.mark.parametrize(("options", "has_fix"), [([], False), (["--edits"], True)])
+def test_sarif_has_edits_only_on_request(check: Check, options: list[str], has_fix: bool) -> None:
+    (sarif_run,) = json.loads(check(HIGH, "--format=sarif", *options).stdout)["runs"]
+
+    assert any("fixes" in result for result in sarif_run["results"]) is has_fix
+
+
+def test_html_always_has_edits(check: Check) -> None:
+    assert "+     min.insync.replicas=2" in check(HIGH, "--format=html").stdout
+
+
+def test_verbose_log_has_the_time_for_verifying_edits(check: Check) -> None:
+    assert "kafkalint: stage verify edits" in check(HIGH, "--full", "--verbose").stderr
+
+
+def test_text_report_offers_the_next_commands_with_the_same_paths(check: Check) -> None:
+    report = check(HIGH, "main.tf").stdout
+
+    assert "kafkalint fix --new main.tf" in report
+    assert "kafkalint explain min-isr main.tf" in report
+
+
+@pytest.mark.parametrize(("fail_on", "is_shown"), [("high", False), ("medium", True)])
+def test_quiet_report_has_only_the_findings_that_fail(
+    check: Check, fail_on: str, is_shown: bool
+) -> None:
+    report = check(MEDIUM, "--quiet", f"--fail-on={fail_on}").stdout
+
+    assert ("medium[broker-logs-not-retained]" in report) is is_shown
+
+
+@pytest.mark.parametrize(("options", "status"), [([], 3), (["--allow-incomplete"], 0)])
+def test_unreachable_cluster_still_gets_its_report_files(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], options: list[str], status: int
+) -> None:
+    report = tmp_path / "report.json"
+    command = ["live", "--bootstrap=127.0.0.1:1", "--format=text", f"--format=json={report}"]
+
+    assert run([*command, *options]) == status
+
+    stdout, stderr = capsys.readouterr()
+    assert stdout == ""
+    assert "127.0.0.1:1" in stderr
+    assert json.loads(report.read_text())["clusters"] == []

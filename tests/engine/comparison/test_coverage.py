@@ -1,0 +1,201 @@
+"""A pull request that checks less of a production cluster is incomplete, and says why."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+import pytest
+from directories import commit, git, write
+from ready_clusters import example
+
+from kafkalint.cli import run
+
+pytestmark = pytest.mark.slow
+
+Files = Mapping[str, str]
+Compare = Callable[..., tuple[int, list[str]]]
+
+MSK = example("msk", "infra")
+MAIN = MSK["infra/main.tf"]
+VMS = example("vms", "infra")
+STRIMZI = example("strimzi", "infra")
+KAFKA = STRIMZI["infra/kafka.yaml"]
+FLUX = """\
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: kafka}
+spec: {path: ./infra, prune: true}
+"""
+COMPOSE = """\
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    environment: {KAFKA_PROCESS_ROLES: "broker,controller", KAFKA_LOG_DIRS: /data}
+    volumes: ["./data:/data"]
+"""
+BROKEN_MANIFEST = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: [\n"
+
+
+def declaring(path: str) -> Files:
+    return {".kafkalint.yaml": f"clusters: {{orders: {{path: {path}}}}}\ndiscover: false\n"}
+
+
+def moved(files: Files, directory: str) -> Files:
+    """Return the change that renames the directory `infra`."""
+    renamed = {path.replace("infra", directory): text for path, text in files.items()}
+    return dict.fromkeys(files, "") | renamed
+
+
+@pytest.fixture
+def compare(tree: Callable[[Files], Path], capsys: pytest.CaptureFixture[str]) -> Compare:
+    """Return a function that gives the exit status and the notices of a change.
+
+    An empty text deletes a file. Findings do not count for the status.
+    """
+
+    def compared(base: Files, head: Files, *paths: str) -> tuple[int, list[str]]:
+        tree(base)
+        commit()
+        git("tag", "base")
+        write(Path(), head)
+        for path in head:
+            if not head[path]:
+                Path(path).unlink()
+        commit()
+        status = run(["check", *paths, "--since=base", "--fail-on=never", "--format=json"])
+        notices = []
+        for notice in json.loads(capsys.readouterr().out)["notices"]:
+            line = f":{notice['line']}" if notice["line"] else ""
+            notices.append(f"{notice['path']}{line}: {notice['message']}")
+        return status, notices
+
+    return compared
+
+
+UNCHECKED = (
+    "the effects of the change are unknown, because {} is not checked; "
+    "correct that file, or include it in the checked paths"
+)
+NOT_FOUND = "is no longer found; restore it, or declare its new path in .kafkalint.yaml"
+UNDECIDED = "these requirements can no longer be decided: "
+LOSSES: dict[str, tuple[Files, Files, str]] = {
+    "deleted": (MSK, dict.fromkeys(MSK, ""), NOT_FOUND),
+    "declared and deleted": (MSK | declaring("infra"), dict.fromkeys(MSK, ""), NOT_FOUND),
+    "demoted": (
+        MSK,
+        moved(MSK, "dev"),
+        "is now checked for development; set its environment in .kafkalint.yaml",
+    ),
+    "unresolved value": (
+        MSK,
+        {"infra/main.tf": MAIN.replace("insync.replicas=2", "insync.replicas=${data.a.b.c}")},
+        UNDECIDED + "min-isr; put the values in the files or pass them with --var-file",
+    ),
+    "alarms deleted": (
+        MSK,
+        {"infra/alarms.tf": ""},
+        UNDECIDED
+        + "monitoring; restore its alerts, their exporters and the lines that deploy them",
+    ),
+    "hook added": (
+        {"compose.yml": COMPOSE},
+        {"compose.yml": COMPOSE + "    post_start: [{command: /tune}]\n"},
+        UNDECIDED + "storage; remove `post_start` at compose.yml:6, "
+        "which kafkalint does not evaluate",
+    ),
+    "no longer applied": (
+        STRIMZI | {"flux.yaml": FLUX},
+        {"flux.yaml": ""},
+        "Flux or Argo CD may delete it, because these files no longer apply it; "
+        "restore its Kustomization or Application, and the line that lists it",
+    ),
+    "unreadable": (
+        STRIMZI,
+        {"infra/kafka.yaml": KAFKA + "  roles: [\n"},
+        UNCHECKED.format("infra/kafka.yaml"),
+    ),
+    "unreadable file beside it": (
+        STRIMZI,
+        {"infra/topics.yaml": BROKEN_MANIFEST},
+        UNCHECKED.format("infra/topics.yaml"),
+    ),
+    "second unreadable file beside it": (
+        STRIMZI | {"infra/old.yaml": BROKEN_MANIFEST},
+        {"infra/topics.yaml": BROKEN_MANIFEST},
+        UNCHECKED.format("infra/topics.yaml"),
+    ),
+    "unreadable, so that its alerts are skipped": (
+        {"infra/alerts.yaml": STRIMZI["infra/monitoring.yaml"], "infra/kafka.yaml": KAFKA},
+        {"infra/kafka.yaml": KAFKA.replace("kind: Kafka\n", "kind: Kafka\nstatus: [\n")},
+        UNCHECKED.format("infra/kafka.yaml"),
+    ),
+    "declared path misspelt": (
+        MSK | declaring("infra"),
+        declaring("infar"),
+        UNCHECKED.format("infra/main.tf"),
+    ),
+    "declaration drops a broker": (
+        VMS | declaring("[infra/kafka-1, infra/kafka-2, infra/kafka-3]"),
+        declaring("[infra/kafka-1, infra/kafka-2]"),
+        "its entry no longer includes infra/kafka-3/server.properties, which may still be "
+        "deployed; delete that file, or restore the entry in .kafkalint.yaml",
+    ),
+}
+"""The base, the change, and the end of the notice about the lost cluster."""
+
+
+@pytest.mark.parametrize("name", LOSSES)
+def test_loss_is_reported_with_its_cause_and_fix(name: str, compare: Compare) -> None:
+    base, head, expected = LOSSES[name]
+
+    status, notices = compare(base, head)
+
+    assert status == 3
+    assert notices[-1].endswith(f" is a production cluster in base, but {expected}")
+
+
+@pytest.mark.parametrize(
+    ("head", "location"),
+    [(moved(MSK, "dev"), "dev/main.tf:19"), (dict.fromkeys(MSK, ""), "infra/main.tf")],
+    ids=["demoted", "deleted"],
+)
+def test_loss_has_a_line_only_if_the_head_has_the_cluster(
+    head: Files, location: str, compare: Compare
+) -> None:
+    _, (notice,) = compare(MSK, head)
+
+    assert notice.startswith(f"{location}: ")
+
+
+def test_move_out_of_the_checked_paths_is_a_loss(compare: Compare) -> None:
+    base = MSK | {"infra/README.md": "The platform's stacks.\n"}
+
+    status, notices = compare(base, moved(MSK, "archive"), "infra")
+
+    assert status == 3
+    assert "is not checked; correct that file" in notices[-1]
+
+
+def test_renamed_directory_is_no_loss(compare: Compare) -> None:
+    assert compare(MSK, moved(MSK, "msk")) == (0, [])
+
+
+def test_file_that_was_already_unreadable_is_no_loss(compare: Compare) -> None:
+    base = STRIMZI | {"infra/topics.yaml": BROKEN_MANIFEST}
+
+    status, _ = compare(base, {"infra/kafka.yaml": "# Orders and payments\n" + KAFKA})
+
+    assert status == 0
+
+
+def test_doubt_that_fails_no_check_gets_a_notice(compare: Compare) -> None:
+    script = {"infra/kafka-1/tune.sh": "sed -i 's/a/b/' server.properties\n"}
+
+    _, notices = compare(VMS, script)
+
+    assert notices[-1] == (
+        "infra/kafka-1/tune.sh:1: `sed` is not evaluated, so these requirements of infra are now "
+        "unknown: quorum, zones, tls, authentication, storage, monitoring"
+    )
