@@ -31,7 +31,7 @@ def log_options(options: Options) -> None:
 
 def log_unit(unit: AuditUnit) -> None:
     """Log the paths and inputs of a unit. Variables are only counted, as they may be secrets."""
-    label = f"unit {unit.name}"
+    label = f"input {unit.name}"
     var_files = [*unit.inputs.env_files, *unit.inputs.var_files]
     if unit.declaration:
         var_files += unit.declaration.var_files
@@ -112,7 +112,7 @@ def log_report(report: Report) -> None:
     for cluster in report.clusters:
         label = f"cluster {cluster.id}"
         if cluster.unit is not None:
-            lines.append(f"{label}: deployment unit {cluster.unit.name}")
+            lines.append(f"{label}: deployed from {cluster.unit.name}")
         if cluster.files:
             lines.append(f"{label}: files {', '.join(cluster.files)}")
         environment = report.environment_of(cluster)

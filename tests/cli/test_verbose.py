@@ -145,7 +145,7 @@ class TestAudit:
 
         assert "configuration: .kafkalint.yaml\n" in log
         assert "option ignore: tls\n" in log
-        assert "unit shop: vm\n" in log
+        assert "input shop: vm\n" in log
         assert re.search(r"cluster shop: environment test \(.*\.kafkalint\.yaml", log)
         assert re.search(r"environment development \(.*demo", log)
         stages = re.findall(r"stage (\w+).*: \d+\.\d+ s", log)
