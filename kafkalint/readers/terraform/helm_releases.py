@@ -34,7 +34,7 @@ def clusters(stack: Stack, notices: list[Notice]) -> Iterator[Cluster]:
 
 
 def _text(release: Resource, argument: str) -> str:
-    return str(release.value(argument).or_else("") or "")
+    return str(release.value(argument).or_else("") or "")  # A known null is None.
 
 
 def _is_published(chart: ChartReference, release: Resource) -> bool:
@@ -93,7 +93,7 @@ def _argument_caveats(release: Resource) -> Iterator[Caveat]:
 def _parameter_name(block: Value[dict[str, Value[object]]]) -> str:
     """Return the chart value that a block such as `set` sets, or "" if that is unknown."""
     name = block.or_else({}).get("name", absent())
-    return str(name.or_else("") or "")
+    return str(name.or_else("") or "")  # A known null is None.
 
 
 def _layers(release: Resource) -> Iterator[Layer]:

@@ -451,7 +451,7 @@ def _binds_loopback(listener_list: Value[str], number: int) -> bool:
 
 def _may_open_port(variable: Variable, number: int) -> bool:
     """Return whether a variable about ports contains this number, or is not resolved."""
-    text = str(variable.value.or_else("${}") or "")
+    text = variable.value.or_else("${}")
     is_about_ports = may_name_port(variable.name) or "port:" in text
     return is_about_ports and ("{" in text or str(number) in NUMBER.findall(text))
 
