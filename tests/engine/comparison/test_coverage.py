@@ -178,11 +178,11 @@ def test_move_out_of_the_checked_paths_is_a_loss(compare: Compare) -> None:
     assert "is not checked; correct that file" in notices[-1]
 
 
-def test_renamed_directory_is_no_loss(compare: Compare) -> None:
+def test_renamed_directory_keeps_the_check_complete(compare: Compare) -> None:
     assert compare(MSK, moved(MSK, "msk")) == (0, [])
 
 
-def test_file_that_was_already_unreadable_is_no_loss(compare: Compare) -> None:
+def test_file_that_was_already_unreadable_keeps_the_check_complete(compare: Compare) -> None:
     base = STRIMZI | {"infra/topics.yaml": BROKEN_MANIFEST}
 
     status, _ = compare(base, {"infra/kafka.yaml": "# Orders and payments\n" + KAFKA})
@@ -190,12 +190,13 @@ def test_file_that_was_already_unreadable_is_no_loss(compare: Compare) -> None:
     assert status == 0
 
 
-def test_doubt_that_fails_no_check_gets_a_notice(compare: Compare) -> None:
-    script = {"infra/kafka-1/tune.sh": "sed -i 's/a/b/' server.properties\n"}
+def test_unknown_key_gets_a_notice_and_keeps_the_check_complete(compare: Compare) -> None:
+    head = {"compose.yml": COMPOSE + "    warm_restart: true\n"}
 
-    _, notices = compare(VMS, script)
-
-    assert notices[-1] == (
-        "infra/kafka-1/tune.sh:1: `sed` is not evaluated, so these requirements of infra are now "
-        "unknown: quorum, zones, tls, authentication, storage, monitoring"
+    assert compare({"compose.yml": COMPOSE}, head) == (
+        0,
+        [
+            "compose.yml:6: `warm_restart` is not evaluated, so these requirements of compose.yml "
+            "are now unknown: storage"
+        ],
     )

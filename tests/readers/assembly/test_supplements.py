@@ -126,7 +126,7 @@ def test_authorizer_alone_does_not_meet_acls_if_they_were_not_read() -> None:
     assert rows(compare(acls=None))["acls"].status == "unknown"
 
 
-def test_command_beside_the_files_puts_in_doubt_what_rests_on_them() -> None:
+def test_script_makes_file_based_requirements_unknown() -> None:
     write_files()
     Path("tune.sh").write_text("sed -i 's/^log.dirs=.*/log.dirs=/' kafka-1.properties\n")
 

@@ -61,7 +61,7 @@ def test_new_claim_holds_the_data_and_starts_empty(
 
 
 @pytest.mark.parametrize(("replicas", "is_shared"), [(1, False), (2, True)])
-def test_pods_of_a_deployment_share_their_claim(
+def test_claim_is_shared_only_by_several_pods(
     check: Callable[..., Report], replicas: int, is_shared: bool
 ) -> None:
     pod = "volumes: [{name: data, persistentVolumeClaim: {claimName: kafka}}]"
