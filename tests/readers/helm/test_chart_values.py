@@ -361,6 +361,16 @@ def test_existing_claim_is_shared_by_all_brokers(check: Check) -> None:
     assert finding.locations[0].line == 3
 
 
+def test_existing_claim_of_a_single_broker_is_not_shared(check: Check) -> None:
+    values = "kafka:\n  replicaCount: 1\n  persistence: {existingClaim: data}\n"
+    report = check(
+        {"Chart.yaml": chart("16.2.0"), "values.yaml": values}, "storage-shared-between-brokers"
+    )
+
+    assert report.clusters
+    assert not report.findings
+
+
 @pytest.mark.parametrize(("directory", "expected"), [("/bitnami/kafka/logs", 0), ("/srv/kafka", 1)])
 def test_data_outside_the_volume_is_lost(check: Check, directory: str, expected: int) -> None:
     values = f"kafka: {{overrideConfiguration: {{log.dirs: {directory}}}}}\n"
