@@ -39,7 +39,10 @@ REPEATED = (
 LENGTHS = (500, 8000)
 QUADRATIC = re.compile("a+b")
 """The cheapest kind of pattern that scans to the end of the text from every position."""
-BOUNDED = {("kafkalint.syntax.semver", "_HYPHEN_RANGE")}  # at most 512 characters, as in Helm
+BOUNDED = {
+    ("kafkalint.syntax.semver", "_HYPHEN_RANGE"),  # at most 512 characters, as in Helm
+    ("kafkalint.readers.scripts.sed", "_PATTERN_TOKEN"),  # at most `MAX_PATTERN` characters
+}
 """The patterns whose callers reject a long text before they search it."""
 
 
