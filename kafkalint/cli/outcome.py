@@ -70,7 +70,7 @@ def deliver(
     for line in _omitted_notices(report, args.outputs, exit_status):
         click.echo(line, err=True)
     if not args.quiet and TERMINAL_OUTPUT not in args.outputs:
-        crashes: list[Notice] = []  # The reports are written, so they cannot show these.
+        crashes: list[Notice] = []  # It is too late to add a notice to the reports.
         with contained(crashes, "writing the summary"):
             for line in _summary_for_stderr(report, args, exit_status):
                 click.echo(line, err=True)

@@ -664,8 +664,8 @@ def render(text: Text, variables: Variables, *, may_be_plain: bool = False) -> T
     Args:
         text: The template.
         variables: The variables of its host or role.
-        may_be_plain: Whether it may be a property file that is never rendered. Its statements then
-            count only if they change none of the Kafka settings that Java would parse.
+        may_be_plain: Whether the text may be a plain property file. If rendering would change the
+            Kafka settings that Java parses from it, its statements are treated as text.
     """
     control = [*_statements(text.content)]
     template = Template(text, control, variables)
