@@ -31,7 +31,6 @@ from kafkalint.syntax.go_templates.data import (
     WrittenText,
     from_node,
     text_of,
-    to_yaml,
 )
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.functions import measure
@@ -44,6 +43,7 @@ from kafkalint.syntax.go_templates.syntax import (
     parse,
     with_marks,
 )
+from kafkalint.syntax.go_templates.yaml_output import to_yaml
 from kafkalint.syntax.placeholders import FROM_RELEASE, MORE_ENTRIES, RELEASE_NAME
 from kafkalint.syntax.source_map import Kind, Marks, without_marks
 from kafkalint.syntax.text import Lines, Text

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import json
 import math
 from collections.abc import Callable
 from typing import Any
 
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Span
-from kafkalint.syntax.scalar import boolean, integer, is_text, number
+from kafkalint.syntax.scalar import boolean, integer, number
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
@@ -22,9 +20,6 @@ DEPENDENCY_VALUE = f"{UNRESOLVED}Values."
 """The start of the placeholder for a default value of a chart that is not in the files."""
 
 _NOT_IN_NAME = regex(r"[^\w.-]")
-_PLAIN = regex(
-    r"[A-Za-z0-9_./$(][\w ./$(){}*+=,;@%-]*(?:(?<!\s):[\w./$(){}+=,;@%-]+)*(?<!\s)\Z", 256
-)
 
 
 class UnknownMap(dict[str, Any]):
@@ -207,70 +202,3 @@ def is_unresolved(data: Any) -> bool:
 def is_true(data: Any) -> bool:
     """Return whether a value is true in a template condition."""
     return bool(without_marks(data)) if isinstance(data, str) else bool(data)
-
-
-def to_yaml(data: Any, indent: int = 0) -> str:
-    """Serialise a value as YAML with sorted keys, keeping source marks."""
-    pad = " " * indent
-    if isinstance(data, dict) and data:
-        return "\n".join(
-            f"{pad}{_yaml_scalar(key, indent)}:{_yaml_after_key(key, data[key], indent)}"
-            for key in sorted(data)
-        )
-    if isinstance(data, list) and data:
-        return "\n".join(f"{pad}- {to_yaml(item, indent + 2).lstrip(' ')}" for item in data)
-    return pad + _yaml_scalar(data, indent)
-
-
-def _yaml_after_key(key: str, data: Any, indent: int) -> str:
-    if isinstance(data, dict) and data:
-        return f"\n{to_yaml(data, indent + 2)}"
-    if isinstance(data, list) and data:
-        return f"\n{to_yaml(data, indent)}"
-    mark = getattr(key, "flag_mark", "") if isinstance(data, bool) else ""
-    return f" {mark}{_yaml_scalar(data, indent)}"
-
-
-def _yaml_scalar(data: object, indent: int) -> str:
-    """Serialise a scalar or an empty collection."""
-    if data is None:
-        return "null"
-    if isinstance(data, dict):
-        return "{}"
-    if isinstance(data, list):
-        return "[]"
-    if isinstance(data, float) and data.is_integer():
-        mark = getattr(data, "marked", "")[:1]
-        return f"{mark}{int(data)}"
-    if isinstance(data, str):
-        return _yaml_string(data, indent)
-    return text_of(data)
-
-
-def _yaml_string(data: str, indent: int) -> str:
-    """Serialise a string as a literal block, a plain scalar or a quoted one."""
-    text = without_marks(data)
-    marked = text_of(data)
-    is_multiline = "\n" in text.rstrip("\n")
-    if is_multiline and text[0] not in " \n" and "\t" not in text and "\r" not in text:
-        return f"|{_chomping_indicator(text)}\n{_block_lines(marked, indent + 2)}"
-    mark = marked[: len(marked) - len(text)] if marked.endswith(text) else ""
-    if _PLAIN.match(text) and is_text(Scalar("", Span(1, 1, 1, 1), text)):
-        return mark + text
-    return mark + json.dumps(text, ensure_ascii=False)
-
-
-def _chomping_indicator(text: str) -> str:
-    if text.endswith("\n\n"):
-        return "+"
-    if text.endswith("\n"):
-        return ""
-    return "-"
-
-
-def _block_lines(text: str, indent: int) -> str:
-    pad = " " * indent
-    lines = []
-    for line in text.removesuffix("\n").split("\n"):
-        lines.append(f"{pad}{line}" if line else "")
-    return "\n".join(lines)

@@ -30,9 +30,9 @@ from kafkalint.syntax.go_templates.data import (
     is_true,
     is_unresolved,
     text_of,
-    to_yaml,
 )
 from kafkalint.syntax.go_templates.syntax import RefusedError, TemplateError
+from kafkalint.syntax.go_templates.yaml_output import to_pretty_yaml, to_yaml
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
 
@@ -57,7 +57,7 @@ def _with_unknown_entries(name: str, result: object, values: DependencyValues) -
     """Adjust the result of a function that has seen only the known entries of `values`."""
     if name in _ENCODING or name in ("keys", "values"):
         return values.placeholder
-    if name == "toYaml":
+    if name in ("toYaml", "toYamlPretty"):
         return f"{result}\n{values.placeholder}" if values else values.placeholder
     if name in _COMBINING and isinstance(result, dict):
         return DependencyValues(result, values.path, values.unset)
@@ -184,6 +184,7 @@ _WITH_MARKS: dict[str, Function] = {
     "quote": texts.quoted,
     "trim": texts.trimmed,
     "toYaml": to_yaml,
+    "toYamlPretty": to_pretty_yaml,
     "tuple": lambda *items: list(items),
     "not": lambda value: not is_true(value),
     "empty": lambda value: not is_true(value),
