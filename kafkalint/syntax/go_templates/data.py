@@ -18,6 +18,8 @@ UNRESOLVED = "${unresolved."
 """The start of the placeholder for the result of a missing template, function or value."""
 DEPENDENCY_VALUE = f"{UNRESOLVED}Values."
 """The start of the placeholder for a default value of a chart that is not in the files."""
+FUNCTION_RESULT = f"{UNRESOLVED}function."
+"""The start of the placeholder for a result that only Helm can compute."""
 
 _NOT_IN_NAME = regex(r"[^\w.-]")
 
@@ -186,6 +188,11 @@ def _float_text(data: float) -> str:
 def unresolved(name: str) -> str:
     """Return the placeholder for a missing template, function or value."""
     return f"{UNRESOLVED}{_NOT_IN_NAME.sub('-', name[:80])}}}"
+
+
+def unknown_result(function: str) -> str:
+    """Return the placeholder for a result of a function that only Helm can compute."""
+    return f"{FUNCTION_RESULT}{function}}}"
 
 
 def first_unresolved(text: str) -> str:

@@ -7,7 +7,6 @@ import hashlib
 import json
 import math
 from collections.abc import Callable
-from decimal import Decimal
 from functools import lru_cache, reduce
 from itertools import zip_longest
 from typing import Any
@@ -19,6 +18,7 @@ from kafkalint.core.regex import regex
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates import map_functions as maps
 from kafkalint.syntax.go_templates import number_functions as numbers
+from kafkalint.syntax.go_templates import path_functions as paths
 from kafkalint.syntax.go_templates import text_functions as texts
 from kafkalint.syntax.go_templates.data import (
     UNKNOWN,
@@ -30,6 +30,7 @@ from kafkalint.syntax.go_templates.data import (
     is_true,
     is_unresolved,
     text_of,
+    unknown_result,
 )
 from kafkalint.syntax.go_templates.syntax import RefusedError, TemplateError
 from kafkalint.syntax.go_templates.yaml_output import to_pretty_yaml, to_yaml
@@ -69,8 +70,9 @@ def _apply(name: str, arguments: list[object], budget: Budget) -> object:
     if function is None:
         function = _FUNCTIONS[name]
         arguments = [_unmarked_argument(argument) for argument in arguments]
-    base_name = name.removeprefix("must")
-    base_name = f"{base_name[:1].lower()}{base_name[1:]}"
+    base_name = _without_must(name)
+    if base_name in _LITERAL_ONLY and any(map(_has_placeholder, arguments)):
+        return unknown_result(base_name)
     if base_name in _ASCII_ONLY:
         strings = "".join(argument for argument in arguments if isinstance(argument, str))
         if UNKNOWN in strings or not strings.isascii():
@@ -86,6 +88,15 @@ def _apply(name: str, arguments: list[object], budget: Budget) -> object:
         return result
     except (TypeError, ValueError, LookupError, AttributeError, ArithmeticError, StopIteration):
         raise TemplateError(phrase("go-template.invalid-arguments", name=name)) from None
+
+
+def _without_must(name: str) -> str:
+    base_name = name.removeprefix("must")
+    return f"{base_name[:1].lower()}{base_name[1:]}"
+
+
+def _has_placeholder(argument: object) -> bool:
+    return isinstance(argument, str) and "${" in argument
 
 
 def _unmarked_argument(argument: object) -> object:
@@ -204,6 +215,7 @@ _FUNCTIONS: dict[str, Function] = {
     "le": numbers.comparing(lambda one, other: one <= other),
     "gt": numbers.comparing(lambda one, other: one > other),
     "ge": numbers.comparing(lambda one, other: one >= other),
+    "deepEqual": maps.is_deep_equal,
     "len": len,
     "kindOf": maps.kind_of,
     "kindIs": lambda kind, data: maps.kind_of(data) == kind,
@@ -238,12 +250,12 @@ _FUNCTIONS: dict[str, Function] = {
     "kebabcase": lambda text: "-".join(_WORDS.findall(text)).lower(),
     "snakecase": lambda text: "_".join(_WORDS.findall(text)).lower(),
     "join": texts.joined,
-    "split": lambda separator, text: {
-        f"_{index}": part for index, part in enumerate(text.split(separator))
-    },
+    "split": lambda separator, text: texts.numbered_parts(separator, -1, text),
+    "splitn": texts.numbered_parts,
     "splitList": lambda separator, text: text.split(separator),
     "regexMatch": texts.has_match,
     "regexFind": texts.first_match,
+    "regexFindAll": texts.all_matches,
     "regexReplaceAll": texts.replaced,
     "regexReplaceAllLiteral": lambda pattern, text, new: texts.pattern_of(pattern, text).sub(
         lambda _: new, text
@@ -257,6 +269,12 @@ _FUNCTIONS: dict[str, Function] = {
     "sha1sum": texts.unless_unknown(
         lambda data: hashlib.sha1(data, usedforsecurity=False).hexdigest()
     ),
+    # paths and URLs
+    "base": paths.base,
+    "dir": paths.directory,
+    "clean": paths.clean,
+    "ext": paths.extension,
+    "urlParse": paths.url_parts,
     # numbers
     "int": numbers.whole,
     "int64": numbers.whole,
@@ -270,9 +288,13 @@ _FUNCTIONS: dict[str, Function] = {
     ),
     "div": lambda one, other: int(numbers.whole(one) / numbers.whole(other)),
     "mod": lambda one, other: int(math.fmod(numbers.whole(one), numbers.whole(other))),
-    "addf": lambda *values: float(sum(Decimal(str(numbers.to_float(value))) for value in values)),
-    "mulf": lambda *values: math.prod(map(numbers.to_float, values)),
-    "divf": lambda one, other: numbers.to_float(one) / numbers.to_float(other),
+    "addf": numbers.float_sum,
+    "add1f": lambda value: numbers.float_sum(value, 1),
+    "subf": numbers.float_difference,
+    "mulf": numbers.float_product,
+    "divf": numbers.float_quotient,
+    "maxf": lambda *values: max(map(numbers.to_float, values)),
+    "minf": lambda *values: min(map(numbers.to_float, values)),
     "max": lambda *values: max(map(numbers.whole, values)),
     "min": lambda *values: min(map(numbers.whole, values)),
     "ceil": lambda value: float(math.ceil(numbers.to_float(value))),
@@ -338,7 +360,9 @@ _CARRYING = frozenset(
 )
 """Functions that pass an unresolved argument on. The result of any other is unresolved."""
 
-_ENCODING = frozenset("sha256sum sha1sum b64enc len toJson toRawJson toPrettyJson".split())
+_ENCODING = frozenset(
+    "sha256sum sha1sum b64enc len toJson toRawJson toPrettyJson deepEqual".split()
+)
 """Functions whose result does not contain the known parts of a text as they are."""
 
 _COMBINING = frozenset("merge mergeOverwrite mustMerge mustMergeOverwrite pick omit".split())
@@ -356,6 +380,12 @@ _ASCII_ONLY = frozenset(
     " float64 lt le gt ge regexMatch regexFind semverCompare semver".split()
 )
 """Functions that match Go's results only for known ASCII text."""
+
+_LITERAL_ONLY = frozenset(
+    "base dir clean ext urlParse splitn regexFindAll deepEqual addf add1f subf mulf divf maxf"
+    " minf".split()
+)
+"""Functions whose result is unknown for text with any placeholder, also helmfile's or Argo CD's."""
 
 _GROWING: dict[str, Callable[..., int]] = {
     "until": lambda count: abs(int(count)),

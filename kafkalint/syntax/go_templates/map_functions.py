@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from kafkalint.syntax.go_templates.data import DependencyValues, Function, is_true, is_unresolved
+from kafkalint.syntax.source_map import without_marks
 
 
 def index(data: Any, *keys: Any) -> Any:
@@ -106,6 +107,19 @@ def has(item: Any, items: Any) -> bool:
 
 def _same(one: Any, other: Any) -> bool:
     return kind_of(one) == kind_of(other) and one == other
+
+
+def is_deep_equal(one: object, other: object) -> bool:
+    """Return whether two values have equal members of the same Go kinds, like `deepEqual`."""
+    if isinstance(one, dict) and isinstance(other, dict):
+        if one.keys() != other.keys():
+            return False
+        return all(is_deep_equal(one[key], other[key]) for key in one)
+    if isinstance(one, list) and isinstance(other, list):
+        return len(one) == len(other) and all(map(is_deep_equal, one, other))
+    if isinstance(one, str) and isinstance(other, str):
+        return without_marks(one) == without_marks(other)
+    return _same(one, other)
 
 
 def unique(items: list[Any]) -> list[Any]:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
+from decimal import ROUND_HALF_UP, Context, Decimal
+from functools import reduce
 from typing import Any
 
 from kafkalint.core.phrases import phrase
@@ -14,6 +16,8 @@ from kafkalint.syntax.go_templates.map_functions import kind_of
 from kafkalint.syntax.go_templates.syntax import TemplateError
 
 _LEADING_SPACE_OR_ZERO = regex(r"\s|[-+]?0\d")
+_DECIMALS = Context(prec=700, rounding=ROUND_HALF_UP)  # enough digits for any sum of floats
+_QUOTIENT_STEP = Decimal("1e-16")
 
 
 def whole(data: Any) -> int:
@@ -36,10 +40,47 @@ def whole(data: Any) -> int:
 
 def to_float(data: Any) -> float:
     """Convert a value to a float; invalid text gives 0."""
+    if isinstance(data, str) and data != data.strip():
+        return 0.0
     try:
         return float(data or 0)
     except ValueError:
         return 0.0
+
+
+def float_sum(*values: object) -> float:
+    """Add values as decimals, like `addf`."""
+    return _reduce_decimals(_DECIMALS.add, (0, *values))
+
+
+def float_difference(*values: object) -> float:
+    """Subtract the other values from the first as decimals, like `subf`."""
+    return _reduce_decimals(_DECIMALS.subtract, values)
+
+
+def float_product(*values: object) -> float:
+    """Multiply values as decimals, like `mulf`."""
+    return _reduce_decimals(_DECIMALS.multiply, values)
+
+
+def float_quotient(*values: object) -> float:
+    """Divide the first value by the others, like `divf`.
+
+    Each quotient has 16 decimal places, the `DivisionPrecision` of shopspring/decimal.
+    """
+
+    def divide(dividend: Decimal, divisor: Decimal) -> Decimal:
+        return _DECIMALS.quantize(_DECIMALS.divide(dividend, divisor), _QUOTIENT_STEP)
+
+    return _reduce_decimals(divide, values)
+
+
+def _reduce_decimals(
+    operation: Callable[[Decimal, Decimal], Decimal], values: tuple[object, ...]
+) -> float:
+    decimals = [Decimal(repr(to_float(value))) for value in values]
+    result = reduce(operation, decimals)
+    return float(result) if result else 0.0  # Sprig's decimals have no negative zero.
 
 
 def sequence(*limits: Any) -> str:

@@ -147,6 +147,32 @@ def first_match(pattern: str, text: str) -> str:
     return match[0] if match else ""
 
 
+def all_matches(pattern: str, text: str, count: int) -> list[str]:
+    """Return at most `count` matches of a regular expression; negative means all.
+
+    As in Go's `Regexp.FindAllString`, an empty match directly after another match is ignored.
+    """
+    compiled = pattern_of(pattern, text)
+    found: list[str] = []
+    position = 0
+    previous_end = -1
+    while len(found) != count and position <= len(text):
+        match = compiled.search(text, position)
+        if match is None:
+            break
+        if match.end() != previous_end:
+            found.append(match[0])
+        previous_end = match.end()
+        position = previous_end if match[0] else previous_end + 1
+    return found
+
+
+def numbered_parts(separator: str, count: int, text: str) -> dict[str, str]:
+    """Split text into at most `count` parts named `_0`, `_1` and so on; negative means all."""
+    parts = text.split(separator, count - 1) if count else []
+    return {f"_{index}": part for index, part in enumerate(parts)}
+
+
 def joined(separator: str, items: Any) -> str:
     """Join the non-nil items with a separator."""
     texts = items if isinstance(items, list) else [items]
