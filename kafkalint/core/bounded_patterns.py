@@ -128,7 +128,7 @@ def matches(pattern: str, text: str) -> bool | None:
 
 
 def _possessive(piece: re.Match[str]) -> str:
-    return f"{piece[0]}+" if piece["repeat"] else piece[0]
+    return f"{piece['repeat']}+" if piece["repeat"] else piece[0]
 
 
 def _required(pieces: list[re.Match[str]]) -> Iterator[str]:
