@@ -24,6 +24,7 @@ from kafkalint.readers.helm.dependencies import (
     table,
 )
 from kafkalint.readers.helm.installations import upstream_chart
+from kafkalint.readers.helm.unknown_results import hidden_resources_reason, with_open_keys
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import (
     UNRESOLVED,
@@ -365,7 +366,8 @@ class _Renderer:
                     upgraded = created if kept < _rendered_resources(created) else upgraded
                 self._apis.record(output, upgraded)
                 output = _common_output(output, upgraded)
-            return _with_open_blocks(output), missing
+            manifest = _with_open_blocks(with_open_keys(output))
+            return manifest, missing or hidden_resources_reason(output, manifest)
         except (TemplateError, RecursionError) as problem:
             if isinstance(problem, RefusedError):  # It may insist on the API of its resources.
                 with suppress(TemplateError, RecursionError):

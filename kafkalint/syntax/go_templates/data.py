@@ -195,6 +195,13 @@ def unknown_result(function: str) -> str:
     return f"{FUNCTION_RESULT}{function}}}"
 
 
+def unknown_function(data: object) -> str:
+    """Return the name of the first function whose unknown result is in a text, or ""."""
+    if not isinstance(data, str):
+        return ""
+    return data.partition(FUNCTION_RESULT)[2].partition("}")[0]
+
+
 def first_unresolved(text: str) -> str:
     """Return the first placeholder of a text that has an unresolved part."""
     name = text.partition(UNRESOLVED)[2].partition("}")[0]

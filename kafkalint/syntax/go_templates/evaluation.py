@@ -20,6 +20,8 @@ from kafkalint.syntax.go_templates.data import (
     is_true,
     is_unresolved,
     text_of,
+    unknown_function,
+    unknown_result,
     unresolved,
 )
 from kafkalint.syntax.go_templates.include_cache import IncludeCache
@@ -51,7 +53,8 @@ class Evaluator:
 
     `lookup` finds every Kubernetes object if `finds_all` is set, and none otherwise. A missing
     template, function or required value yields a placeholder; `missing` has the reasons for those
-    of the last template.
+    of the last template. A function of Helm that is not implemented is not missing: its result is
+    an unknown value.
     """
 
     def __init__(
@@ -105,8 +108,13 @@ class Evaluator:
                 raise syntax.TemplateError(
                     phrase("go-template.invalid-arguments", name=name)
                 ) from None
+        blocking = functions.blocking_function(name, arguments, self._budget)
+        if blocking and name in _MUTATING and isinstance(arguments[0], dict):
+            raise _Undecided(_unsupported(blocking))  # The map would keep outdated entries.
+        if blocking:
+            return unknown_result(blocking)
         if not functions.is_supported(name):
-            return self._unresolved(name, phrase("go-template.unsupported-function", name=name))
+            return self._unresolved(name, _unsupported(name))
         result = functions.call(name, arguments, self._budget)
         if name in _MUTATING:
             self._includes.record_change(arguments[0])
@@ -160,6 +168,10 @@ class Evaluator:
 
 
 _parsed = lru_cache(maxsize=256)(syntax.parse)
+
+
+def _unsupported(function: str) -> Reason:
+    return phrase("go-template.unsupported-function", name=function)
 
 
 class _Flag(NamedTuple):
@@ -241,6 +253,8 @@ class _Scope:
 
     def _undecided_block(self, action: syntax.Action, condition: str) -> None:
         """Write a placeholder for a block that depends on a value of an absent dependency."""
+        if function := unknown_function(condition):
+            raise _Undecided(_unsupported(function))
         placeholder = first_unresolved(condition)
         if not placeholder.startswith(DEPENDENCY_VALUE):
             raise _Undecided(phrase("go-template.unresolved-condition"))
@@ -379,6 +393,8 @@ class _Scope:
         method = self._operand(name)
         if not callable(method):
             raise syntax.TemplateError(phrase("go-template.value-called"))
+        if function := next(filter(None, map(unknown_function, arguments)), ""):
+            return unknown_result(function)
         return method(*arguments)
 
 

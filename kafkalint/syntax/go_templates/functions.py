@@ -6,7 +6,7 @@ import base64
 import hashlib
 import json
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache, reduce
 from itertools import zip_longest
 from typing import Any
@@ -30,6 +30,7 @@ from kafkalint.syntax.go_templates.data import (
     is_true,
     is_unresolved,
     text_of,
+    unknown_function,
     unknown_result,
 )
 from kafkalint.syntax.go_templates.syntax import RefusedError, TemplateError
@@ -41,6 +42,20 @@ from kafkalint.syntax.text import Text
 def is_supported(name: str) -> bool:
     """Return whether a built-in function is implemented."""
     return name in _WITH_MARKS or name in _FUNCTIONS
+
+
+def blocking_function(name: str, arguments: list[object], budget: Budget) -> str:
+    """Return the function of Helm whose unknown result makes that of a call unknown, or ""."""
+    if name in _UNIMPLEMENTED:
+        return name
+    needed: Iterable[object]
+    if _without_must(name) in _INSPECTING:
+        needed = _strings(arguments, budget)
+    elif name in _CARRYING:
+        needed = arguments[_STRUCTURAL_ARGUMENTS.get(name, slice(0))]
+    else:
+        needed = arguments
+    return next(filter(None, map(unknown_function, needed)), "")
 
 
 def call(name: str, arguments: list[Any], budget: Budget) -> Any:
@@ -105,11 +120,16 @@ def _unmarked_argument(argument: object) -> object:
 
 def measure(data: Any, budget: Budget) -> None:
     """Charge the budget for copying or printing data, counting shared parts each time."""
+    for text in _strings(data, budget):
+        budget.write(len(text))
+
+
+def _strings(data: object, budget: Budget) -> Iterator[str]:
     pending = [data]
     while pending:
         part = pending.pop()
         if isinstance(part, str):
-            budget.write(len(part))
+            yield part
         elif isinstance(part, (dict, list)):
             budget.spend(len(part))
             pending.extend(part.values() if isinstance(part, dict) else part)
@@ -354,11 +374,33 @@ _FUNCTIONS: dict[str, Function] = {
         _certificate,
     ),
 }
+_UNIMPLEMENTED = frozenset(
+    "abbrev abbrevboth adler32sum ago b32dec b32enc biggest call chunk dateInZone dateModify"
+    " date_in_zone date_modify decryptAES duration durationRound encryptAES fromToml"
+    " genSelfSignedCertWithKey genSignedCertWithKey getHostByName hello html htmlDate"
+    " htmlDateInZone initials isAbs js mustChunk mustDateModify mustPush mustToDate mustToToml"
+    " must_date_modify osBase osClean osDir osExt osIsAbs plural push randBytes randInt"
+    " regexQuoteMeta sha512sum shuffle swapcase toDate toDecimal toToml trimall unixEpoch urlJoin"
+    " urlquery wrap wrapWith".split()
+)
+"""The other functions of Helm 4.2 (pkg/engine/funcs.go), Sprig 3.3 and Go's text/template."""
+
 _CARRYING = frozenset(
     "default coalesce print printf cat indent nindent quote squote trim tuple list dict set append"
     " prepend fail".split()
 )
 """Functions that pass an unresolved argument on. The result of any other is unresolved."""
+
+_STRUCTURAL_ARGUMENTS = {
+    "append": slice(1),
+    "prepend": slice(1),
+    "set": slice(2),
+    "dict": slice(0, None, 2),
+}
+"""The positions of the collections and keys that the functions in `_CARRYING` need to know."""
+
+_INSPECTING = frozenset("has without compact uniq sortAlpha deepEqual".split())
+"""Functions whose result depends on every member of their arguments."""
 
 _ENCODING = frozenset(
     "sha256sum sha1sum b64enc len toJson toRawJson toPrettyJson deepEqual".split()

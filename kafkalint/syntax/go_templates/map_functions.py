@@ -23,6 +23,8 @@ def dig(*arguments: Any) -> Any:
     for key in path:
         if isinstance(data, DependencyValues) and data.is_unknown(key):
             return data.get(key)
+        if is_unresolved(data):
+            break
         if not isinstance(data, dict) or key not in data:
             return default
         data = data[key]
