@@ -199,11 +199,10 @@ def _sed(call: Call, files: FileTable) -> File:
     scripts = arguments.values("-e", "--expression")
     if operands and not scripts and not arguments.has("-f", "--file"):
         scripts.append(operands.pop(0))
-    edits = _edits(arguments, scripts, files)
 
     if not arguments.has("-i", "--in-place"):
         text = _input_of(call, operands, files)
-        for edit in edits:
+        for edit in _edits(arguments, scripts, text, files):
             files.budget.spend(len(text.lines))
             text = edited(text, edit, replace(call.step, is_certain=True))
         return text
@@ -211,7 +210,7 @@ def _sed(call: Call, files: FileTable) -> File:
     for operand in operands:
         pattern = call.absolute(operand.text)
         for path in files.matches(pattern) or [pattern]:
-            for edit in edits:
+            for edit in _edits(arguments, scripts, files.read(path), files):
                 files.substitute(path, edit, call.step)
     return File()
 
@@ -220,7 +219,7 @@ def _unknown_edit(line: Line) -> Iterator[Line]:
     raise UnknownEdit
 
 
-def _edits(arguments: Arguments, scripts: list[Word], files: FileTable) -> list[Edit]:
+def _edits(arguments: Arguments, scripts: list[Word], file: File, files: FileTable) -> list[Edit]:
     """Return the commands of a call of sed. It is one unknown edit unless all substitute."""
     if any(name not in _SED_OPTIONS for name, _ in arguments.options):
         return [_unknown_edit]
@@ -228,7 +227,7 @@ def _edits(arguments: Arguments, scripts: list[Word], files: FileTable) -> list[
     edits: list[Edit] = []
     try:
         for script in scripts:
-            edits += sed.parse(script.text, script.origin, files.budget, is_extended=is_extended)
+            edits += sed.parse(script, file, files.budget, is_extended=is_extended)
     except UnknownEdit:
         return [_unknown_edit]
     return edits

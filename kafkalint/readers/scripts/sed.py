@@ -12,7 +12,7 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.readers.scripts.files import File, Line, UnknownEdit
-from kafkalint.readers.scripts.words import UNKNOWN_PART, is_known
+from kafkalint.readers.scripts.words import UNKNOWN_PART, Word, is_known
 
 _COMMAND = regex(
     r"""(?sx) [\s;]*+
@@ -23,6 +23,8 @@ _COMMAND = regex(
     (?P<flags>g?) [ \t]*+ (?:[;\n][\s;]*+|\Z)"""
 )
 _PATTERN_TOKEN = regex(r"(?s)\[\^?\]?(?:\[:\w+:\]|[^\]]){0,99}+\]|\\?\{[\d,]++\\?\}|\\.|.")
+_EXPANSION = regex(r"\$\{(?:\w++\})?|\$\(")
+"""A plain variable, or the start of any other expansion."""
 _REPLACEMENT_TOKEN = regex(r"(?s)\\(.)|&")
 _SET_MEMBER = regex(r"(?s)\[:\w+:\]|\\[nt]|.")
 _SET_MEMBERS = {
@@ -90,7 +92,7 @@ class Substitution:
     def __call__(self, line: Line) -> tuple[Line, ...]:
         """Return the lines that replace a line. Raises UnknownEdit."""
         text = line.text.removesuffix("\n")
-        masked, placeholders = _masked(text)
+        masked, placeholders = _masked(text, self.expression.literals)
         if self.address and not any(self.address.matches(masked, self.budget)):
             return self._unmatched(line, self.address)
         matches = list(self.expression.matches(masked, self.budget))
@@ -126,14 +128,18 @@ class Substitution:
         return _REPLACEMENT_TOKEN.sub(expanded, self.replacement)
 
 
-def parse(script: str, origin: Origin, budget: Budget, *, is_extended: bool) -> list[Substitution]:
-    """Return the commands of a sed script. Raises UnknownEdit unless all are substitutions."""
+def parse(script: Word, file: File, budget: Budget, *, is_extended: bool) -> list[Substitution]:
+    """Return the commands of a sed script for a file.
+
+    Raises:
+        UnknownEdit: A command is not a substitution, or its pattern is unknown.
+    """
     substitutions = []
     position = 0
-    while position < len(script):
+    while position < len(script.text):
         budget.spend()
-        command = _COMMAND.match(script, position)
-        if command is None:
+        command = _COMMAND.match(script.text, position)
+        if command is None or not _has_known_patterns(command, script, file, budget):
             raise UnknownEdit
         address = command["address"]
         substitution = Substitution(
@@ -141,7 +147,7 @@ def parse(script: str, origin: Origin, budget: Budget, *, is_extended: bool) -> 
             expression=_expression(command["pattern"], command["delimiter"], is_extended),
             replacement=command["replacement"],
             is_global=bool(command["flags"]),
-            origin=origin,
+            origin=script.origin,
             budget=budget,
         )
         substitutions.append(substitution)
@@ -149,11 +155,29 @@ def parse(script: str, origin: Origin, budget: Budget, *, is_extended: bool) -> 
     return substitutions
 
 
-def _masked(text: str) -> tuple[str, dict[int, str]]:
-    """Return text with one character for each placeholder, and the table that restores them."""
+def _has_known_patterns(command: re.Match[str], script: Word, file: File, budget: Budget) -> bool:
+    """Return whether every `${NAME}` in a command's address and pattern reaches sed as written."""
+    head = script.text[command.start() : command.end("pattern")]
+    for name in _EXPANSION.findall(head):
+        budget.spend(len(file.lines) + len(script.text) // _MATCHING_STEPS_PER_STEP)
+        is_quoted = script.literal_text.count(head) == script.text.count(head)
+        # Single quotes do not hide a variable from Compose, CloudFormation or an outer shell.
+        is_placeholder = f"\\{name}" in script.raw or name in file.text
+        if not (name.endswith("}") and is_quoted and is_placeholder):
+            return False
+    return True
+
+
+def _masked(text: str, literals: tuple[str, ...]) -> tuple[str, dict[int, str]]:
+    """Return text with one character for each placeholder, and the table that restores them.
+
+    A placeholder stays if the `literals` of a pattern spell it out, because sed fills it in.
+    """
     placeholders: dict[int, str] = {}
 
     def mask(placeholder: re.Match[str]) -> str:
+        if any(placeholder[0] in literal for literal in literals):
+            return placeholder[0]
         if len(placeholders) == len(_MASKS):
             raise UnknownEdit
         code = _MASKS[len(placeholders)]
@@ -164,7 +188,7 @@ def _masked(text: str) -> tuple[str, dict[int, str]]:
 
 
 def _expression(source: str, delimiter: str, is_extended: bool) -> _Expression:
-    if len(source) > MAX_PATTERN or "$(" in source or "${" in source:
+    if len(source) > MAX_PATTERN:
         raise UnknownEdit
     tokens = _PATTERN_TOKEN.findall(source)
     translated = []
@@ -172,6 +196,8 @@ def _expression(source: str, delimiter: str, is_extended: bool) -> _Expression:
         is_anchor = (index, token) in ((0, "^"), (len(tokens) - 1, "$"))
         if is_anchor:
             translated.append(token)
+        elif token == "$" and not is_extended and not tokens[index + 1].startswith("\\"):
+            translated.append(re.escape(token))  # It is an anchor only before `\)` or `\|`.
         elif token == f"\\{delimiter}":
             translated.append(re.escape(delimiter))
         else:

@@ -43,16 +43,21 @@ class Word:
         text: Its text, with a placeholder for each unknown part.
         origin: Its location. If a variable supplies all of it, or all after its `key=`, the
             assignment is among the inputs of that location.
+        raw: The word before expansion, with its quotes.
+        literal_text: Its text without the unknown expansions. Any `${NAME}` in it was quoted.
     """
 
     text: str
     origin: Origin
+    raw: str = ""
+    literal_text: str = ""
 
 
 class _Piece(NamedTuple):
     text: str
     is_split: bool = False  # an expansion outside quotes
     source: Origin | None = None
+    is_unknown: bool = False  # an expansion with a placeholder
 
 
 @dataclass
@@ -105,7 +110,7 @@ def is_known(text: str) -> bool:
 
 def expand_word(raw: str, origin: Origin, variables: Variables) -> Word:
     """Return a word without splitting it, as in an assignment or after a redirection."""
-    return _joined(list(_Expansion(raw, variables).pieces()), origin)
+    return _joined(list(_Expansion(raw, variables).pieces()), raw, origin)
 
 
 def expand_fields(raw: str, origin: Origin, variables: Variables) -> list[Word]:
@@ -120,12 +125,12 @@ def expand_fields(raw: str, origin: Origin, variables: Variables) -> list[Word]:
                 fields.append([])
             else:
                 fields[-1].append(piece._replace(text=part))
-    return [_joined(pieces, origin) for pieces in fields if pieces]
+    return [_joined(pieces, raw, origin) for pieces in fields if pieces]
 
 
 def expand_line(line: str, origin: Origin, variables: Variables) -> Word:
     """Return a line of a here-document whose delimiter has no quotes."""
-    return _joined(list(_Expansion(line, variables).quoted_pieces(closer="")), origin)
+    return _joined(list(_Expansion(line, variables).quoted_pieces(closer="")), line, origin)
 
 
 def interpret_escapes(text: str) -> str:
@@ -142,7 +147,7 @@ def interpret_escapes(text: str) -> str:
     return "".join(pieces)
 
 
-def _joined(pieces: list[_Piece], origin: Origin) -> Word:
+def _joined(pieces: list[_Piece], raw: str, origin: Origin) -> Word:
     if sum(len(piece.text) for piece in pieces) > MAX_LENGTH:
         raise BudgetExceeded(phrase("limit.text"))
     visible = [piece for piece in pieces if piece.text.strip()]
@@ -150,7 +155,9 @@ def _joined(pieces: list[_Piece], origin: Origin) -> Word:
         _, _, value_start = "".join(piece.text for piece in visible[:-1]).rpartition("=")
         if not value_start.strip():
             origin = origin.supplied_by([source])
-    return Word("".join(piece.text for piece in pieces), origin)
+    text = "".join(piece.text for piece in pieces)
+    literal_text = "".join(piece.text for piece in pieces if not piece.is_unknown)
+    return Word(text, origin, raw, literal_text)
 
 
 class _Expansion:
@@ -232,6 +239,10 @@ class _Expansion:
         return self._raw[start : self._position - 1]
 
     def _expansion(self) -> _Piece:
+        piece = self._expanded_text()
+        return piece._replace(is_unknown=not is_known(piece.text))
+
+    def _expanded_text(self) -> _Piece:
         if self._skip("`"):
             return self._substitution(self._until("`"))
         if self._skip("$("):

@@ -93,6 +93,11 @@ SCRIPTS = {
     "sed with empty matches": ("sed -i '/^num/s/.*/a=1/g' $F", ""),
     "sed adds a line": (r"sed -i 's/^node.id=1$/&\nbroker.rack=a\&b/' $F", ""),
     "sed as a filter": ("cat $F | sed s/=1/=7/ > ROOT/y; mv ROOT/y $F", ""),
+    "sed fills placeholders": (
+        r"""printf '%s\n' 'a=${A}' 'b=$B' 'c=${C}' 'd={{D}}' >> $F; A=1; C=$(hostname)
+        sed -i -e "s|\${A}|${A}|g;s|\$B|2|" -e 's/${C}/'"$C"/ -e 's/{{D}}/4/' $F""",
+        "c",
+    ),
     "command output": ('H=$(hostname); sed -i "s/^log.dirs=.*/log.dirs=$H/" $F', "log.dirs"),
     "branch": (
         "if [ -e /nowhere ]; then echo a=1 >> $F; else sed -i s/id=1/id=2/ $F; fi",
