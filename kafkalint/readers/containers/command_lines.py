@@ -62,6 +62,8 @@ _SCRIPT = regex(r"(?<![\w./-])((?:/[\w.-]+){2,}|(?:\.{0,2}/)?[\w./-]+\.(?:sh|bas
 _INTERPRETER = regex(
     r"^/(?:usr/)?(?:local/)?s?bin/|^/dev/|^/tmp/[^/]*\.(?:txt|log)$|\.properties(?:\.(?!sh$)[\w-]+)?$"
 )
+_PROPERTY_FILE = regex(r"(?:\s++|#.*+|\w++=[^\n;&|]*+)*+\w++\.[\w.-]++ *+=")
+"""Text whose first line, apart from comments and assignments, sets a key with a dot."""
 _COMPUTED_PART = regex(rf"{shell.EXPANSION}|[\"']")
 _PLACEHOLDER = r"\$\{[^{}]*\}|\$\([^()]*\)"
 # After a complete port, an expansion may append more listeners.
@@ -162,7 +164,7 @@ def _scripts(line: str, script_at: Callable[[str], str | None]) -> _Scripts:
 
     def load(path: str) -> str | None:
         text = script_at(path)
-        return None if text is None or _is_too_long(text) else text
+        return None if text is None or _is_too_long(text) or is_property_file(text) else text
 
     direct = {path: load(path) for path in _script_paths(line)}
     loaded = {path: script for path, script in direct.items() if script is not None}
@@ -177,6 +179,11 @@ def _scripts(line: str, script_at: Callable[[str], str | None]) -> _Scripts:
                 loaded[path] = script
                 pending.append(script)
     return _Scripts(loaded, missing)
+
+
+def is_property_file(text: str) -> bool:
+    """Return whether a file that a command names holds settings, which no shell expands."""
+    return _PROPERTY_FILE.match(text) is not None
 
 
 def _script_paths(text: str) -> list[str]:

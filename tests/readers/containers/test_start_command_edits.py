@@ -92,3 +92,45 @@ def test_edit_of_an_init_container(edit, status):
 def test_defaults_hold_if_an_init_container_saves_one_value(init, use, status):
     manifest = stateful_set(init, f"{use}\n/etc/kafka/docker/run", KAFKA_PROCESS_ROLES="broker")
     assert statuses_of({"kafka.yaml": manifest})["acls"].startswith(status)
+
+
+TEMPLATE = "# Filled in at start\n" + FILE.replace("id=4", "id=${NODE}").replace(
+    "replicas=2", "replicas=${ISR}"
+)
+FILLS_NODE = r'-e "s/\${NODE}/${HOSTNAME##*-}/"'
+
+
+def with_template(command: str, in_init: bool) -> dict[str, str]:
+    steps = f"{command} /seed/kafka.in > /config/server.properties"
+    manifest = stateful_set(steps, START) if in_init else stateful_set("", f"{steps}\n{START}")
+    workload, seed = yaml.safe_load_all(manifest)
+    seed["data"] = {"kafka.in": TEMPLATE}
+    pod = workload["spec"]["template"]["spec"]
+    writer = pod["initContainers"][0]
+    if not in_init:
+        pod["containers"][0]["volumeMounts"] = writer["volumeMounts"]
+        del pod["initContainers"]
+    return {"kafka.yaml": yaml.safe_dump_all([workload, seed])}
+
+
+@pytest.mark.parametrize("in_init", [False, True])
+@pytest.mark.parametrize(
+    ("command", "replication", "min_isr"),
+    [
+        (rf'ISR=2; sed {FILLS_NODE} -e "s|\${{ISR}}|$ISR|g"', "met", "met"),
+        (r"""ISR=2; sed 's|${ISR}|'"$ISR"'|;s|${NODE}|4|'""", "met", "met"),
+        (r"ISR=2; sed 's/\${ISR}/1/'", "met", "not-met"),
+        (r"sed -E 's/\$\{ISR\}/2/'", "met", "met"),
+        (r'ISR=$(lookup); sed "s/\${ISR}/$ISR/"', "met", "unknown"),
+        (rf'ISR=2; sed {FILLS_NODE} -e "s/\${{UNUSED}}/1/"', "met", "unknown"),
+        (rf'sed {FILLS_NODE} -e "s/${{ISR}}/2/"', "unknown", "unknown"),
+        (rf'sed {FILLS_NODE} -e "s/$(lookup)/2/"', "unknown", "unknown"),
+        (rf"sed {FILLS_NODE} -e 's/${{FROM_A_PIPELINE}}/1/'", "unknown", "unknown"),
+        (rf"sed {FILLS_NODE} -e '/\${{ISR}}/d'", "unknown", "unknown"),
+        (rf'sed {FILLS_NODE} -e "$EDITS"', "unknown", "unknown"),
+    ],
+)
+def test_sed_fills_the_placeholders_of_a_template(command, replication, min_isr, in_init):
+    statuses = statuses_of(with_template(command, in_init))
+    assert statuses["replication"].startswith(replication)
+    assert statuses["min-isr"].startswith(min_isr)

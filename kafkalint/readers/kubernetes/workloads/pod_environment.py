@@ -56,8 +56,11 @@ _LAST_PART = regex(
 )
 _PART = regex(r"\s*cut\s+-d\s*['\"]?-['\"]?\s+-f\s*(\d)\s*\Z")
 _VARIABLE = regex(
-    r"\$(?:(?P<plain>[A-Za-z_]\w*)|\{(?P<name>[A-Za-z_]\w*)(?P<cut>##\*-|##\*\[\^0-9\]|%-\*)?\})"
+    r"(?<!\\)\$(?:(?P<plain>[A-Za-z_]\w*)"
+    r"|\{(?P<name>[A-Za-z_]\w*)(?P<cut>##\*-|##\*\[\^0-9\]|%-\*)?\})"
 )
+_QUOTING = regex(r"""(?s)'[^']*+'|(?P<expanded>(?:\\.|"(?:\\.|[^"\\])*+"|[^'])++)""")
+"""Text in single quotes, or all text up to the next ones."""
 _SUM = regex(r"\$\(\(\s*\$?(?P<one>\w+)\s*(?P<sign>[+-])\s*\$?(?P<other>\w+)\s*\)\)")
 
 
@@ -260,7 +263,8 @@ class Shell:
         return "".join(pieces) + self._expand(script[end:])
 
     def _step(self, command: shell.Command) -> str:
-        text = self._expand(command.text)
+        # The quoted argument of another program may be a script for a further shell.
+        text = self._expand(command.text, keeps_quoted=command.program == "sed")
         if assignment := _ASSIGNMENT.match(text):
             self._assign(assignment, command.is_conditional)
         elif command.program == "unset" and not command.is_conditional:
@@ -279,14 +283,19 @@ class Shell:
         if "export" in assignment["export"] or assignment["command"] or name in self._from_outside:
             self.exported[name] = value
 
-    def _expand(self, piece: str) -> str:
+    def _expand(self, piece: str, *, keeps_quoted: bool = False) -> str:
         if "$" not in piece and "`" not in piece:
             return piece
         if self._hostname:
             piece = _COMMAND.sub(lambda _: self._hostname, piece)
         piece = _PIPED.sub(self._piped, piece)
         piece = _SUM.sub(self._sum, piece)
+        if keeps_quoted:
+            return _QUOTING.sub(self._unless_quoted, piece)
         return _VARIABLE.sub(self._variable, piece)
+
+    def _unless_quoted(self, match: re.Match[str]) -> str:
+        return _VARIABLE.sub(self._variable, match[0]) if match["expanded"] else match[0]
 
     def _piped(self, match: re.Match[str]) -> str:
         text = self._known.get(match["name"], "") if match["name"] else self._hostname

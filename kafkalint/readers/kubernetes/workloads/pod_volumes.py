@@ -21,6 +21,7 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Mount
 from kafkalint.model.kinds import MountKind
 from kafkalint.model.kubernetes.objects import Field
+from kafkalint.readers.containers.command_lines import is_property_file
 from kafkalint.readers.containers.written_files import command_source
 from kafkalint.readers.kubernetes.workloads import pod_environment
 from kafkalint.readers.kubernetes.workloads.pods import DataEntry, Pod, Resources, command_words
@@ -325,7 +326,8 @@ def _run_writer(writer: _Writer, earlier: Mapping[str, File], pod: Pod) -> dict[
         entry = writer.files.get(path)
         if entry is None:  # The volume starts empty.
             return Text(path, "") if path.startswith(f"{writer.directory}/") else None
-        if path in writer.command and not _CONFIGURATION.search(path):  # a script
+        is_configuration = _CONFIGURATION.search(path) or is_property_file(entry.text.content)
+        if path in writer.command and not is_configuration:  # a script
             return entry.text._replace(content=expander.run(entry.text.content))
         return entry.text
 
