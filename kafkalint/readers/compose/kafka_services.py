@@ -76,6 +76,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         project.overlay = stack.overlay
         project.options = grouping.command_options(stack, documents)
         clusters = _clusters(project)
+        documents.notices.extend(_env_file_notices(project, clusters))
 
         has_skipped = any(notice.kind == "skipped" for notice in documents.notices[first_notice:])
         if not (clusters or project.is_cut_short or has_skipped):
@@ -89,6 +90,18 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         reading.mounted_paths.update(project.mounted_paths)
     reading.notices.extend(dict.fromkeys(documents.notices))
     return reading
+
+
+def _env_file_notices(project: Project, clusters: Sequence[Cluster]) -> Iterator[Notice]:
+    """Yield the errors in env files, except those of applications in a project without Kafka."""
+    has_kafka = any(cluster.is_kafka for cluster in clusters)
+    audited_names: set[str] = set()
+    for cluster in clusters:
+        audited_names.update(part.name for part in (*cluster.nodes, *cluster.related_services))
+    for name, notice in project.env_file_errors:
+        reader = Reader(project, project.services[name])
+        if has_kafka or name in audited_names or _may_be_broker(reader):
+            yield notice
 
 
 def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Cluster:

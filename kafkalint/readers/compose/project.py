@@ -68,6 +68,7 @@ class Project:
         missing: Why `extends` could not be resolved, by service.
         extended: Services that others in the same file extend.
         used: Auxiliary files that were loaded, such as env files and Dockerfiles.
+        env_file_errors: The env files that could not be parsed, each with its service.
         mounted_paths: A service that mounts each file or directory.
         options: The options of `docker compose` that start each top-level file.
         inline: The contents of inline configs, by synthetic path.
@@ -91,6 +92,7 @@ class Project:
         self.missing: dict[str, Reason] = {}
         self.extended: set[str] = set()
         self.used: set[str] = set()
+        self.env_file_errors: list[tuple[str, Notice]] = []
         self.mounted_paths: dict[str, str] = {}
         self.options: dict[str, tuple[str, ...]] = {}
         self.inline: dict[str, Scalar] = {}

@@ -12,6 +12,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.knowledge.broker_markers import BROKER_VARIABLE
 from kafkalint.readers.compose.interpolation import Variables, VariableValue
 from kafkalint.readers.compose.project import Project, entry_origin, read_env_file
 from kafkalint.readers.compose.trees import PERHAPS_RESET, boolean, one_or_more, pairs, stringified
@@ -21,6 +22,7 @@ from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 
 # Deliberately broad: a missing env file is disregarded only if nothing links it to Kafka.
 _SERVER_HINT = regex(r"(?i)kafka|broker|controller|zoo|zk|confluent|cp-")
+_BROKER_VARIABLE = regex(BROKER_VARIABLE)
 _REFERENCE = regex(r"\$(?:\{[^${}]*+\}|\w+)")
 
 
@@ -175,7 +177,10 @@ def _load_env_file(
         file_variables = _parse_env_file(project, entry, text, variables, inline)
     except InputError as problem:
         notice = Notice("unreadable", text.path, problem.line, problem.reason)
-        project.documents.notices.append(notice)
+        if _BROKER_VARIABLE.search(text.content):
+            project.documents.notices.append(notice)
+        else:
+            project.env_file_errors.append((entry.service, notice))
         return phrase("container.env-file-unreadable", path=declared_path)
 
     steps = sum(2 + len(value.origins) for value in file_variables.values() if value)

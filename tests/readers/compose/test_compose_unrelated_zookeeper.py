@@ -113,3 +113,25 @@ def test_zookeeper_beside_kafka_4_is_skipped(read):
     ]
     reading = read({"compose.yml": text.replace("4.1.0", "3.9.1")})
     assert [len(cluster.nodes) for cluster in reading.clusters] == [2]
+
+
+CRAWLER = "  crawler: {image: 'example.com/crawler:2', depends_on: [zk], env_file: site.env}\n"
+
+
+@pytest.mark.parametrize(
+    ("services", "variable", "is_reported"),
+    [
+        (CRAWLER, "KAFKA_BROKERS", False),
+        (CRAWLER.replace("depends_on: [zk], ", ""), "DEPTH", False),
+        (CRAWLER, "KAFKA_BROKER_ID", True),
+        (CRAWLER.replace("crawler: ", "kafka: "), "DEPTH", True),
+        (CRAWLER + KRAFT, "DEPTH", True),
+    ],
+    ids=["client", "unused-zookeeper", "broker-variable", "broker-name", "beside-broker"],
+)
+def test_broken_env_file_counts_only_if_there_may_be_a_broker(
+    read, services, variable, is_reported
+):
+    compose = f"services:\n{ZOOKEEPER}{services}"
+    reading = read({"compose.yml": compose, "site.env": f'{variable}=1\nTITLE="unclosed\n'})
+    assert any(notice.kind == "unreadable" for notice in reading.notices) is is_reported
