@@ -171,7 +171,9 @@ _SCRIPT = r"\.(?:ba)?sh\Z|(?:^|/)(?:Makefile|justfile)\Z"
 _PULUMI_YAML = r"(?:^|/)(?:Pulumi|Main)\.ya?ml\Z"
 _PROGRAM = r"\.(?:ts|[cm]?js|py|go|java|kt|cs)\Z"
 
-_STRIMZI = (r"\b[kK]ind\b[\"']?\s{0,99}[=:] {0,9}[\"']?Kafka\b", r"kafka\.strimzi\.io/")
+_KIND_KEY = r"(?<![\w/-])[kK]ind"
+"""The key `kind`, as opposed to the end of a label such as `strimzi.io/kind`."""
+_STRIMZI = (rf"{_KIND_KEY}[\"']?\s{{0,99}}[=:] {{0,9}}[\"']?Kafka\b", r"kafka\.strimzi\.io/")
 _MANAGED_CONSTRUCTOR = (
     r"(?:(?i:msk(?:_?alpha)?|managedkafka)\.(?:New)?(?:Cfn)?(?:Serverless)?Cluster"
     r"|\b(?:New)?Msk(?:Serverless)?Cluster"
@@ -182,12 +184,15 @@ _CONSTRUCTOR = (
     rf"{_MANAGED_CONSTRUCTOR}"
     r"|\b(?i:broker_?node_?group_?info|number_?of_?broker_?nodes)[ ]?[:=(]|\bKafkaVersion\.(?:V|of)"
     r"|\bCfnServerlessCluster(?:\(|\.Builder)|\.KafkaSpecKafkaArgs\b"
-    r"|\b[kK]ind[\"']? ?[=:] {0,20}(?:pulumi\.String\()?[\"']Kafka[\"']"
+    rf"|{_KIND_KEY}[\"']? ?[=:] {{0,20}}(?:pulumi\.String\()?[\"']Kafka[\"']"
     r"|\b[cC]hart ?[=:] {0,20}(?:pulumi\.String\()?[\"'](?:[\w:./-]{0,99}/)?kafka[\"']"
     rf"|{BROKER}"
 )
 _OPERATOR_API = r"(?:kafka\.strimzi|platform\.confluent|kafka\.banzaicloud)\.io/"
-_KIND = r"(?:\bkind[\"']?: {0,9}[\"']?|[(,]\s{0,40}[\"'])Kafka(?:Cluster)?(?=[\"',}]|\s{0,9}$)"
+_KIND = (
+    rf"(?:{_KIND_KEY}[\"']?: {{0,9}}[\"']?|[(,]\s{{0,40}}[\"'])"
+    r"Kafka(?:Cluster)?(?=[\"',}]|\s{0,9}$)"
+)
 """The kind of a cluster resource, as a field or as the argument of a function."""
 _OTHER_USE_OF_IMAGE = (
     r"kafka-(?:topics|console|configs|acls)|connect-distributed|mirror-maker|STRIMZI_|KafkaConnect"
@@ -440,7 +445,7 @@ _FORMATS = (
     replace(_OPENSHIFT, confirm=_has_broker_container),
     replace(
         _OPENSHIFT,
-        markers=(r"\bkind\"? ?: {0,9}[\"']?KafkaTopic\b", *_OPENSHIFT.markers),
+        markers=(rf"{_KIND_KEY}\"? ?: {{0,9}}[\"']?KafkaTopic\b", *_OPENSHIFT.markers),
         action=phrase("input.declares-topics"),
         unless="CustomResourceDefinition",
     ),
@@ -448,7 +453,7 @@ _FORMATS = (
         phrase("format.ack-and-crossplane"),
         _YAML,
         (
-            r"\bkind: {1,9}[\"']?(?:Serverless)?Cluster\b",
+            rf"{_KIND_KEY}: {{1,9}}[\"']?(?:Serverless)?Cluster\b",
             r"kafka\.(?:services\.k8s\.aws|aws\.(?:m\.)?(?:upbound|crossplane)\.io)/",
         ),
         way_out=phrase("input.use-live-msk"),
@@ -503,7 +508,7 @@ _FORMATS = (
         phrase("format.bicep"),
         r"\.(?:bicep|json)\Z",
         (
-            r"\bkind\"?: ?[\"'](?i:kafka)[\"']|\bkafkaEnabled\"?: ?true",
+            rf"{_KIND_KEY}\"?: ?[\"'](?i:kafka)[\"']|\bkafkaEnabled\"?: ?true",
             r"Microsoft\.(?:HDInsight/clusters|EventHub/namespaces)[@\"]",
         ),
     ),

@@ -255,6 +255,23 @@ def test_openshift_template_is_listed_if_a_container_is_a_broker(
     assert unchecked(tmp_path, {"bus.yaml": template}) == (["bus.yaml"] if is_broker else [])
 
 
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("a.yaml", OPENSHIFT + "- apiVersion: kafka.strimzi.io/v1\n  labels: {KEY: Kafka}\n"),
+        ("a.yaml", OPENSHIFT + "- labels:\n    KEY: KafkaTopic\n"),
+        ("a.jsonnet", "{ apiVersion: 'kafka.strimzi.io/v1', labels: { 'KEY': 'Kafka' } }"),
+        ("a.sh", "kubectl get users.kafka.strimzi.io/app\nkubectl get pods -l KEY=Kafka\n"),
+    ],
+)
+@pytest.mark.parametrize("key", ["kind", "strimzi.io/kind", "owner-kind"])
+def test_label_is_not_the_kind_of_a_resource(
+    tmp_path: Path, path: str, text: str, key: str
+) -> None:
+    paths = unchecked(tmp_path, {path: text.replace("KEY", key)})
+    assert paths == ([path] if key == "kind" else [])
+
+
 INSTANCE = 'resource "aws_instance" "bus" {{\n  user_data = {}\n}}\n'
 EC2 = "Resources:\n  Bus:\n    Type: AWS::EC2::Instance\n    Properties:\n      UserData: COMMAND\n"
 
