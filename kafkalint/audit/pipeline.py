@@ -20,7 +20,8 @@ from kafkalint.core import crashes, log
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import is_piped
 from kafkalint.engine.comparison import effects
-from kafkalint.engine.findings import Report
+from kafkalint.engine.environments import may_be_for_production
+from kafkalint.engine.findings import FOR_PRODUCTION, Report
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.solver import Audit, Sources
 from kafkalint.model import Cluster
@@ -73,6 +74,7 @@ def audit_with_sources(
             with crashes.contained(report.notices, "looking for other input"):
                 report = replace(report, hints=hints(parts, linked.notices, options))
         report = replace(report, excludable=frozenset(_excludable_deployments(report, options)))
+        report = replace(report, optional=_optional_deployments(report, paths, options))
 
     sources = Sources(
         read=partial(_read_edited, parts, options),
@@ -158,6 +160,26 @@ def _excludable_deployments(report: Report, options: Options) -> Iterator[str]:
         used_files = (path for cluster in report.clusters for path in cluster.used_files)
         if not is_declared and not any(is_within(path, [notice.path]) for path in used_files):
             yield notice.deployment
+
+
+def _optional_deployments(report: Report, paths: Sequence[str], options: Options) -> frozenset[str]:
+    """Return the unchecked deployments that are not for production, and that nobody asked for."""
+    if not report.kafka_clusters or options.environment in FOR_PRODUCTION:
+        return frozenset()
+    configuration = options.configuration
+    requested_paths = [*paths, *options.inputs.values, *options.inputs.var_files]
+    requested_paths += [path for entry in configuration.clusters.values() for path in entry.files]
+
+    optional = set(report.excludable)
+    for notice in report.notices:
+        if notice.deployment not in optional:
+            continue
+        own_paths = (notice.deployment, notice.path)
+        is_requested = any(is_within(path, own_paths) for path in requested_paths)
+        is_production = any(map(configuration.is_for_production, own_paths))
+        if is_requested or is_production or may_be_for_production(notice.deployment):
+            optional.remove(notice.deployment)
+    return frozenset(optional)
 
 
 def _read_edited(

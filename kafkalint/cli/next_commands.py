@@ -12,7 +12,6 @@ from kafkalint.audit import Audit, Sources
 from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.invocation import Invocation, invocation_of
-from kafkalint.core.notices import INCOMPLETE_KINDS
 from kafkalint.core.phrases import phrase
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.readiness.hints import yaml_path
@@ -125,7 +124,7 @@ def _active_violations(report: Report, cluster: Cluster) -> list[Finding]:
 
 def _completing_command(report: Report) -> NextCommand | None:
     """Return the command of the first notice that makes the audit incomplete and has one."""
-    notices = (notice for notice in report.notices if notice.kind in INCOMPLETE_KINDS)
+    notices = filter(report.is_incomplete_for, report.notices)
     for notice, *_ in _entries.grouped_notices(notices):
         _, commands = _entries.split_commands(notice)
         if len(commands) == 1:

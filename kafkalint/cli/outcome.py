@@ -264,7 +264,7 @@ def _why_incomplete(report: Report) -> str:
         return "a readiness requirement is unknown (--require-ready)"
     for kinds in (("base",), ("unreadable", "permission"), ("unresolved", "skipped")):
         for notice in report.notices:
-            if notice.kind in kinds:
+            if notice.kind in kinds and notice.deployment not in report.optional:
                 location = ":".join(str(part) for part in (notice.path, notice.line) if part)
                 return f"{location}: {notice.message}" if location else notice.message
     return "no file describes a Kafka cluster"

@@ -72,7 +72,7 @@ def choose(
     if compose_default is None:
         production = (cluster for cluster in decided if decided[cluster].is_production)
         has_production = any(map(_is_deployment, production))
-        has_production |= any(map(_may_be_for_production, unchecked))
+        has_production |= any(map(may_be_for_production, unchecked))
         compose_default = DEVELOPMENT_COMPOSE if has_production else PRODUCTION_COMPOSE
     by_cluster = {cluster: decided.get(cluster, compose_default) for cluster in clusters}
     return Choice(by_cluster, compose_default)
@@ -96,7 +96,8 @@ def detect(cluster: Cluster, env_files: Sequence[str] = ()) -> Environment | Non
     return None
 
 
-def _may_be_for_production(path: str) -> bool:
+def may_be_for_production(path: str) -> bool:
+    """Return False if the path of a deployment that was not checked shows another environment."""
     environment = environment_of(environment_word(f"{path}/"))
     return environment in ("", "production") and not development_directory(f"{path}/")
 

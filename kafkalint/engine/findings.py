@@ -482,6 +482,7 @@ class Report(Record):
     notices: list[Notice] = field(default_factory=list)  # a reporter adds where it crashes
     hints: tuple[Notice, ...] = ()  # what to do, if no cluster was found
     excludable: frozenset[str] = frozenset()  # the unchecked deployments that `exclude` can skip
+    optional: frozenset[str] = frozenset()  # those that do not make the audit incomplete
     rules: tuple[Rule, ...] = ()  # those that were evaluated
     texts: Mapping[str, str] = field(default_factory=dict)  # path to content, secrets as MASK
     environments: Mapping[int, Environment] = field(default_factory=dict)
@@ -643,6 +644,9 @@ class Report(Record):
     @property
     def incomplete(self) -> bool:
         """Nothing to check was found, or a Kafka file or the base could not be read."""
-        return (not self.clusters and not self.has_base) or any(
-            notice.kind in INCOMPLETE_KINDS for notice in self.notices
-        )
+        has_nothing = not self.clusters and not self.has_base
+        return has_nothing or any(map(self.is_incomplete_for, self.notices))
+
+    def is_incomplete_for(self, notice: Notice) -> bool:
+        """Return whether a notice makes the audit incomplete."""
+        return notice.kind in INCOMPLETE_KINDS and notice.deployment not in self.optional

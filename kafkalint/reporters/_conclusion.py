@@ -160,7 +160,9 @@ def _result_of_audit(report: Report, style: Style) -> Conclusion | None:
         return Conclusion(say("conclusion.failed"), reason, Verdict.NOT_READY)
     if missing:
         rest = say("conclusion.of-checked", words=overall.words, reason=overall.reason)
-        return Conclusion(say("conclusion.incomplete"), f"{missing}; {rest}", Verdict.UNCONFIRMED)
+        is_incomplete = report.incomplete or report.crashes or style.exit_status
+        words = say("conclusion.incomplete" if is_incomplete else "conclusion.passed")
+        return Conclusion(words, f"{missing}; {rest}", Verdict.UNCONFIRMED)
     if style.exit_status:  # --require-ready
         words = say("conclusion.failed" if style.exit_status == FAILED else "conclusion.incomplete")
         return Conclusion(words, f"{overall.words} ({overall.reason})", Verdict.UNCONFIRMED)

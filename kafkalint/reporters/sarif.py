@@ -114,7 +114,7 @@ def _run(report: Report, findings: tuple[Finding, ...]) -> om.Run:
         notifications=NOTIFICATIONS,
     )
     invocation = om.Invocation(
-        execution_successful=not any(_is_failure(notice) for notice in report.notices),
+        execution_successful=not any(_is_failure(report, notice) for notice in report.notices),
         tool_execution_notifications=notifications,
     )
     names = display_names(report.all_clusters)
@@ -230,7 +230,7 @@ def _notifications(
         text = f"Only the {MOST_RESULTS} most severe of {finding_count} findings are here."
         yield _notification("results-cut", text, "warning")
     for notice in report.notices_and_hints:
-        level = "error" if _is_failure(notice) else "note"
+        level = "error" if _is_failure(report, notice) else "note"
         location = notice.path and places.location(
             Origin(notice.path, Span(notice.line, 1, notice.line, 1) if notice.line else None)
         )
@@ -275,8 +275,9 @@ def _notification(
     )
 
 
-def _is_failure(notice: Notice) -> bool:
-    return notice.kind in ("bug", "unreadable", "permission")
+def _is_failure(report: Report, notice: Notice) -> bool:
+    is_optional = notice.deployment in report.optional
+    return notice.kind in ("bug", "unreadable", "permission") and not is_optional
 
 
 def _message(text: str) -> om.Message:

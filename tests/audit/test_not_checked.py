@@ -179,6 +179,43 @@ def test_last_line_counts_what_was_not_checked(
     assert check(*options).last_line.startswith("INCOMPLETE: 2 deployments not checked; ")
 
 
+PUBLISHED_MODULE = 'module "kafka" {\n  source = "acme/msk-cluster/aws"\n}\n'
+
+
+@pytest.mark.parametrize("directory", ["examples/complete", "envs/staging", "docs/usage"])
+def test_deployment_that_is_not_for_production_is_counted_but_passes(
+    tree: Tree, check: Check, directory: str
+) -> None:
+    tree({**example("msk", "msk"), f"{directory}/main.tf": PUBLISHED_MODULE})
+
+    outcome = check("--env", "auto")
+
+    assert outcome.status == 0
+    assert outcome.last_line.startswith("PASSED: 1 deployment not checked; the rest is ")
+
+
+@pytest.mark.parametrize(
+    ("path", "options", "configuration"),
+    [
+        ("orders/main.tf", [], "{}"),
+        ("orders/load-test.tf", [], "{}"),
+        ("examples/prod/main.tf", [], "{}"),
+        ("dev/main.tf", ["--env", "production"], "{}"),
+        ("dev/main.tf", ["--exclude", "msk"], "{}"),
+        ("dev/main.tf", [".", "dev"], "{}"),
+        ("dev/main.tf", [], "clusters: {tools: {path: dev}}"),
+        ("dev/main.tf", [], "environments: {production: [dev/]}"),
+    ],
+    ids=["no-word", "file-name", "production", "option", "alone", "named", "declared", "pattern"],
+)
+def test_deployment_that_may_matter_makes_the_audit_incomplete(
+    tree: Tree, check: Check, path: str, options: list[str], configuration: str
+) -> None:
+    tree({**example("msk", "msk"), path: PUBLISHED_MODULE, ".kafkalint.yaml": configuration})
+
+    assert check("--env", "auto", *options).status == 3
+
+
 @pytest.mark.parametrize(
     ("output_format", "heading"), [("markdown", "**Incomplete: 1 "), ("html", "<h1>Incomplete: 1 ")]
 )
