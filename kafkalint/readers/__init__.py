@@ -138,5 +138,6 @@ def piped_files(content: bytes) -> dict[str, bytes]:
         return {f"{PIPED}.json": content}
     if _PIPED_YAML.search(content):
         return {f"{PIPED}.yaml": content}
-    problem = phrase("input.unknown-format") if content.strip() else phrase("input.empty")
-    raise InputError(phrase("input.piped", problem=problem, formats=_PIPED_FORMATS), path=PIPED)
+    if not content.strip():
+        raise InputError(phrase("input.empty"), path=PIPED)
+    raise InputError(phrase("input.unknown-format", formats=_PIPED_FORMATS), path=PIPED)

@@ -969,14 +969,11 @@ input.unrelated-zookeeper:
   en: "ZooKeeper in {names} {reason}: not checked"
   ko: "{names}의 ZooKeeper는 {reason}: 검사하지 않았습니다"
 input.unknown-format:
-  en: has an unknown format
-  ko: 형식을 알 수 없습니다
+  en: "the input has an unknown format: {formats}"
+  ko: "입력의 형식을 알 수 없습니다: {formats}"
 input.empty:
-  en: is empty
-  ko: 비어 있습니다
-input.piped:
-  en: "the input {problem}: {formats}"
-  ko: "입력을 읽지 못했습니다. {problem}: {formats}"
+  en: the input is empty, so the command before the pipe probably failed; run it alone to see its error
+  ko: 입력이 비어 있습니다. 파이프 앞의 명령이 실패했을 가능성이 높으니, 그 명령만 실행해서 오류를 확인하세요
 input.zookeeper-of-others:
   en: "ZooKeeper serves programs other than Kafka: not checked"
   ko: ZooKeeper가 Kafka가 아닌 프로그램용이어서 검사하지 않았습니다
@@ -1033,8 +1030,8 @@ nothing.sources-elsewhere:
   one: "{tool} sources are here and in {count} other directory. For those that deploy Kafka, run a command like"
   ko: "여기와 다른 디렉터리 {count}개에 {tool} 소스가 있습니다. Kafka를 배포하는 소스에 대해 다음과 같이 실행하세요:"
 nothing.empty-input:
-  en: "Check whether the command before the pipe failed. CDK prints nothing for an app with several stacks: check its cdk.out directory."
-  ko: "파이프 앞의 명령이 실패했는지 확인하세요. CDK는 스택이 여러 개인 앱에서 아무것도 출력하지 않으므로 cdk.out 디렉터리를 검사하세요."
+  en: "CDK prints nothing for an app with several stacks: check its cdk.out directory."
+  ko: "CDK는 스택이 여러 개인 앱에서 아무것도 출력하지 않으므로 cdk.out 디렉터리를 검사하세요."
 nothing.binary-plan:
   en: "A binary Terraform plan cannot be parsed. Run"
   ko: "바이너리 Terraform 플랜은 파싱할 수 없습니다. 다음을 실행하세요:"

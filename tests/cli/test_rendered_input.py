@@ -127,12 +127,15 @@ def statuses(report: Any) -> dict[str, str]:
 
 
 class TestFormats:
-    @pytest.mark.parametrize(
-        ("content", "problem"), [(b" \n", "is empty"), (b"Error: no stack", "unknown format")]
-    )
-    def test_error_lists_the_formats(self, content: bytes, problem: str) -> None:
-        with pytest.raises(InputError, match=f"{problem}.*terraform show -json.*helm template"):
-            readers.piped_files(content)
+    def test_error_lists_the_formats(self) -> None:
+        with pytest.raises(
+            InputError, match=r"unknown format.*terraform show -json.*helm template"
+        ):
+            readers.piped_files(b"Error: no stack")
+
+    def test_empty_input_points_to_the_command_before_the_pipe(self) -> None:
+        with pytest.raises(InputError, match="the command before the pipe probably failed"):
+            readers.piped_files(b" \n")
 
     @pytest.mark.slow
     def test_inserted_secret_is_not_reported_as_stored(self) -> None:
