@@ -48,10 +48,10 @@ class Section:
 
 @dataclass(frozen=True)
 class ChecklistRow:
-    """A requirement, or the findings that violate none.
+    """A requirement, all of them, or the findings that violate none.
 
     Attributes:
-        label: The id of the requirement, or "other".
+        label: The id of the requirement, "all" or "other".
         sentence: The evidence, or the message of the worst violation.
         hint: How to decide an unknown status that is required; otherwise "".
     """
@@ -253,6 +253,10 @@ def checklist(report: Report, cluster: Cluster) -> list[ChecklistRow]:
         sentence = f"{row.evidence} ({exemption})" if exemption else row.evidence
         rows.append(ChecklistRow(row.requirement.id, row.status, sentence))
 
+    reasons = {row.evidence for row in unknown}
+    if len(unknown) == len(rows) and len(reasons) == 1:
+        sentence = say("checklist.all-unknown", count=len(rows), reason=reasons.pop())
+        rows = [ChecklistRow(say("checklist.all"), Status.UNKNOWN, sentence, rows[0].hint)]
     if rows and (sentence := other_findings(report, cluster)):
         rows.append(ChecklistRow(say("checklist.other"), Status.NOT_MET, sentence))
     return rows

@@ -173,6 +173,12 @@ checklist.hint:
 checklist.same:
   en: unknown for the same reason as {requirement}
   ko: "{requirement} 항목과 같은 이유로 알 수 없음"
+checklist.all:
+  en: all
+  ko: 전체
+checklist.all-unknown:
+  en: "The {count} requirements are unknown: {reason}"
+  ko: "요구 사항 {count}개 모두 알 수 없음: {reason}"
 checklist.other:
   en: other
   ko: 기타
