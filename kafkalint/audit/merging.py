@@ -46,6 +46,7 @@ def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
         passed=concatenated(lambda part: part.passed),
         hints=concatenated(lambda part: part.hints),
         excludable=frozenset(),
+        optional=frozenset(),
         notices=_notices(reports),
         environments=_union(map(_environments, parts)),
         checklists=_union(part.checklists for part in parts),
