@@ -33,23 +33,47 @@ class _Tool:
         file_name: The pattern of the names of its entry points.
         command: The command that renders one, with `{file}` or `{directory}` for its path.
             Without either, it runs in the directory of the file.
+        may_show_more: Whether that command may show a cluster which kafkalint could not see.
     """
 
     name: str
     file_name: str
     command: str
+    may_show_more: Callable[[str, ChartIndex], bool] = lambda path, charts: True
 
     def pipeline(self, path: str, charts: ChartIndex) -> str:
         """Return the command line that checks the entry point at `path`."""
         if self.command == commands.HELM:
             directory = posixpath.dirname(path)
             needs = prerequisites(directory, charts)
-            return commands.pipeline(commands.helm_command(directory or ".", [""], needs=needs))
+            return commands.pipeline(commands.helm_command(directory or ".", needs=needs))
         command = commands.for_path(self.command, path)
         has_path = command != self.command
         return commands.pipeline(command, "" if has_path else posixpath.dirname(path))
 
 
+def _chart_may_fetch_kafka(path: str, charts: ChartIndex) -> bool:
+    directory = posixpath.dirname(path)
+    if not _mentions_kafka(directory, charts):
+        return False
+    return any(dependency.directory is None for dependency in charts.dependencies(directory))
+
+
+def _overlay_may_fetch_kafka(path: str, charts: ChartIndex) -> bool:
+    text = charts.scan(path)
+    if text is None or not _FETCHES.search(text.plain):
+        return False
+    return _mentions_kafka(posixpath.dirname(path), charts)
+
+
+def _mentions_kafka(directory: str, charts: ChartIndex) -> bool:
+    texts = (charts.scan(path) for path in charts.below(directory) if path.endswith(_YAML))
+    return any(text and "kafka" in text.plain.lower() for text in texts)
+
+
+_YAML = (".yaml", ".yml", "Kustomization")
+_FETCHES = regex(r"(?m)^helmCharts:|^ *+- +[\"']?(?:\w+://|git[@:]|github\.com/)")
+"""The parts of a kustomization that only Kustomize can build."""
 _PLAN = commands.plan_command()
 _TOOLS = (
     _Tool("Terragrunt", r"terragrunt\.hcl", commands.plan_command("terragrunt")),
@@ -60,8 +84,13 @@ _TOOLS = (
     _Tool("CDK for Terraform", r"cdktf\.json", commands.cdktf_command()),
     _Tool("cdk8s", r"cdk8s\.yaml", commands.CDK8S),
     _Tool("Helmfile", r"helmfile\.ya?ml(?:\.gotmpl)?", "helmfile -f {file} template"),
-    _Tool("Helm", r"Chart\.yaml", commands.HELM),
-    _Tool("Kustomize", r"kustomization\.ya?ml|Kustomization", commands.KUSTOMIZE_WITH_HELM),
+    _Tool("Helm", r"Chart\.yaml", commands.HELM, _chart_may_fetch_kafka),
+    _Tool(
+        "Kustomize",
+        r"kustomization\.ya?ml|Kustomization",
+        commands.KUSTOMIZE_WITH_HELM,
+        _overlay_may_fetch_kafka,
+    ),
     _Tool("Compose", r"(?:docker-)?compose\.ya?ml", commands.COMPOSE),
     _Tool("Jsonnet", r".+\.jsonnet", commands.JSONNET),
     _Tool("CUE", r".+\.cue", commands.CUE),
@@ -75,6 +104,7 @@ def source_hints(paths: Sequence[str], charts: ChartIndex) -> Iterator[Notice]:
     for tool in _TOOLS:
         pattern = re.compile(tool.file_name)
         sources = [path for path in paths if pattern.fullmatch(path.rpartition("/")[2])]
+        sources = [path for path in sources if tool.may_show_more(path, charts)]
         if not sources:
             continue
         path = min(sources, key=_entry_point_rank)

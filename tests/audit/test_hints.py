@@ -43,14 +43,35 @@ def preview(**summary: int) -> str:
         ("Pulumi.yaml", PROJECT, f"(cd eu && {PREVIEW})"),
         ("cdk.json", "{}", "(cd eu && cdk synth --quiet) && kafkalint check eu/cdk.out"),
         ("shop.cue", "package shop", "cue export eu/*.cue"),
-        ("Chart.yaml", "name: shop", "helm template eu -f VALUES"),
         ("helmfile.yaml", "releases: []", "helmfile -f eu/helmfile.yaml template"),
-        ("kustomization.yaml", "resources: []", "kustomize build --enable-helm eu"),
+        (
+            "kustomization.yaml",
+            "helmCharts: [{name: platform, releaseName: kafka}]",
+            "kustomize build --enable-helm eu",
+        ),
     ],
 )
 def test_sources_get_their_command(tree: Tree, name: str, content: str, command: str) -> None:
     tree({f"eu/{name}": content})
     assert commands() == commands(f"eu/{name}") == [command]
+
+
+@pytest.mark.parametrize(
+    ("name", "content"),
+    [
+        (
+            "Chart.yaml",
+            "name: shop\ndependencies: [{name: redis, repository: 'https://a.example'}]",
+        ),
+        ("Chart.yaml", "name: shop\ndescription: Reads orders from Kafka"),
+        ("kustomization.yaml", "helmCharts: [{name: redis}]"),
+        ("kustomization.yaml", "namespace: kafka-clients\nresources: []"),
+    ],
+    ids=["other chart", "complete chart", "other overlay", "complete overlay"],
+)
+def test_no_command_for_what_cannot_fetch_kafka(tree: Tree, name: str, content: str) -> None:
+    tree({f"eu/{name}": content})
+    assert commands() == []
 
 
 @pytest.mark.parametrize(
@@ -123,11 +144,11 @@ def test_remote_chart_needs_no_alias(tree: Tree, repository: str, arguments: str
 
 
 class TestHelmPrerequisites:
-    CHART = "name: shop\ndependencies: [{name: base, repository: 'https://a.example/x'}]"
+    CHART = "name: shop\nkeywords: [kafka]\ndependencies: [{name: base, repository: 'https://a.example/x'}]"
 
     def test_missing_dependency_is_fetched(self, tree: Tree) -> None:
         tree({"eu/Chart.yaml": self.CHART})
-        assert commands() == ["(helm dependency build eu >&2 && helm template eu -f VALUES)"]
+        assert commands() == ["(helm dependency build eu >&2 && helm template eu)"]
 
     def test_lock_file_needs_its_repositories(self, tree: Tree) -> None:
         tree({"eu/Chart.yaml": self.CHART, "eu/Chart.lock": "dependencies: []"})
@@ -140,18 +161,20 @@ class TestHelmPrerequisites:
 
     def test_vendored_dependency_is_not_fetched(self, tree: Tree) -> None:
         tree({"eu/Chart.yaml": self.CHART, "eu/charts/base/Chart.yaml": "name: base"})
-        assert commands() == ["helm template eu -f VALUES"]
+        assert commands() == []
 
     def test_local_dependency_is_built_first(self, tree: Tree) -> None:
-        parent = "name: eu\ndependencies: [{name: shop, repository: 'file://../shop'}]"
+        parent = self.CHART.replace("shop", "eu").replace(
+            "[{", "[{name: shop, repository: 'file://../shop'}, {"
+        )
         tree({"eu/Chart.yaml": parent, "shop/Chart.yaml": self.CHART})
         assert "build shop >&2 && helm dependency build eu >&2" in commands()[0]
 
     def test_only_custom_apis_are_passed(self, tree: Tree) -> None:
         apis = ("policy/v1", "route.openshift.io/v1", "acme.example/v1/Bus")
         guards = (f'{{{{ .Capabilities.APIVersions.Has "{api}" }}}}' for api in apis)
-        tree({"eu/Chart.yaml": "name: shop", "eu/templates/bus.yaml": "".join(guards)})
-        assert commands() == ["helm template eu -f VALUES --api-versions acme.example/v1/Bus"]
+        tree({"eu/Chart.yaml": self.CHART, "eu/templates/bus.yaml": "".join(guards)})
+        assert commands()[0].endswith("helm template eu --api-versions acme.example/v1/Bus)")
 
 
 def test_excluded_sources_get_no_hint(tree: Tree) -> None:
