@@ -169,6 +169,7 @@ def _optional_deployments(report: Report, paths: Sequence[str], options: Options
     configuration = options.configuration
     requested_paths = [*paths, *options.inputs.values, *options.inputs.var_files]
     requested_paths += [path for entry in configuration.clusters.values() for path in entry.files]
+    requested_examples = [path for path in requested_paths if not may_be_for_production(path)]
 
     optional = set(report.excludable)
     for notice in report.notices:
@@ -176,8 +177,10 @@ def _optional_deployments(report: Report, paths: Sequence[str], options: Options
             continue
         own_paths = (notice.deployment, notice.path)
         is_requested = any(is_within(path, own_paths) for path in requested_paths)
+        is_requested |= is_within(notice.deployment, requested_examples)
         is_production = any(map(configuration.is_for_production, own_paths))
-        if is_requested or is_production or may_be_for_production(notice.deployment):
+        deployed_from = notice.release or notice.deployment
+        if is_requested or is_production or may_be_for_production(deployed_from):
             optional.remove(notice.deployment)
     return frozenset(optional)
 

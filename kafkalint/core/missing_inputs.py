@@ -15,7 +15,6 @@ class InputKind(Enum):
     HELM_VALUES = auto()
     DEPENDENCY = auto()  # the outputs of another Terragrunt unit, by the label of its block
     FILE = auto()  # or a resource such as a ConfigMap
-    CHART = auto()  # the templates of a chart, by the path of its values file
     RENDERED_FILE = auto()  # the result of a template; it has no name
     VALID_VALUE = auto()  # a replacement for an invalid value, by the key of its setting
 

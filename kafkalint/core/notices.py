@@ -49,6 +49,8 @@ class Notice(NamedTuple):
             or "". It stays if a pull request does not fail for that, and so changes `kind`.
         starts_compose: Whether that deployment starts Docker Compose.
         chart: The directory of the local Helm chart whose template it reports, or "".
+        release: The path of the Helm release that deploys it, which may be for another
+            environment than its chart's directory suggests; or "".
     """
 
     kind: NoticeKind
@@ -60,6 +62,7 @@ class Notice(NamedTuple):
     deployment: str = ""
     starts_compose: bool = False
     chart: str = ""
+    release: str = ""
 
     @property
     def label(self) -> Reason:

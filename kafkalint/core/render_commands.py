@@ -6,7 +6,7 @@ They run in the working directory. A word in capitals stands for what the files 
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from kafkalint.core import shell_words
@@ -15,7 +15,10 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 
 PIPE_TO_CHECK = " | kafkalint check -"
-KUBECTL = "kubectl get kafka,kafkanodepool,kafkatopic,kafkauser -A -o yaml"
+STRIMZI_KINDS = "kafka,kafkanodepool,kafkatopic,kafkauser"
+WORKLOAD_KINDS = "statefulset,deployment,configmap,service"
+KUBECTL = f"kubectl get {STRIMZI_KINDS} -A -o yaml"
+KUBECTL_WORKLOADS = f"kubectl get {WORKLOAD_KINDS} -A -o yaml"
 PULUMI_PREVIEW = "pulumi preview --json --show-sames"
 CDK = "cdk synth --quiet"
 CDK8S = "cdk8s synth --stdout"
@@ -26,8 +29,8 @@ JSONNET = "jsonnet {file}"
 JSONNET_LIBRARY = "jsonnet MAIN_FILE"
 CUE = "cue export {directory}/*.cue"  # The files of a package refer to each other.
 
-CHECK_COMMAND = regex(r"`[^`]+ (?:\||&&) kafkalint check [^`]+`")
-"""A result of `pipeline` in backticks."""
+CHECK_COMMAND = regex(r"`(?:[^`]+ (?:\||&&) kafkalint check|kafkalint check [^`]+ --values) [^`]+`")
+"""A result of `pipeline` or `check_chart` in backticks."""
 _SEPARATORS = regex(r"\W+")
 _LITERAL = regex(r"(?!-)[\w ./:+,=~^*<>()'-]+")
 """Excludes options, templates, credentials in URLs, and backticks, which end the command."""
@@ -41,11 +44,13 @@ class HelmPrerequisites:
         repositories: The URLs of the chart repositories to register.
         unbuilt_charts: The directories whose dependencies must be fetched, in order.
         api_versions: The APIs without which the templates omit resources.
+        switches: The values that must be true, because their defaults disable Kafka.
     """
 
     repositories: tuple[str, ...] = ()
     unbuilt_charts: tuple[str, ...] = ()
     api_versions: tuple[str, ...] = ()
+    switches: tuple[str, ...] = ()
 
 
 def word(text: str, placeholder: str) -> str:
@@ -109,15 +114,28 @@ def plan(directory: str, program: str = "terraform") -> Reason:
     return run(plan_command(program), directory)
 
 
-def kustomize(directory: str, has_charts: bool = False) -> Reason:
-    """Return the advice for an overlay. `has_charts` means that it or a base has `helmCharts`."""
-    option = " --enable-helm" if has_charts else ""
-    return run(f"kustomize build{option} {word(directory or '.', 'DIR')}")
+def check_chart(chart: str, values: Iterable[str]) -> Reason:
+    """Return the advice to check a local chart with values files."""
+    options = "".join(f" --values {word(path, 'FILE')}" for path in values)
+    return phrase("advice.run", pipeline=f"kafkalint check {word(chart, 'CHART')}{options}")
 
 
-def helmfile(path: str, environment: str = "") -> Reason:
-    """Return the advice for a helmfile."""
-    return run(f"helmfile -f {word(path, 'FILE')}{_options(environment=environment)} template")
+def kubectl_command(kinds: str, namespace: str = "") -> str:
+    """Return the command that prints the deployed resources of a namespace, or of all."""
+    scope = f"-n {word(namespace, 'NAMESPACE')}" if namespace else "-A"
+    return f"kubectl get {kinds} {scope} -o yaml"
+
+
+def kustomize_command(directory: str, flags: Iterable[str] = ()) -> str:
+    """Return the command that builds an overlay."""
+    return " ".join(("kustomize build", *flags, word(directory or ".", "DIR")))
+
+
+def helmfile_command(path: str, environment: str, variables: Mapping[str, str]) -> str:
+    """Return the command that renders a helmfile. The value of a variable is "" if unknown."""
+    assignments = "".join(f"{name}={word(text, 'VALUE')} " for name, text in variables.items())
+    options = _options(environment=environment)
+    return f"{assignments}helmfile -f {word(path, 'FILE')}{options} template"
 
 
 def helm_command(
@@ -127,21 +145,17 @@ def helm_command(
     needs: HelmPrerequisites | None = None,
     **options: str,
 ) -> str:
-    """Return the command that renders a chart. `chart` and each of `values` are "" if unknown."""
+    """Return the command that renders a chart. `chart` is "" if it is unknown."""
     needs = needs or HelmPrerequisites()
     steps = [_add_repository(url) for url in needs.repositories]
     for directory in needs.unbuilt_charts:
         steps.append(f"helm dependency build {word(directory or '.', 'CHART')} >&2")
     words = [word(name, ""), word(chart, "CHART")]
     words += [f"-f {word(path, 'VALUES')}" for path in values]
+    words += [f"--set {word(f'{key}=true', 'KEY=true')}" for key in needs.switches]
     words += [f"--api-versions {word(api, 'API')}" for api in needs.api_versions]
     steps.append(f"helm template {' '.join(filter(None, words))}{_options(**options)}")
     return " && ".join(steps)
-
-
-def helm(chart: str) -> Reason:
-    """Return the advice for a chart of which only the path is known; "" if that is unknown too."""
-    return run(helm_command(chart))
 
 
 def _add_repository(url: str) -> str:
@@ -154,7 +168,7 @@ def _add_repository(url: str) -> str:
 def helm_archive(path: str) -> Reason:
     """Return the advice for a chart archive: its parent chart, if it is a dependency."""
     parent, separator, _ = f"./{path}".rpartition("/charts/")
-    return helm(parent.removeprefix("./") if separator else path)
+    return run(helm_command(parent.removeprefix("./") if separator else path))
 
 
 def _options(**options: str) -> str:

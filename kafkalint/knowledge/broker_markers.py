@@ -51,6 +51,12 @@ RUNS_BROKER = (
 """Commands that start or configure a broker. A download is not one: clients need Kafka's tools."""
 
 _RUNS_BROKER_OR_IMAGE = regex(f"{RUNS_BROKER}|{IMAGE}".encode(), re.MULTILINE)
+_KAFKA_KIND = regex(r"(?m)^ *+kind: *[\"']?Kafka\b")
+
+
+def has_strimzi_cluster(text: str) -> bool:
+    """Return whether a manifest or a template has a resource of the kind `Kafka`."""
+    return _KAFKA_KIND.search(text) is not None
 
 
 def may_run_broker(content: bytes) -> bool:

@@ -42,6 +42,7 @@ class Unit:
         entry: Its entry point, where `path` is one of its inputs instead.
         var_files: The Terraform variable files that are passed with `entry`, in order.
         values: The Helm values files that are passed with `entry`, in order.
+        chart_source: The directory of the local chart that stands for its published one, or "".
     """
 
     name: str
@@ -54,6 +55,7 @@ class Unit:
     entry: str = ""
     var_files: tuple[str, ...] = ()
     values: tuple[str, ...] = ()
+    chart_source: str = ""
 
     @property
     def identity(self) -> tuple[str, ...]:

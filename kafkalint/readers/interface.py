@@ -55,6 +55,12 @@ class Workspace(Protocol):
         Raises UnreadableError if the file exists but cannot be read.
         """
 
+    def source(self, path: str) -> bytes:
+        """Return a file's bytes, only to search them for keywords. Raises InputError or OSError."""
+
+    def below(self, directory: str) -> Sequence[str]:
+        """Return the paths of possible configuration files at any depth below `directory`."""
+
     def list(self, directory: str) -> Sequence[str]:
         """Return the sorted paths of the files directly in `directory`."""
 

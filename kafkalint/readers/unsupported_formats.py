@@ -481,7 +481,7 @@ _FORMATS = (
         phrase("format.terragrunt-charts"),
         r"(?:^|/)terragrunt\.hcl\Z",
         (CHART_ARGUMENT, r"\bsource {0,40}= \"(?:tfr:|git|https:)"),
-        render_commands.HELM,
+        render_commands.KUBECTL_WORKLOADS,
     ),
     _Format(
         phrase("format.helm-tool"),
@@ -492,7 +492,7 @@ _FORMATS = (
             r"\bchart_ref:|\bremoteChart:|^helm(?:Repos)?:|helm\.cattle\.io/",
             "hart",
         ),
-        render_commands.HELM,
+        render_commands.KUBECTL_WORKLOADS,
     ),
     _Format(
         phrase("format.helm-commands"),
@@ -501,7 +501,7 @@ _FORMATS = (
             rf"helm (?:install|upgrade)\b{COMMAND_TEXT}\s"
             rf"(?!(?:helm|charts?)/)(?=\S{{1,99}}/){CHART}",
         ),
-        render_commands.HELM,
+        render_commands.KUBECTL_WORKLOADS,
         unless=rf"kafka{COMMAND_TEXT}\s(?:-f|--values)\b|\s(?:-f|--values)\b{COMMAND_TEXT}kafka",
     ),
     _Format(
@@ -545,7 +545,7 @@ _FORMATS = (
         phrase("format.application-sets"),
         _YAML,
         (rf"\bchart[\"']?:\s*{CHART}", r"kind[\"']?:\s*[\"']?ApplicationSet\b"),
-        render_commands.HELM,
+        render_commands.KUBECTL_WORKLOADS,
     ),
     _Format(
         phrase("format.kustomize-charts"),

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Status
@@ -303,7 +304,9 @@ def _exemption(report: Report, cluster: Cluster, row: _readiness.Row) -> str:
 
 
 def assumptions(cluster: Cluster) -> Iterator[str]:
-    """Yield a sentence if a cluster is checked as if it were enabled, or with its defaults."""
+    """Yield a sentence for each assumption about a cluster's switches, inputs or chart."""
+    if source := _chart_source(cluster):
+        yield say("cluster.chart-source", path=source)
     if cluster.enabled_by:
         yield say("cluster.if-enabled", switches=listed(cluster.enabled_by))
     elif _uses_defaults(cluster):
@@ -315,6 +318,13 @@ def _shared_assumptions(clusters: Sequence[Cluster], names: Mapping[Cluster, str
         yield say("matrix.if-enabled", names=listed(disabled))
     if unused := [names[cluster] for cluster in clusters if _uses_defaults(cluster)]:
         yield say("matrix.with-defaults", names=listed(unused))
+    for source in dict.fromkeys(filter(None, map(_chart_source, clusters))):
+        releases = [names[cluster] for cluster in clusters if _chart_source(cluster) == source]
+        yield say("matrix.chart-source", path=source, names=listed(releases))
+
+
+def _chart_source(cluster: Cluster) -> str:
+    return visible(cluster.unit.chart_source) if cluster.unit else ""
 
 
 def _uses_defaults(cluster: Cluster) -> bool:

@@ -70,7 +70,10 @@ def _notice(notice: Notice) -> dict[str, object]:
 def _unit(cluster: Cluster) -> dict[str, Any]:
     unit = cluster.unit
     switches = {"enabled_by": [*cluster.enabled_by]} if cluster.enabled_by else {}
-    return {"unit": unit.name, "uses_defaults": unit.uses_defaults, **switches} if unit else {}
+    if unit is None:
+        return {}
+    source = {"chart_source": unit.chart_source} if unit.chart_source else {}
+    return {"unit": unit.name, "uses_defaults": unit.uses_defaults, **switches, **source}
 
 
 def _clusters(report: Report) -> list[dict[str, Any]]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Mapping, Sequence, Set
 from copy import copy
+from functools import cache
 from typing import Any, NamedTuple
 
 from kafkalint.core import paths as local_paths
@@ -97,6 +98,7 @@ class Files:
         in_memory = {report_path(path): content for path, content in (contents or {}).items()}
         self._tree = FileTree(self.boundary, in_memory, self.left_out.add)
         self._listings: dict[str, tuple[str, ...]] = {}
+        self._files_below = cache(self._tree.files_below)
         self._scope = ReadingScope()
         self._declared = declared or DeclaredInputs()
         self._var_files = tuple(var_files)
@@ -183,7 +185,7 @@ class Files:
         members = self._tree.archive_members_below(directory)
         if members is not None:
             return members
-        return [path for path in self._tree.files_below(directory) if not self.is_hidden(path)]
+        return [path for path in self._files_below(directory) if not self.is_hidden(path)]
 
     # What the boundary and Git report about a path.
 

@@ -220,6 +220,9 @@ matrix.not-audited:
 matrix.if-enabled:
   en: "Off by default, and checked as if enabled: {names}"
   ko: "기본적으로 꺼져 있어 활성화했다고 가정하고 검사함: {names}"
+matrix.chart-source:
+  en: "Checked with {path}, which has the name and version of the published chart: {names}"
+  ko: "게시된 차트와 이름, 버전이 같은 로컬 차트({path})로 검사함: {names}"
 matrix.with-defaults:
   en: "Checked with the default values of the variables: {names}"
   ko: "변수의 기본값으로 검사함: {names}"
@@ -290,6 +293,9 @@ list.with-remark:
 cluster.if-enabled:
   en: Off by default, and checked as if enabled ({switches}).
   ko: 기본적으로 꺼져 있어 활성화했다고 가정하고 검사했습니다({switches}).
+cluster.chart-source:
+  en: Checked with {path}, which has the name and version of the published chart.
+  ko: "게시된 차트와 이름, 버전이 같은 로컬 차트로 검사했습니다: {path}"
 cluster.with-defaults:
   en: Checked with the default values of its variables.
   ko: 변수의 기본값으로 검사했습니다.
@@ -911,9 +917,12 @@ advice.add-file:
 advice.name-file:
   en: pass the file by name
   ko: 파일 이름을 직접 지정
-advice.pass-values:
-  en: pass them with --values
-  ko: --values로 전달
+advice.generate-file:
+  en: create or generate {path}, and check again
+  ko: "{path} 파일을 만들거나 생성한 뒤 다시 검사"
+advice.repair-file:
+  en: repair {path}, and check again
+  ko: "{path} 파일을 고친 뒤 다시 검사"
 input.no-cluster:
   en: creates no cluster
   ko: 클러스터를 만들지 않습니다
@@ -3615,6 +3624,9 @@ chart.variables-declared:
 chart.unnamed:
   en: nothing names the chart of these values; for Kafka, {advice}
   ko: 이 값을 어느 차트가 사용하는지 알 수 없습니다; Kafka라면 {advice}
+chart.enabled-in-dependency:
+  en: this enables Kafka in the dependency {name}, which is not in the repository
+  ko: 저장소에 없는 의존 차트({name})의 Kafka를 켭니다
 chart.nothing-rendered:
   en: no template of this Kafka chart is rendered
   ko: 이 Kafka 차트의 템플릿을 하나도 렌더링하지 못했습니다
@@ -3627,11 +3639,6 @@ chart.template-partly-rendered:
 chart.without-file:
   en: "{reason} without {path}"
   ko: "{path} 없이는 {reason}"
-chart.pass-values:
-  en: "{problem}; pass its values with --values, or {advice}"
-  ko: "{problem}; 값을 --values로 전달하거나, {advice}"
-
-# Pods
 pod.replicas-unset:
   en: these files do not set the number of replicas
   ko: 이 파일들에 레플리카 수가 없음
@@ -4269,12 +4276,15 @@ go-template.loop-without-list:
 go-template.value-called:
   en: a value is called like a function
   ko: 값을 함수처럼 호출합니다
-go-template.text:
-  en: a text
-  ko: 텍스트
+go-template.missing-value:
+  en: "{name} is not set"
+  ko: "{name} 값이 설정되지 않음"
 go-template.field-of-scalar:
-  en: .{name} is looked up in {kind}
-  ko: "{kind}에서 .{name} 필드를 찾습니다"
+  en: .{name} is looked up in a value that is not a map
+  ko: 맵이 아닌 값에서 .{name} 필드를 찾습니다
+go-template.undefined-function:
+  en: Helm has no function {name}
+  ko: Helm에 {name} 함수가 없음
 go-template.fail:
   en: it rejects its values with `fail`
   ko: "`fail`로 값을 거부합니다"

@@ -301,7 +301,10 @@ class TestRealTools:
                     render_commands.helm_command("chart", ["eu.yaml"], "bank", namespace="eu")
                 ),
             ),
-            ("helmfile", render_commands.helmfile("helmfile.yaml", "default")),
+            (
+                "helmfile",
+                render_commands.run(render_commands.helmfile_command("helmfile.yaml", "", {})),
+            ),
         ],
         ids=["helm", "helmfile"],
     )
@@ -330,18 +333,20 @@ class TestRealTools:
                 "- {name: bus, version: 1.0.0, repository: 'file://../bus'}",
                 "bus/Chart.yaml": "{apiVersion: v2, name: bus, version: 1.0.0}",
                 "bus/templates/kafka.yaml": f"{guard}\n{KAFKA}\n{{{{ end }}}}",
-                "bank/values.yaml": "{}",
-                "install-prod.sh": 'helm install kafka ./bank -f "$PRODUCTION_VALUES"',
+                "bus/templates/pool.yaml": "kind: KafkaNodePool\napiVersion: a.example/v1\n"
+                'metadata: {name: pool-{{ printf "%x" 255 }}}',
             }
         )
-        hint = report_of(".")["clusters"][0]["requirements"][0]["hint"]
-        assert "kind: Kafka" in output_of(hint.replace("VALUES", "bank/values.yaml"))
+        (notice,) = report_of(".")["notices"]
+        assert "kind: Kafka\n" in output_of(notice["message"])
 
     def test_kustomize(self, tree: Tree) -> None:
         require("kustomize")
         kustomization = "namespace: eu\nresources: [all.yaml]"
         tree({"eu/kustomization.yaml": kustomization, "eu/all.yaml": f"{KAFKA}---\n{TOPIC}"})
-        report = report_of("-", stdin=output_of(render_commands.kustomize("eu")))
+        report = report_of(
+            "-", stdin=output_of(render_commands.run(render_commands.kustomize_command("eu")))
+        )
         assert addresses(report, ONE_REPLICA) == ["KafkaTopic/eu/refunds spec.replicas"]
         assert statuses(report) == statuses(report_of("."))
 

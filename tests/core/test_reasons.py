@@ -88,7 +88,7 @@ def test_harmless_reason_stays_translatable() -> None:
 
 
 def test_escaped_notice_keeps_its_command() -> None:
-    text = because(verbatim("a\nb is not read"), render_commands.kustomize("prod"))
+    text = because(verbatim("a\nb is not read"), render_commands.run("kustomize build prod"))
     notice = Notice("unreadable", "prod", 0, text).sanitized(visible).sanitized(str.upper)
     assert "\n" not in notice.message
     assert render_commands.advised_pipeline(notice) == "kustomize build prod | kafkalint check -"

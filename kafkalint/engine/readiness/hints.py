@@ -263,15 +263,14 @@ def _files_can_show_quorum(cluster: Cluster) -> bool:
 
 
 def _render_pipeline(assessment: Assessment, cluster: Cluster) -> str:
-    """Return the command line that checks the output of an unevaluated chart, or ""."""
-    for unread in cluster.gaps.unread:
-        command = render_commands.advised_pipeline(unread.hint)
-        if command:
-            return command
-    for missing in _missing_inputs(assessment):
-        if missing.kind is InputKind.CHART:
-            return render_commands.pipeline(render_commands.helm_command("", [missing.name]))
-    return ""
+    """Return the command line that the reader offers for an unevaluated chart, or ""."""
+    unread = list(cluster.gaps.unread)
+    reason = assessment.values.get("reason")
+    causes = list(reason.walk()) if isinstance(reason, Reason) else []
+    for node in cluster.nodes:
+        unread += [item for item in node.unread if item.reason in causes]
+    pipelines = (render_commands.advised_pipeline(item.hint) for item in unread)
+    return next(filter(None, pipelines), "")
 
 
 def _plan_pipeline(cluster: Cluster) -> str:

@@ -133,9 +133,10 @@ class ChartValues(NamedTuple):
     ensemble: Field | None = None  # the values of a ZooKeeper chart installed next to it
     name: str = ""  # of the release; this and its namespace are empty if unknown
     namespace: str = ""
-    replaced_templates: frozenset[str] = frozenset()  # of a local copy that does not render fully
+    replaced_templates: frozenset[str] = frozenset()  # of a local chart that does not render fully
     caveats: tuple[Caveat, ...] = ()  # those of the release, as opposed to its values
     parent_keys: tuple[str, ...] = ()
+    advice: Reason = NO_REASON  # how to check what the templates of a private chart make of them
 
     def below(self, key: str) -> ChartValues:
         """Return them as a parent chart sets them, under `key`."""

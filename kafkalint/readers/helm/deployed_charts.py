@@ -8,7 +8,7 @@ https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/Generato
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from kafkalint.core import paths as local_paths
@@ -20,7 +20,8 @@ from kafkalint.core.values import Origin
 from kafkalint.model import Unit
 from kafkalint.model.kubernetes.objects import Field, root
 from kafkalint.readers.helm import releases
-from kafkalint.readers.helm.chart_values import merged, recognise
+from kafkalint.readers.helm.chart_values import merged
+from kafkalint.readers.helm.published_charts import with_local_source, with_repository_url
 from kafkalint.readers.helm.releases import ChartReference, Layer, Release, resolve
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.key_tables import key_table
@@ -58,13 +59,8 @@ def read(
     notices: list[Notice],
     is_wanted: Filter,
     built: Sequence[Text] = (),
-    local_charts: Collection[str] = (),
 ) -> list[Release]:
-    """Return the releases of the wanted charts.
-
-    `built` holds the manifests applied with `text`, and `local_charts` the directories of the
-    charts whose published copies Argo CD may install.
-    """
+    """Return the releases of the wanted charts. `built` holds the manifests applied with `text`."""
     if "Application" not in text.plain and "HelmRelease" not in text.plain:
         return []
     defined: list[Release] = []
@@ -76,13 +72,13 @@ def read(
                 defined += _flux_release(field, text.path, workspace, is_wanted, built)
             elif resource.kind == "Application":
                 application = _Application(field, text.path, workspace)
-                defined += application.releases(is_wanted, local_charts)
+                defined += application.releases(is_wanted)
             elif resource.kind == "ApplicationSet" and (spec := field.get("spec").node):
                 for node in ApplicationSet(spec, workspace, budget).applications():
                     budget.spend(200)  # for its values files
                     generated = Field(resource, node, node.origin)
                     application = _Application(generated, text.path, workspace)
-                    defined += application.releases(is_wanted, local_charts)
+                    defined += application.releases(is_wanted)
     except BudgetExceeded as problem:
         message = phrase("chart.application-set-limit", problem=problem.reason)
         if defined or "kafka" in text.plain:
@@ -109,20 +105,16 @@ def _flux_release(
     def referenced(reference: Field) -> Field | None:
         return _find_resource(reference, namespace, workspace, built)
 
-    name = source.get("chart").word
-    chart = ChartReference(source.get("sourceRef", "name").word, name, source.get("version").word)
-    if source.get("sourceRef", "kind").word == "GitRepository":
-        chart = chart._replace(directory=resolve(repository_root, name))
-    elif spec.get("chartRef").is_filled and (oci := referenced(spec.get("chartRef"))):
-        repository, _, name = oci.get("spec", "url").word.rpartition("/")
-        chart = ChartReference(repository, name, oci.get("spec", "ref", "tag").word)
+    oci = referenced(spec.get("chartRef")) if spec.get("chartRef").is_filled else None
+    chart = _flux_chart(source, oci, repository_root, workspace)
     if not is_wanted(chart):
         return
     layers = []
     if chart.directory is not None:
+        directory = chart.directory if chart.is_published else repository_root
         is_optional = source.get("ignoreMissingValuesFiles")
         for item in source.get("valuesFiles").items():
-            layers += _file(item.word, repository_root, repository_root, is_optional, workspace)
+            layers += _file(item.word, directory, directory, is_optional, workspace)
     layers += [_values_from(item, referenced(item)) for item in spec.get("valuesFrom").items()]
     layers += _inline(spec)
     target = spec.get("targetNamespace").word
@@ -131,6 +123,21 @@ def _flux_release(
     name = spec.get("releaseName").word or default_name
     caveats = key_table("flux-helm-release").caveats(spec.node)
     yield Release(chart, source.place, tuple(layers), unit, name, target or namespace, caveats)
+
+
+def _flux_chart(source: Field, oci: Field | None, top: str, workspace: Workspace) -> ChartReference:
+    """Return the chart of a HelmRelease, given its `chart.spec` and its OCIRepository, if any."""
+    name = source.get("chart").word
+    if source.get("sourceRef", "kind").word == "GitRepository":
+        return ChartReference(directory=resolve(top, name))
+    if oci is not None:
+        repository, _, name = oci.get("spec", "url").word.rpartition("/")
+        chart = ChartReference(repository, name, oci.get("spec", "ref", "tag").word)
+    else:
+        repository = source.get("sourceRef", "name").word
+        chart = ChartReference(repository, name, source.get("version").word)
+        chart = with_repository_url(chart, top, workspace)
+    return with_local_source(chart, top, workspace)
 
 
 class _Application:
@@ -144,15 +151,17 @@ class _Application:
         self._name = resource.get("metadata", "name").word
         self._has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
 
-    def releases(self, is_wanted: Filter, local_charts: Collection[str]) -> Iterator[Release]:
+    def releases(self, is_wanted: Filter) -> Iterator[Release]:
         """Yield a release for each source with a wanted chart."""
         spec = self._resource.get("spec")
         for source in spec.get("sources").items() or [spec.get("source")]:
-            chart = self._chart(source, local_charts)
+            if _is_plain_directory(source):
+                continue
+            chart = self._chart(source)
             if is_wanted(chart):
                 yield self._release(source, chart)
 
-    def _chart(self, source: Field, local_charts: Collection[str]) -> ChartReference:
+    def _chart(self, source: Field) -> ChartReference:
         name = _with_parameters(source.get("chart"))
         if self._has_unresolved_patch and source.is_absent:
             name = UNRESOLVED
@@ -160,8 +169,7 @@ class _Application:
         if source_path and not name:
             return ChartReference(directory=resolve(self._root, source_path))
         chart = ChartReference(source.get("repoURL").word, name, source.get("targetRevision").word)
-        directory = _local_source(chart, local_charts, self._workspace)
-        return chart if directory is None else ChartReference(directory=directory)
+        return with_local_source(chart, self._root, self._workspace)
 
     def _release(self, source: Field, chart: ChartReference) -> Release:
         layers = self._source_layers(source, chart)
@@ -205,29 +213,14 @@ class _Application:
                 yield overrides
 
 
-def _local_source(
-    chart: ChartReference, directories: Collection[str], workspace: Workspace
-) -> str | None:
-    """Return the directory of the only local chart with a private chart's name and major version.
+def _is_plain_directory(source: Field) -> bool:
+    """Return whether Argo CD applies the files of a source as they are, and so installs no chart.
 
-    The rest of the version may differ, because a chart is published before its releases follow.
+    https://argo-cd.readthedocs.io/en/stable/user-guide/directory/
     """
-    if (
-        not chart.name
-        or not chart.version
-        or recognise(chart.repository, chart.name, chart.version)
-    ):
-        return None
-    name = posixpath.basename(chart.name)
-    matches = set()
-    for directory in directories:
-        text = read_or_none(workspace, posixpath.join(directory, "Chart.yaml"))
-        description = yaml.mapping(text) if text and name in text.plain else None
-        if description is None or description.word("name") != name:
-            continue
-        if description.word("version").partition(".")[0] == chart.version.partition(".")[0]:
-            matches.add(directory)
-    return matches.pop() if len(matches) == 1 else None
+    options = source.get("directory")
+    has_filter = bool(options.get("include").word or options.get("exclude").word)
+    return source.get("chart").is_absent and (has_filter or options.get("recurse").word == "true")
 
 
 def _with_parameters(field: Field) -> str:

@@ -7,17 +7,22 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
+from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
-from kafkalint.readers.helm import releases
+from kafkalint.readers.helm import helmfile_variables, releases
 from kafkalint.readers.helm.chart_values import merged
+from kafkalint.readers.helm.helmfile_variables import Variables, for_environment
+from kafkalint.readers.helm.local_charts import is_missing_value
+from kafkalint.readers.helm.published_charts import with_local_source
 from kafkalint.readers.helm.releases import ChartReference, Layer, Release, resolve
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.key_tables import key_table
@@ -49,6 +54,7 @@ class Outline(NamedTuple):
         missing: The first base or nested helmfile that does not exist, or "".
         names_kafka: Whether a release or chart is named after Kafka.
         is_incomplete: Whether unavailable input may add releases.
+        variables: The environment variables that helmfile needs.
     """
 
     environments: tuple[str, ...]
@@ -57,6 +63,7 @@ class Outline(NamedTuple):
     missing: str
     names_kafka: bool
     is_incomplete: bool
+    variables: Variables
 
 
 class Helmfile(Record):
@@ -65,12 +72,26 @@ class Helmfile(Record):
     Attributes:
         releases: The releases of the wanted charts, in the environments that could be rendered.
         failures: The environments that could not be rendered.
+        lacking_values: Those of them in which helmfile would fail too, unless it gets other values.
     """
 
     path: str
     releases: tuple[Release, ...]
     failures: tuple[str, ...]
+    lacking_values: frozenset[str]
     outline: Outline
+
+    def environment_for(self, word: str) -> str:
+        """Return the environment with a word such as "qa", or for production, or else a failure."""
+        names = self.failures or self.outline.environments
+        return for_environment(names, word) or next(iter(self.failures), "")
+
+    def command(self, word: str) -> str:
+        """Return the command that renders `environment_for(word)`, or "" if it would fail."""
+        environment = self.environment_for(word)
+        if environment in self.lacking_values and not self.outline.variables:
+            return ""
+        return _command(self.path, environment, word, self.outline.variables)
 
     def may_release(self, directory: str) -> bool:
         """Return whether a part that was not evaluated may install the chart in `directory`."""
@@ -94,6 +115,7 @@ class _Evaluation(NamedTuple):
 
     releases: list[Release] | None
     outline: Outline
+    problem: Reason = NO_REASON  # why a template failed
 
 
 class _NestedHelmfile(NamedTuple):
@@ -122,13 +144,26 @@ def evaluate(
 
     defined: list[Release] = []
     failures = []
+    lacking_values = set()
     for name, evaluation in evaluations.items():
         if evaluation.releases is None:
             failures.append(name)
-        else:
-            defined += evaluation.releases
+        if is_missing_value(evaluation.problem):
+            lacking_values.add(name)
+        command = _command(path, name, name, outline.variables)
+        for release in evaluation.releases or ():
+            defined.append(
+                replace(release, helmfile_command=command, has_variables=bool(outline.variables))
+            )
     failures += environments[releases.MAX_RELEASES :]
-    return Helmfile(path, tuple(releases.with_distinct_paths(defined)), tuple(failures), outline)
+    distinct = tuple(releases.with_distinct_paths(defined))
+    return Helmfile(path, distinct, tuple(failures), frozenset(lacking_values), outline)
+
+
+def _command(path: str, environment: str, word: str, variables: Variables) -> str:
+    values = {name: for_environment(choices, word) for name, choices in variables.items()}
+    option = "" if environment == _DEFAULT else environment
+    return render_commands.helmfile_command(path, option, values)
 
 
 def _evaluate_file(
@@ -138,8 +173,8 @@ def _evaluate_file(
     state = _State(run, path, overrides)
     nested_outlines: list[Outline] = []
 
-    def result(defined: list[Release] | None) -> _Evaluation:
-        return _Evaluation(defined, _merged_outline([state.outline(), *nested_outlines]))
+    def result(defined: list[Release] | None, problem: Reason = NO_REASON) -> _Evaluation:
+        return _Evaluation(defined, _merged_outline([state.outline(), *nested_outlines]), problem)
 
     try:
         state.load(depth)
@@ -150,8 +185,10 @@ def _evaluate_file(
             evaluation = _evaluate_file(run, nested.path, nested.overrides, depth + 1)
             nested_outlines.append(evaluation.outline)
             if evaluation.releases is None:
-                return result(None)
+                return result(None, evaluation.problem)
             defined += evaluation.releases
+    except TemplateError as problem:
+        return result(None, problem.reason)
     except _ERRORS:
         return result(None)
     return result(defined)
@@ -161,7 +198,9 @@ def _merged_outline(outlines: Sequence[Outline]) -> Outline:
     environments: dict[str, None] = {}
     included: set[str] = set()
     chart_patterns: set[str] = set()
+    variables: Variables = {}
     for outline in outlines:
+        variables |= outline.variables
         environments.update(dict.fromkeys(outline.environments))
         included |= outline.included
         chart_patterns |= outline.chart_patterns
@@ -172,6 +211,7 @@ def _merged_outline(outlines: Sequence[Outline]) -> Outline:
         missing=next((outline.missing for outline in outlines if outline.missing), ""),
         names_kafka=any(outline.names_kafka for outline in outlines),
         is_incomplete=any(outline.is_incomplete for outline in outlines),
+        variables=variables,
     )
 
 
@@ -234,6 +274,7 @@ class _State:
         self._missing = ""
         self._names_kafka = False
         self._is_incomplete = False
+        self._variables: Variables = {}
 
     def load(self, depth: int) -> None:
         """Render the helmfile, which is nested `depth` levels deep, and its bases."""
@@ -271,6 +312,7 @@ class _State:
             missing=self._missing,
             names_kafka=self._names_kafka,
             is_incomplete=self._is_incomplete,
+            variables=self._variables,
         )
 
     def _items(self, key: str) -> list[Node]:
@@ -286,6 +328,7 @@ class _State:
         if text is None or depth > _MAX_DEPTH:
             raise TemplateError(phrase("chart.missing-helmfile", path=path))
         self._record_charts(text.content)
+        self._record_variables(text.content)
         line = 1
         for content in _PART_START.split(text.content):
             part = Text(path, content, line)
@@ -299,6 +342,10 @@ class _State:
         for literal_start, template_tag in _CHART.findall(source):
             pattern = f"{literal_start}*" if template_tag else literal_start
             self._chart_patterns.add(resolve(self._directory, pattern))
+
+    def _record_variables(self, source: str) -> None:
+        variables = helmfile_variables.find(source, self._directory, self._glob)
+        self._variables = variables | self._variables
 
     def _preload_environments(self, part: Text, depth: int) -> None:
         """Load the values of the literal `environments` and `bases` of a part before rendering it.
@@ -380,7 +427,7 @@ class _State:
                 paths = self._glob(name)
                 yield from (self._file(path, release) for path in paths)
                 if not paths and (handler in ("", "Error") or "${" in name):
-                    yield Layer(name, None)
+                    yield Layer(name if "${" in name else resolve(self._directory, name), None)
 
     def _file(self, path: str, release: dict[str, Any]) -> Layer:
         try:
@@ -389,6 +436,7 @@ class _State:
                 return Layer(path, None)
             self._run.budget.write(len(text.content))
             if path.endswith(".gotmpl"):
+                self._record_variables(text.content)
                 text = self._render(text, release)
             return Layer(path, releases.parse_values(text))
         except (TemplateError, InputError):
@@ -455,7 +503,9 @@ class _State:
             return ChartReference(directory=directory)
         alias, _, name = reference.rpartition("/")
         urls = {item.word("name"): item.word("url") for item in self._items("repositories")}
-        return ChartReference(urls.get(alias, alias), name, version)
+        chart = ChartReference(urls.get(alias, alias), name, version)
+        top = releases.repository_root(self._path, self._run.workspace)
+        return with_local_source(chart, top, self._run.workspace)
 
 
 def _is_unresolved(chart: ChartReference) -> bool:

@@ -24,6 +24,7 @@ from kafkalint.model.kubernetes.objects import Field, KubernetesObject
 from kafkalint.readers.helm import (
     chart_values,
     deployed_charts,
+    offers,
     private_charts,
     releases,
 )
@@ -50,6 +51,7 @@ _VARIABLE = regex(r"(?<=[-_.])\$(?:\{\w+\}|\(\w+\)|\w+)")
 _KAFKA_NAME = regex(r"(?i)kafka(?![a-z]|[-_](?:ui|connect|exporter|rest)\b)")
 _CHART_NAME = regex(r"bitnami(?:charts|legacy)?/kafka(?![\w-])|cp-kafka(?![\w-])")
 _PRIVATE = charts.chart(charts.PRIVATE)
+_CHART_KEYS = ("chart", "chart_ref", "chartPath", "remoteChart")
 _CP_KAFKA = "cp-kafka"
 _OVERRIDES = "configurationOverrides"
 _CP_BROKER_KEYS = ("enabled", "brokers", _OVERRIDES)
@@ -71,10 +73,7 @@ def find(
     directories: dict[str, list[SourceFile]] = {}
     built = [file.text for file in files if file.unit is not None]
     for file in files:
-        local_charts = () if file.unit else workspace.rendered()
-        declared = deployed_charts.read(
-            file.text, workspace, notices, is_kafka, built, local_charts
-        )
+        declared = deployed_charts.read(file.text, workspace, notices, is_kafka, built)
         for release in declared:
             yield from of_release(release, notices)
         directory = posixpath.dirname(file.path)
@@ -111,7 +110,9 @@ def values_for(
 
 
 def is_kafka(reference: ChartReference) -> bool:
-    """Return whether a chart of a chart repository installs Kafka."""
+    """Return whether a chart installs Kafka, and is only in a chart repository."""
+    if reference.directory is not None:
+        return False
     parts = reference[:3]
     is_known = reference.name and (
         chart_values.recognise(*parts) or chart_values.find_bundle(*parts)
@@ -120,14 +121,9 @@ def is_kafka(reference: ChartReference) -> bool:
 
 
 def bind(
-    reference: ChartReference,
-    raw_values: Mapping,
-    origin: Origin,
-    notices: list[Notice],
-    advice: Reason,
-    *chart_files: str,
+    reference: ChartReference, raw_values: Mapping, origin: Origin, *chart_files: str
 ) -> list[ChartValues]:
-    """Bind values to the referenced chart, adding a notice for an unknown Kafka chart."""
+    """Bind values to the referenced chart, if it is known or its values show brokers."""
     repository, name, version, _ = reference
     chart = chart_values.recognise(repository, name, version) if name else None
     if bundle := chart_values.find_bundle(repository, name, version):
@@ -138,16 +134,30 @@ def bind(
     if chart is None and name == "kafka":
         chart = _infer_chart(raw_values, version)  # a mirror of the chart
     bound = list(values_for(chart, raw_values, origin, *chart_files))
-    if is_broker_chart(name) and not bound:
-        notices.append(unknown_chart(origin, advice))
     if bundle:
         return [values.below(chart_values.BUNDLE_KEY) for values in bound]
     return bound
 
 
+def bind_remote(
+    reference: ChartReference,
+    raw_values: Mapping,
+    origin: Origin,
+    notices: list[Notice],
+    advice: Reason,
+    *chart_files: str,
+) -> list[ChartValues]:
+    """Bind values like `bind`, and give the advice to them or to the notice of an unknown chart."""
+    bound = bind(reference, raw_values, origin, *chart_files)
+    if is_broker_chart(reference.name) and not bound:
+        notices.append(unknown_chart(origin, advice))
+    return [values._replace(advice=advice) for values in bound]
+
+
 def of_release(release: Release, notices: list[Notice]) -> Iterator[ChartValues]:
     """Yield the values of a release of a chart from a chart repository."""
-    for values in bind(release.chart, release.values, release.origin, notices, release.advice()):
+    advice = offers.for_remote_release(release)
+    for values in bind_remote(release.chart, release.values, release.origin, notices, advice):
         yield in_release(values, release)
 
 
@@ -270,7 +280,8 @@ class _Directory:
         named = self._kustomized_chart(text.path)
         if named and not is_kafka(named):
             return []
-        advice = (named or ChartReference()).advice([path])
+        is_values_file = not _defines_release(raw_values)
+        advice = offers.for_values(named or ChartReference(), path, is_values_file=is_values_file)
         names_chart = bool(named or _CHART_NAME.search(text.plain))
         is_local = self._has_local_chart_for(raw_values, names_chart=names_chart)
         chart = _PRIVATE if is_local else _infer_chart(raw_values)
@@ -282,10 +293,9 @@ class _Directory:
         if not named and self._is_only_saved(path, bound):
             self._notices.append(Notice("skipped", path, 0, phrase("chart.saved-defaults")))
             return []
-        overrides = raw_values.mapping(_OVERRIDES) if not bound and not is_local else None
-        if overrides and any(map(private_charts.is_broker_only, overrides.entries)):
+        if not bound and not is_local and _overrides_broker_settings(raw_values):
             self._notices.append(unknown_chart(raw_values.origin, advice))
-        return bound
+        return [values._replace(advice=advice) for values in bound]
 
     def _is_only_saved(self, path: str, bound: Sequence[ChartValues]) -> bool:
         if path in self._workspace.named_files or not any(map(_is_saved_defaults, bound)):
@@ -353,6 +363,17 @@ class _Directory:
 
     def _read(self, name: str) -> Text | None:
         return read_or_none(self._workspace, self._join(name))
+
+
+def _overrides_broker_settings(raw_values: Mapping) -> bool:
+    overrides = raw_values.mapping(_OVERRIDES)
+    return overrides is not None and any(map(private_charts.is_broker_only, overrides.entries))
+
+
+def _defines_release(document: Mapping) -> bool:
+    """Return whether a file names a chart beside its values, as those of Helmsman and Fleet do."""
+    nodes = (node for node in document.all() if isinstance(node, Mapping))
+    return any(node.word(key) for node in nodes for key in _CHART_KEYS)
 
 
 def _is_saved_defaults(values: ChartValues) -> bool:

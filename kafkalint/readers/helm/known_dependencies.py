@@ -9,18 +9,20 @@ from functools import cache
 from typing import NamedTuple
 
 from kafkalint.core.limits import Budget
-from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import Reason, joined, phrase
+from kafkalint.core.notices import REMOTE_CHART
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts
+from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model.kubernetes.objects import Field
-from kafkalint.readers.helm import chart_values, installations, releases
+from kafkalint.readers.helm import chart_values, installations, private_charts, releases
 from kafkalint.readers.helm.chart_values import ChartValues, merged, with_globals
 from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, is_enabled
 from kafkalint.readers.helm.local_charts import RenderedChart
-from kafkalint.readers.helm.prerequisites import prerequisites
 from kafkalint.readers.helm.releases import Release
 from kafkalint.readers.interface import Workspace
+from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import from_node
 from kafkalint.syntax.source_map import Marks
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, plain
@@ -28,11 +30,17 @@ from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, plain
 _REMOTE = ("http", "oci:", "@", "alias:")
 _PRIVATE = charts.chart(charts.PRIVATE)
 _MAX_DEPTH = 8
+_MAX_NESTING = 3  # Our choice: a chart in a chart in the dependency.
 
 BROKER = regex(r"(?m)^kind: *[\"']?Kafka\b|(?i:advertised[._]listeners|process[._]roles)")
 """Evidence of a broker in a template or a manifest."""
 _BROKER_KIND = regex(r"(?m)^kind: *[\"']?(?:StatefulSet|Deployment|Kafka)\b")
 _CONDITION = regex(r"\{\{-? ?if ([^{}]{1,300})")
+_SERVER_KEYS = frozenset(
+    "image replicas replicaCount resources persistence storage listeners heapOpts kraft"
+    " zookeeper provisioning nameOverride fullnameOverride".split()
+)
+"""Values of a chart that runs Kafka. Those of a client name topics, addresses or credentials."""
 _VALUE = regex(r"(?<!not )\.Values\.([\w.]+)")
 
 
@@ -45,16 +53,22 @@ class _Installation(NamedTuple):
     dependencies: list[Dependency]
 
 
+class UnknownChart(NamedTuple):
+    """A chart that deploys brokers, and why it could not be evaluated."""
+
+    origin: Origin
+    reason: Reason
+
+
 class KnownCharts:
     """Binds the values of local charts to the known charts that they install."""
 
-    def __init__(self, index: ChartIndex, workspace: Workspace, notices: list[Notice]) -> None:
+    def __init__(self, index: ChartIndex, workspace: Workspace) -> None:
         self._index = index
-        self.prerequisites = cache(lambda directory: prerequisites(directory, index))
         self._workspace = workspace
-        self._notices = notices
         self.defaults = cache(self._load_defaults)
         self.may_install = cache(self._may_install)
+        self._keys_with_kafka = cache(self._find_keys_with_kafka)
         self._source = cache(self._load_source)
         self.enabled: set[str] = set()  # the local dependencies that some release enables
         self.switched_off: set[str] = set()  # the charts in which some release disables Kafka
@@ -66,8 +80,8 @@ class KnownCharts:
         rendered: RenderedChart,
         budget: Budget,
         depth: int = 0,
-    ) -> Iterator[ChartValues]:
-        """Yield the known charts that one release installs. Raises BudgetExceeded."""
+    ) -> Iterator[ChartValues | UnknownChart]:
+        """Yield the unrendered charts with brokers of one release. Raises BudgetExceeded."""
         description = self._index.description(directory)
         if description is None or depth > _MAX_DEPTH or not self.may_install(directory):
             return
@@ -78,17 +92,19 @@ class KnownCharts:
         installation = _Installation(directory, description, values, enabled)
         for dependency in enabled:
             subchart = dependency.directory
-            if subchart is None or _is_unrendered_known_chart(dependency, subchart, rendered):
-                yield from self._known_dependency(installation, dependency, rendered)
+            if subchart is None:
+                yield from self._absent_dependency(installation, dependency)
                 continue
             self.enabled.add(subchart)
             subchart_values = values.mapping(dependency.key) or releases.empty_values(values.path)
             subchart_values = with_globals(subchart_values, values)
             for known in self.installed(subchart, subchart_values, rendered, budget, depth + 1):
-                is_set_by_subchart = known.place.path.startswith(f"{subchart}/")
-                yield known if is_set_by_subchart else known.below(dependency.key)
+                if isinstance(known, UnknownChart) or known.place.path.startswith(f"{subchart}/"):
+                    yield known
+                else:
+                    yield known.below(dependency.key)
         if "kafka" in description.word("name") and not rendered.has(directory):
-            yield from self._copied_chart(installation, rendered)
+            yield from self._unrendered_chart(installation, rendered)
 
     def _enabled_dependencies(
         self, directory: str, values: Mapping, budget: Budget
@@ -102,46 +118,52 @@ class KnownCharts:
             self.switched_off.add(directory)
         return enabled
 
-    def _known_dependency(
-        self, parent: _Installation, dependency: Dependency, rendered: RenderedChart
-    ) -> Iterator[ChartValues]:
-        """Yield the values of a dependency, with its ensemble and the templates they replace."""
-        replaced: frozenset[str] = frozenset()
-        if dependency.directory is not None:
-            replaced = rendered.templates_of(dependency.directory)
-        for bound in self._bind_dependency(parent, dependency):
-            ensemble = _sibling_ensemble(bound, parent.dependencies, parent.values)
-            yield bound._replace(ensemble=ensemble, replaced_templates=replaced)
-
-    def _copied_chart(
-        self, installation: _Installation, rendered: RenderedChart
-    ) -> Iterator[ChartValues]:
-        """Yield the values of a Kafka chart that is not fully rendered, as those of a known one."""
-        directory, description, values, dependencies = installation
-        chart = installations.upstream_chart(description)
-        if chart is None and description.word("name") == "kafka":
-            chart = _PRIVATE
-        if chart is _PRIVATE and _renders_brokers(rendered, directory):
+    def _absent_dependency(
+        self, parent: _Installation, dependency: Dependency
+    ) -> Iterator[ChartValues | UnknownChart]:
+        """Yield the values of a dependency that is not in the repository, with its ensemble."""
+        reference = _reference(dependency)
+        chart = releases.ChartReference(*reference)
+        if not chart.repository.startswith(_REMOTE) and not chart_values.recognise(*reference):
             return
+        bound = list(self._bind_dependency(parent, dependency))
+        for values in bound:
+            ensemble = _sibling_ensemble(values, parent.dependencies, parent.values)
+            yield values._replace(ensemble=ensemble)
+        switch = _kafka_switch(parent.values.mapping(dependency.key))
+        if not bound and is_broker_chart(chart.name):
+            yield UnknownChart(_origin_of(dependency, parent), REMOTE_CHART)
+        elif switch and not is_kafka(dependency):
+            yield UnknownChart(switch, phrase("chart.enabled-in-dependency", name=dependency.key))
+
+    def _unrendered_chart(
+        self, installation: _Installation, rendered: RenderedChart
+    ) -> Iterator[ChartValues | UnknownChart]:
+        """Yield the values that configure the brokers of a Kafka chart, unless it renders those.
+
+        The templates in a copy of a known chart may have been edited, so the data of the original
+        applies only to a copy of its Chart.yaml and values alone.
+        """
+        directory, description, values, dependencies = installation
         files = self.files(directory)
-        copies = list(installations.values_for(chart, values, values.origin, *files))
-        if chart is _PRIVATE and not copies and not dependencies and not rendered.texts:
-            self._report_unrendered(installation, rendered)
-        for copy in copies:
-            yield copy._replace(replaced_templates=rendered.templates_of(directory))
+        original = installations.upstream_chart(description)
+        if original is not None and not self._has_templates(directory):
+            yield from installations.values_for(original, values, values.origin, *files)
+            return
+        is_for_brokers = original is not None or description.word("name") == "kafka"
+        if not is_for_brokers or _renders_brokers(rendered, directory):
+            return
+        brokers = list(installations.values_for(_PRIVATE, values, values.origin, *files))
+        has_nothing = not brokers and not dependencies and not rendered.texts
+        # The notice of a failed template with brokers gives a better cause.
+        if has_nothing and rendered.failed.isdisjoint(broker_sources(directory, self._index)):
+            yield UnknownChart(description.origin, phrase("chart.nothing-rendered"))
+        for bound in brokers:
+            yield bound._replace(replaced_templates=rendered.templates_of(directory))
 
-    def _report_unrendered(self, installation: _Installation, rendered: RenderedChart) -> None:
-        directory = installation.directory
-        if not rendered.failed.isdisjoint(broker_sources(directory, self._index)):
-            return  # The notice of that template gives the cause.
-        message = joined("; ", (phrase("chart.nothing-rendered"), self.advice(directory)))
-        origin = installation.description.origin
-        self._notices.append(Notice("unreadable", origin.path, origin.line, message))
-
-    def advice(self, directory: str, values: Sequence[str] = ()) -> Reason:
-        """Return the advice to check the output of Helm for a local chart."""
-        chart = releases.ChartReference(directory=directory)
-        return chart.advice(values, needs=self.prerequisites(directory))
+    def _has_templates(self, directory: str) -> bool:
+        templates = posixpath.join(directory, "templates/")
+        return any(path.startswith(templates) for path in self._index.below(directory))
 
     def files(self, directory: str) -> tuple[str, ...]:
         """Return the files that hold a chart's defaults and dependencies."""
@@ -157,21 +179,14 @@ class KnownCharts:
     def _bind_dependency(
         self, parent: _Installation, dependency: Dependency
     ) -> Iterator[ChartValues]:
-        directory, description, values, _ = parent
+        directory, _, values, _ = parent
         key = dependency.key
         reference = _reference(dependency)
         chart = releases.ChartReference(*reference)
-        if not chart.repository.startswith(_REMOTE) and not chart_values.recognise(*reference):
-            return
-        subchart_values = values.mapping(key)
-        origin = values.entries[key].origin if subchart_values else description.origin
-        subchart_values = subchart_values or releases.empty_values(origin.path)
+        origin = _origin_of(dependency, parent)
+        subchart_values = values.mapping(key) or releases.empty_values(origin.path)
         subchart_values = with_globals(subchart_values, values)
-        files = self.files(directory)
-        advice = self.advice(directory, [] if origin.path in files else [origin.path])
-        for bound in installations.bind(
-            chart, subchart_values, origin, self._notices, advice, *files
-        ):
+        for bound in installations.bind(chart, subchart_values, origin, *self.files(directory)):
             marks: Collection[str] = [chart_values.BUNDLE_KEY]
             if chart_values.find_bundle(*reference) is None:
                 marks = charts.identifying_paths(bound.chart.name)
@@ -206,14 +221,57 @@ class KnownCharts:
                 return True
             if any(map(is_kafka, self._index.dependencies(chart))):
                 return True
+            if self._may_enable_kafka_in_dependency(chart):
+                return True
         return False
 
+    def _may_enable_kafka_in_dependency(self, directory: str) -> bool:
+        absent = {item.key for item in self._index.dependencies(directory) if not item.directory}
+        if not absent:
+            return False
+        top = releases.repository_root(posixpath.join(directory, "Chart.yaml"), self._workspace)
+        return not absent.isdisjoint(self._keys_with_kafka(top))
 
-def _is_unrendered_known_chart(
-    dependency: Dependency, directory: str, rendered: RenderedChart
-) -> bool:
-    is_known = chart_values.recognise(*_reference(dependency)) is not None
-    return is_known and not rendered.has(directory)
+    def _find_keys_with_kafka(self, top: str) -> set[str]:
+        """Return the keys below which any file enables Kafka. A release may pass that file."""
+        keys: set[str] = set()
+        for text in releases.files_with(self._index.below(top), _may_enable_kafka, self._workspace):
+            for node in (node for document in yaml.roots(text) for node in document.all()):
+                if isinstance(node, Mapping):
+                    keys.update(key for key in node.entries if _kafka_switch(node.mapping(key)))
+        return keys
+
+
+def _origin_of(dependency: Dependency, parent: _Installation) -> Origin:
+    if parent.values.mapping(dependency.key):
+        return parent.values.entries[dependency.key].origin
+    return parent.description.origin
+
+
+def _may_enable_kafka(text: str) -> bool:
+    return "kafka:" in text and "enabled: true" in text
+
+
+def _kafka_switch(values: Mapping | None, depth: int = 0) -> Origin | None:
+    """Return where the values of a chart set `kafka.enabled: true`, unless that is for a client.
+
+    In nested values, such as `metrics.kafka`, the switch alone is not enough.
+    """
+    if values is None or depth == _MAX_NESTING:
+        return None
+    kafka = values.mapping("kafka")
+    if kafka is not None and kafka.word("enabled") == "true":
+        is_bare = len(kafka.entries) == 1 and depth == 0
+        if is_bare or _configures_server(kafka):
+            return kafka.entries["enabled"].origin
+    nested = (_kafka_switch(values.mapping(key), depth + 1) for key in values.entries)
+    return next(filter(None, nested), None)
+
+
+def _configures_server(kafka: Mapping) -> bool:
+    has_role = any(kafka.mapping(role) for role in ("broker", "controller"))
+    has_server_key = not _SERVER_KEYS.isdisjoint(kafka.entries)
+    return has_role or has_server_key or private_charts.count_broker_only_keys(kafka) > 0
 
 
 def _renders_brokers(rendered: RenderedChart, directory: str) -> bool:

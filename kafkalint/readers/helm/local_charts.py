@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, LimitExceeded, reason_of
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.model.kubernetes.strimzi import CLUSTER_LABEL
 from kafkalint.readers.helm import dependencies
@@ -23,7 +23,6 @@ from kafkalint.readers.helm.dependencies import (
     chart_index,
     table,
 )
-from kafkalint.readers.helm.installations import upstream_chart
 from kafkalint.readers.helm.unknown_results import hidden_resources_reason, with_open_keys
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import (
@@ -142,13 +141,21 @@ class _Chart(NamedTuple):
 class RenderedChart(NamedTuple):
     """The rendered templates of a chart and its subcharts, by path.
 
-    `templates` lists all templates and `failed` those that fail or need unknown input.
+    Attributes:
+        templates: All templates.
+        failed: Those that fail or need unknown input.
+        invalid: Those that are not valid templates.
+        lacking_values: Those that Helm would reject too, unless it gets other values.
+        lacking_definitions: Those that include a named template which no chart here defines.
     """
 
     directory: str
     texts: dict[str, Text]
     templates: frozenset[str]
     failed: frozenset[str]
+    invalid: frozenset[str] = frozenset()
+    lacking_values: frozenset[str] = frozenset()
+    lacking_definitions: frozenset[str] = frozenset()
 
     def covers(self, path: str) -> bool:
         """Return whether a template, or every template that uses a values.yaml, was rendered."""
@@ -197,7 +204,36 @@ def render(
         return RenderedChart(directory, {}, paths, paths)
     for path, reason in renderer.problems:
         cut_short(path, reason)
-    return RenderedChart(directory, texts, paths | renderer.used, frozenset(renderer.failed))
+    return RenderedChart(
+        directory,
+        texts,
+        templates=paths | renderer.used,
+        failed=frozenset(renderer.failed),
+        invalid=renderer.stopped_by(_is_invalid),
+        lacking_values=renderer.stopped_by(is_missing_value),
+        lacking_definitions=renderer.stopped_by(_is_missing_definition),
+    )
+
+
+def is_missing_value(problem: Reason) -> bool:
+    """Return whether Go's own engine has the same problem, unless it gets other values."""
+    return problem.key in (
+        "go-template.fail",
+        "go-template.required-value",
+        "go-template.missing-value",
+        "go-template.field-of-scalar",
+        "go-template.invalid-arguments",
+        "go-template.different-types",
+        "go-template.loop-without-list",
+    )
+
+
+def _is_invalid(problem: Reason) -> bool:
+    return problem.key in ("chart.invalid-template", "go-template.undefined-function")
+
+
+def _is_missing_definition(problem: Reason) -> bool:
+    return problem.key == "go-template.undefined-template"
 
 
 def has_server(directory: str, workspace: Files) -> bool:
@@ -309,6 +345,11 @@ class _Renderer:
         self.problems: list[tuple[str, Reason]] = []
         self.used: set[str] = set()
         self.failed: set[str] = set()
+        self._all_problems: list[tuple[str, Reason]] = []  # also of templates without brokers
+
+    def stopped_by(self, is_cause: Callable[[Reason], bool]) -> frozenset[str]:
+        """Return the templates that are incomplete because of a kind of problem."""
+        return frozenset(path for path, problem in self._all_problems if is_cause(problem))
 
     def texts(self, directory: str, values: Mapping) -> dict[str, Text]:
         """Return the output of each template that renders."""
@@ -338,25 +379,26 @@ class _Renderer:
                     "Name": chart.named(path),
                     "BasePath": f"{chart.name}/templates",
                 }
-                output, problem = self._output(path, (installer, data), (upgrader, upgrade_data))
+                output, problems = self._output(path, (installer, data), (upgrader, upgrade_data))
                 outputs.setdefault(path, []).append(output)
-                if problem:
-                    self._report(chart, path, problem)
+                self._all_problems += [(path, problem) for problem in problems]
+                if problems:
+                    self._report(path, problems[0])
         return {path: "\n---\n".join(parts) for path, parts in outputs.items()}
 
     def _output(
         self, path: str, install: tuple[Evaluator, Any], upgrade: tuple[Evaluator, Any]
-    ) -> tuple[str, Reason]:
-        """Return a template's marked output and the reason why it is incomplete, if it is."""
+    ) -> tuple[str, list[Reason]]:
+        """Return a template's marked output, and the reasons why it is incomplete."""
         installer, data = install
         upgrader, upgrade_data = upgrade
         template = self._sources.template(path)
         if template is None:
             self.failed.add(path)
-            return "", phrase("chart.invalid-template")
+            return "", [phrase("chart.invalid-template")]
         try:
             output = installer.render(template, data)
-            missing = next(iter(installer.missing), NO_REASON)
+            missing = installer.missing
             with suppress(RefusedError):
                 upgraded = upgrader.render(template, upgrade_data)
                 kept = _rendered_resources(upgraded)
@@ -367,19 +409,17 @@ class _Renderer:
                 self._apis.record(output, upgraded)
                 output = _common_output(output, upgraded)
             manifest = _with_open_blocks(with_open_keys(output))
-            return manifest, missing or hidden_resources_reason(output, manifest)
+            if not missing and (hidden := hidden_resources_reason(output, manifest)):
+                return manifest, [hidden]
+            return manifest, missing
         except (TemplateError, RecursionError) as problem:
             if isinstance(problem, RefusedError):  # It may insist on the API of its resources.
                 with suppress(TemplateError, RecursionError):
                     self._apis.record("", upgrader.render(template, upgrade_data))
             self.failed.add(path)
-            return "", next(iter(installer.missing), reason_of(problem))
+            return "", installer.missing or [reason_of(problem)]
 
-    def _report(self, chart: _Chart, path: str, problem: Reason) -> None:
-        description = self._index.description(chart.directory)
-        if description and "kafka" in description.word("name") and upstream_chart(description):
-            self.failed.add(path)  # a copy of a known chart is audited by its values instead
-            return
+    def _report(self, path: str, problem: Reason) -> None:
         source = text.plain if (text := self._index.read(path)) else ""
         if _DEPLOYMENT.search(source) or (_WORKLOAD.search(source) and _BROKER_PATH.search(path)):
             if path in self.failed:

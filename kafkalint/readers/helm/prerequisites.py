@@ -20,7 +20,7 @@ def prerequisites(directory: str, index: ChartIndex) -> HelmPrerequisites:
     return HelmPrerequisites(
         repositories=tuple(dict.fromkeys(urls)),
         unbuilt_charts=unbuilt,
-        api_versions=guarded_apis(list(_templates(directory, index))),
+        api_versions=guarded_apis(list(templates(directory, index))),
     )
 
 
@@ -60,7 +60,8 @@ def _repository(dependency: Dependency) -> str:
     return without_marks(str(dependency.entry.get("repository") or ""))
 
 
-def _templates(directory: str, index: ChartIndex) -> Iterator[str]:
+def templates(directory: str, index: ChartIndex) -> Iterator[str]:
+    """Yield the source of each template of a chart and its local dependencies."""
     for chart in (directory, *index.used_by(directory)):
         prefix = posixpath.join(chart, "templates/")
         for path in index.files(chart):

@@ -1,7 +1,7 @@
 """Values for unavailable charts that use Kafka's setting names in camelCase.
 
 A value such as `offsetsTopicReplicationFactor: 1` is clear without the templates. Omitted
-settings are unknown.
+settings are unknown. The templates may transform a value, so none is reported as invalid.
 """
 
 from __future__ import annotations
@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import cache
 
-from kafkalint.core.missing_inputs import InputKind
+from kafkalint.core.obstacles import Obstacle
 from kafkalint.core.phrases import phrase
-from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Container, Node
+from kafkalint.model.inputs import UnreadInput
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.readers.helm.chart_values import ChartValues
 from kafkalint.readers.kubernetes import node_parts
@@ -57,7 +57,7 @@ def _has_pods(raw_values: Mapping) -> bool:
 
 
 def _has_settings(mapping: Mapping) -> bool:
-    return _count_broker_only_keys(mapping) >= _MIN_BROKER_KEYS
+    return count_broker_only_keys(mapping) >= _MIN_BROKER_KEYS
 
 
 def nodes(values: ChartValues) -> Iterator[Node]:
@@ -65,17 +65,17 @@ def nodes(values: ChartValues) -> Iterator[Node]:
     count = next((key for key in _COUNTS if not values.field(key).is_absent), _COUNTS[0])
     image = values.image("image.repository", "image.tag")
     keeps_data = not values.field("persistence.enabled").is_absent
-    missing_chart = lacking(_ELSEWHERE, InputKind.CHART, values.place.path)
+    templates = UnreadInput(_ELSEWHERE, values.advice or Obstacle().offer())
     yield node_parts.node(
         "kafka",
         values.anchor(count),
         None,
         [values.directory("", "")] if keeps_data else None,
         settings={**dict(_settings(values.root)), **_listeners(values.field("listeners"))},
-        incomplete_reason=missing_chart,
+        unread=(templates,),
         supplied=_SUPPLIED,
         version=node_parts.kafka_version(image),
-        container=Container(service="kafka", image=image, incomplete_reason=missing_chart),
+        container=Container(service="kafka", image=image, incomplete_reason=_ELSEWHERE),
         replicas=node_parts.replicas_or_unknown(values.number(count)),
         settings_anchor=values.place,
         files=values.files,
@@ -84,7 +84,7 @@ def nodes(values: ChartValues) -> Iterator[Node]:
 
 def _settings(field: Field) -> Iterator[tuple[str, Value[str]]]:
     """Yield the settings of each nested mapping that has a broker-only setting."""
-    is_brokers = isinstance(field.node, Mapping) and _count_broker_only_keys(field.node) > 0
+    is_brokers = isinstance(field.node, Mapping) and count_broker_only_keys(field.node) > 0
     for name, child in field.entries():
         key = _names().get(name.lower())
         if is_brokers and key and key not in _SUPPLIED:
@@ -118,7 +118,8 @@ def _listeners(field: Field) -> dict[str, Value[str]]:
     }
 
 
-def _count_broker_only_keys(mapping: Mapping) -> int:
+def count_broker_only_keys(mapping: Mapping) -> int:
+    """Return how many keys are the names, in camelCase, of settings that only brokers have."""
     keys = (_names().get(name.lower()) for name in mapping.entries)
     return sum(is_broker_only(key) for key in keys if key)
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import posixpath
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from functools import cache, cached_property, reduce
@@ -15,12 +16,12 @@ from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, MissingInput
-from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.helm import enclosing_chart, is_helmfile
+from kafkalint.readers.helm import enclosing_chart
 from kafkalint.readers.helm.chart_values import merged, with_indexed_items
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
@@ -32,6 +33,7 @@ from kafkalint.workspace.workspace import Files
 MAX_RELEASES = 100
 """Maximum releases of one chart, and environments of one helmfile."""
 _VALUES_SOURCE = regex(r"\.(?:ya?ml|json)\Z|^(?:ConfigMap|Secret) ")
+_VALUES_FILE = regex(r"[^${]+\.(?:ya?ml|json)")
 _DOT = regex(r"(?<!\\)\.")
 _TYPED = regex(r"(?i)true|false|null|0|[1-9]\d{0,17}")
 """Values that `helm --set` converts from strings even if they are quoted."""
@@ -43,6 +45,7 @@ _TARGETS = frozenset("environments environment envs env clusters stages regions 
 _VALUES = _TARGETS | {"values", "value", "overrides", "override", "profiles", "vars"}
 _SHARED = frozenset({"common", "base", "global", "shared", "default", "defaults"})
 _NOT_VALUES = frozenset("templates charts crds ci tests docs examples snapshots".split())
+_OTHER_FILES = frozenset({"secret", "secrets", "schema", "helmfile"})
 _EXAMPLES = frozenset({"example", "sample", "template", "dist"})
 _SEPARATOR = regex(r"[-_./]")
 _VERSION = regex(r"v?(\d+\.\d+\.\d+)")
@@ -67,27 +70,31 @@ class Layer(NamedTuple):
 
 
 class ChartReference(NamedTuple):
-    """A chart in a chart repository, or in the local directory `directory`."""
+    """A chart in a chart repository, or in the local directory `directory`, or in both."""
 
     repository: str = ""
     name: str = ""
     version: str = ""
     directory: str | None = None
 
-    def advice(
+    @property
+    def is_published(self) -> bool:
+        """Whether it is a local chart that a release installs from a chart repository."""
+        return self.directory is not None and bool(self.name)
+
+    def template_command(
         self,
         values: Sequence[str] = (),
         name: str = "",
         namespace: str = "",
         needs: render_commands.HelmPrerequisites | None = None,
-    ) -> Reason:
-        """Return the advice to check the output of Helm for this chart."""
+    ) -> str:
+        """Return the command with which Helm renders this chart."""
         chart, url = self._location()
         version = self.version if self.directory is None else ""
-        command = render_commands.helm_command(
+        return render_commands.helm_command(
             chart, values, name, needs, repo=url, version=version, namespace=namespace
         )
-        return render_commands.run(command)
 
     def _location(self) -> tuple[str, str]:
         """Return Helm's argument for the chart, and the value of `--repo` if it needs one."""
@@ -107,7 +114,10 @@ class ChartReference(NamedTuple):
 class Release:
     """A chart with its layers of values. `name` and `namespace` are empty if unknown.
 
-    `caveats` has the open keys of the object that defines the release.
+    Attributes:
+        caveats: The open keys of the object that defines the release.
+        helmfile_command: The command that renders it, if a helmfile defines it.
+        has_variables: Whether that command needs environment variables, which may supply values.
     """
 
     chart: ChartReference
@@ -117,6 +127,8 @@ class Release:
     name: str = ""
     namespace: str = ""
     caveats: tuple[Caveat, ...] = ()
+    helmfile_command: str = ""
+    has_variables: bool = False
 
     @cached_property
     def values(self) -> Mapping:
@@ -149,14 +161,22 @@ class Release:
             MissingInput(InputKind.HELM_VALUES, self.missing, self.chart.directory, tuple(files))
         ]
 
-    def advice(self, needs: render_commands.HelmPrerequisites | None = None) -> Reason:
-        """Return the advice to check the real tool's output for this release."""
-        if is_helmfile(self.unit.entry):
-            return render_commands.helmfile(self.unit.entry, self.unit.environment)
-        files = (
-            layer.file for layer in self.layers if layer.values is None or layer.values.entries
-        )
-        return self.chart.advice([*dict.fromkeys(files)], self.name, self.namespace, needs)
+    @property
+    def missing_file(self) -> str:
+        """The name of the first unavailable layer if that is a values file, or else ""."""
+        return self.missing if _VALUES_FILE.fullmatch(self.missing) else ""
+
+    @property
+    def values_files(self) -> tuple[str, ...] | None:
+        """The files that give Helm its values, apart from switches; None if they are not enough."""
+        layers = self.layers[len(self.unit.enabled_by) :]
+        files = [layer.file for layer in layers if layer.values is None or layer.values.entries]
+        return None if "" in files else tuple(dict.fromkeys(files))
+
+    @property
+    def is_conventional(self) -> bool:
+        """Whether its values are the defaults or values files, and no object defines it."""
+        return self.unit.uses_defaults or bool(self.unit.values)
 
 
 def literal_name(name: str) -> str:
@@ -234,6 +254,19 @@ def is_chart(directory: str, workspace: Workspace) -> bool:
     return exists(posixpath.join(directory, "Chart.yaml"), workspace)
 
 
+def files_with(
+    paths: Iterable[str], has_keywords: Callable[[str], bool], workspace: Workspace
+) -> Iterator[Text]:
+    """Yield the YAML files among `paths` with some keywords. The others do not count as used."""
+    for path in paths:
+        if not path.endswith((".yaml", ".yml")):
+            continue
+        with suppress(InputError, OSError):
+            content = workspace.source(path).decode(errors="replace")
+            if has_keywords(content) and (text := workspace.read(path)):
+                yield text
+
+
 def glob(
     directory: str, pattern: str, workspace: Workspace, budget: Budget, directories: bool = False
 ) -> list[str]:
@@ -270,13 +303,15 @@ class ValuesFiles:
         self._load = cache(lambda path: load_layer(path, files))
 
     def stacks(
-        self, directory: str, defaults: Mapping, chart_keys: set[str]
+        self, directory: str, defaults: Mapping, chart_keys: set[str], fixtures: set[str]
     ) -> list[tuple[Layer, ...]]:
         """Return each values file of a chart, preceded by the files that it extends.
 
-        `chart_keys` are the top-level keys that the chart accepts. Raises BudgetExceeded.
+        `chart_keys` are the top-level keys that the chart accepts, and `fixtures` the files that
+        only its tests use. Raises BudgetExceeded.
         """
-        paths = [*self._inside(directory, chart_keys), *self._outside(directory, chart_keys)]
+        inside = self._inside(directory, chart_keys, fixtures)
+        paths = [*inside, *self._outside(directory, chart_keys)]
         paths = [path for path in paths if _share_image(self._load(path).values, defaults)]
         if len(paths) > _MAX_FILES:
             raise BudgetExceeded(phrase("limit.values-files", limit=_MAX_FILES))
@@ -290,15 +325,15 @@ class ValuesFiles:
 
     def _keys(self, path: str) -> Collection[str]:
         values = self._load(path).values
-        if values is None or "sops" in values or ("kind" in values and "metadata" in values):
+        if values is None or not are_values(values):
             return ()
         return values.entries.keys()
 
-    def _inside(self, directory: str, chart_keys: set[str]) -> Iterator[str]:
+    def _inside(self, directory: str, chart_keys: set[str], fixtures: set[str]) -> Iterator[str]:
         for path in self._files.below(directory):
             name = path.removeprefix(posixpath.join(directory, ""))
             is_chart_file = name in ("values.yaml", "Chart.yaml", "requirements.yaml")
-            if is_chart_file or not _may_be_values(name):
+            if is_chart_file or path in fixtures or not _may_be_values(name):
                 continue
             if enclosing_chart(path, self._files) != directory:
                 continue
@@ -369,6 +404,18 @@ def directory_version(path: str, chart: str) -> str:
     return ""
 
 
+def are_values(document: Mapping) -> bool:
+    """Return False for a Kubernetes resource and for an encrypted file."""
+    is_resource = "kind" in document and "metadata" in document
+    return not is_resource and "sops" not in document
+
+
+def is_named_like_values(path: str) -> bool:
+    """Return False for files other than YAML, and for secrets, schemas and helmfiles."""
+    file = posixpath.basename(path)
+    return file.endswith((".yaml", ".yml")) and _OTHER_FILES.isdisjoint(_words(file))
+
+
 def is_example(path: str) -> bool:
     """Return whether a values file is named as a model for the user's own."""
     return not _EXAMPLES.isdisjoint(_words(posixpath.basename(path)))
@@ -389,10 +436,9 @@ def _subject(name: str) -> tuple[str, ...]:
 
 
 def _may_be_values(name: str) -> bool:
-    *directories, file = name.split("/")
-    is_other = not {"secret", "secrets", "schema", "helmfile"}.isdisjoint(_words(file))
-    is_yaml = file.endswith((".yaml", ".yml")) and not name.startswith(".")
-    return is_yaml and not is_other and _NOT_VALUES.isdisjoint(directories)
+    *directories, _ = name.split("/")
+    is_hidden = name.startswith(".")
+    return is_named_like_values(name) and not is_hidden and _NOT_VALUES.isdisjoint(directories)
 
 
 def _is_conventional(name: str) -> bool:

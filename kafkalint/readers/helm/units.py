@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
@@ -13,11 +14,13 @@ from typing import NamedTuple
 from kafkalint.core import crashes, render_commands
 from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.notices import NO_CLUSTER, Notice, NoticeKind
+from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.obstacles import Obstacle
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin
+from kafkalint.knowledge import charts
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
@@ -35,6 +38,7 @@ from kafkalint.readers.helm import (
     known_dependencies,
     local_charts,
     null_values,
+    offers,
     releases,
 )
 from kafkalint.readers.helm.chart_values import ChartValues
@@ -42,11 +46,12 @@ from kafkalint.readers.helm.dependencies import chart_index
 from kafkalint.readers.helm.deployed_charts import UNRESOLVED
 from kafkalint.readers.helm.helmfiles import Helmfile
 from kafkalint.readers.helm.installers import Installer
-from kafkalint.readers.helm.known_dependencies import KnownCharts
+from kafkalint.readers.helm.known_dependencies import KnownCharts, UnknownChart
 from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
 from kafkalint.readers.kubernetes import MANIFEST_READERS, workloads
+from kafkalint.syntax.go_templates.data import unknown_function
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, plain
 from kafkalint.workspace.discovery import Claims, Discovery
@@ -67,7 +72,6 @@ _TOO_MANY = phrase("limit.first-installations", limit=MAX_RELEASES)
 
 _SWITCHED_OFF = phrase("chart.disabled-by-parent")
 _NO_BROKERS = because(NO_CLUSTER, phrase("chart.brokers-disabled"))
-_RENDER = ChartReference().advice([""])
 _PACKED = phrase("chart.unread-archive")
 
 
@@ -76,12 +80,14 @@ class _Result(NamedTuple):
 
     Attributes:
         known: The values of the known charts that it installs.
+        unknown: The charts with brokers that it installs, and that could not be evaluated.
         problems: The path and the reason for each template that is not fully rendered.
     """
 
     release: Release
     rendered: RenderedChart
     known: list[ChartValues]
+    unknown: list[UnknownChart]
     problems: list[tuple[str, Reason]]
 
     @property
@@ -101,6 +107,7 @@ class _Result(NamedTuple):
             *filter(_CLUSTER_PART.search, contents),
             *(plain(field.node) for field in fields if field),
             *(entry.origin for values in self.known for entry in values.outside),
+            *(chart.origin for chart in self.unknown),
         ]
 
     def manifests_digest(self) -> str:
@@ -125,8 +132,10 @@ class Output(Rendering):
         values_files: The files that belong to a release and are not standalone values.
         unrendered: The templates whose literal parts are read with the rest of their release.
         defaults: The units of the charts that are rendered with their defaults, by template.
+        chart_values: The values.yaml of the chart or subchart of each rendered template.
         switched_off: The directories of the charts whose values disable their Kafka dependency.
         unread: The unavailable values or incompletely rendered template of a unit.
+        unread_templates: The same by template, for one whose literal parts are read by themselves.
         caveats: The open keys of the release of each unit.
         digests: The `Source.manifests_digest` of each unit that has one.
         installers: The scripts and tools that pass values to Helm, but are not evaluated.
@@ -139,8 +148,10 @@ class Output(Rendering):
     values_files: set[str] = field(default_factory=set)
     unrendered: set[str] = field(default_factory=set)
     defaults: dict[str, Unit] = field(default_factory=dict)
+    chart_values: dict[str, str] = field(default_factory=dict)
     switched_off: set[str] = field(default_factory=set)
     unread: dict[Unit, UnreadInput] = field(default_factory=dict)
+    unread_templates: dict[str, UnreadInput] = field(default_factory=dict)
     caveats: dict[Unit, tuple[Caveat, ...]] = field(default_factory=dict)
     namespaces: dict[Unit, str] = field(default_factory=dict)
     digests: dict[Unit, str] = field(default_factory=dict)
@@ -173,6 +184,9 @@ class Output(Rendering):
         paths = (path for path in (cluster.path, *cluster.files[:1]) if path in self.defaults)
         if cluster.unit is None and (unit := self.defaults.get(next(paths, ""))):
             cluster = replace(cluster.in_unit(unit), id=cluster.id)
+        values_file = self.chart_values.get(cluster.anchor.path)
+        if values_file and values_file not in cluster.files:
+            cluster = replace(cluster, files=(*cluster.files, values_file))
         if unit := cluster.unit:
             cluster = cluster.with_caveats(self.caveats.get(unit, ()))
             if unit in self.digests:
@@ -189,7 +203,9 @@ class Output(Rendering):
     def _unread_input(self, cluster: Cluster) -> UnreadInput | None:
         if layered := self._layered_values(cluster):
             return layered
-        return self.unread.get(cluster.unit) if cluster.unit else None
+        if cluster.unit is None:
+            return self.unread_templates.get(cluster.anchor.path)
+        return self.unread.get(cluster.unit)
 
     def _layered_values(self, cluster: Cluster) -> UnreadInput | None:
         """Return the installer that adds values to the standalone ones of a public chart."""
@@ -201,7 +217,9 @@ class Output(Rendering):
                 continue
             if installer.adds_to(unit.files):
                 reason = _unevaluated_reason(installer.path)
-                return UnreadInput(reason, _RENDER, default_files=frozenset(cluster.files))
+                return UnreadInput(
+                    reason, Obstacle().offer(), default_files=frozenset(cluster.files)
+                )
         return None
 
     def _installers_of_values(self, cluster: Cluster) -> Iterator[Installer]:
@@ -258,7 +276,8 @@ class Units:
         self._notices = self._output.reading.notices
         self._report = self._output.reading.cut_short
         self._index = chart_index(files)
-        self._known = KnownCharts(self._index, files, self._notices)
+        self._offers = offers.LocalOffers(files, selection.excluded, self._renders_brokers)
+        self._known = KnownCharts(self._index, files)
         self._values_files = releases.ValuesFiles(files)
         self._has_server = cache(lambda directory: local_charts.has_server(directory, files))
         self._installed: set[str] = set()
@@ -271,7 +290,7 @@ class Units:
     ) -> Output:
         """Evaluate the charts in `directories`, their parents, and the declared releases."""
         declared: dict[str, list[Release]] = {}
-        for release in (*self._declared(discovered, directories), *self._of_overlays(built)):
+        for release in (*self._declared(discovered), *self._of_overlays(built)):
             if release.chart.directory is not None:
                 declared.setdefault(release.chart.directory, []).append(release)
         wanted: dict[str, int] = {}
@@ -300,9 +319,8 @@ class Units:
                 if known_dependencies.is_kafka(dependency):
                     continue  # It is either a known chart, or has a notice of its own.
                 if any(known_dependencies.broker_sources(local, self._index)):
-                    notice = installations.unknown_chart(
-                        Origin(path), self._known.advice(directory)
-                    )
+                    advice = self._offers.for_chart(directory)
+                    notice = installations.unknown_chart(Origin(path), advice)
                     self._notices.append(notice._replace(kind="skipped"))
                     return
 
@@ -354,7 +372,7 @@ class Units:
             for name in ("", "charts", "helm"):
                 yield from self._files.directories(posixpath.join(above, name))
 
-    def _declared(self, discovered: Discovery, directories: set[str]) -> Iterator[Release]:
+    def _declared(self, discovered: Discovery) -> Iterator[Release]:
         # Values that are private to a CI job must not reach untrusted templates.
         claimed = (file.path for file in discovered.files if helm.NAME in file.sources)
         paths = [path for path in claimed if not self._files.trust_group(path)]
@@ -365,9 +383,9 @@ class Units:
         for path in paths:
             with crashes.contained(self._notices, "reading what it installs", path):
                 text = read_or_none(self._files, path) or Text(path, "")
-                yield from self._of_manifest(text, directories)
+                yield from self._of_manifest(text)
 
-    def _of_manifest(self, text: Text, directories: set[str]) -> Iterator[Release]:
+    def _of_manifest(self, text: Text) -> Iterator[Release]:
         """Yield the releases of local charts, and record those that cannot be evaluated."""
 
         def is_wanted(chart: ChartReference) -> bool:
@@ -376,9 +394,7 @@ class Units:
                 self._unevaluated[chart, text.path] = None
             return not is_computed and self._is_wanted(chart)
 
-        declared = deployed_charts.read(
-            text, self._files, self._notices, is_wanted, (), directories
-        )
+        declared = deployed_charts.read(text, self._files, self._notices, is_wanted)
         if not declared and helm.may_pass_values(text.path, text.plain.encode(errors="replace")):
             self._add_installers(text)
         elif declared and "/templates/" in f"/{text.path}":
@@ -444,16 +460,16 @@ class Units:
                     self._add_clusters(release, [*installations.of_release(release, self._notices)])
 
     def _report_failure(self, helmfile: Helmfile) -> None:
-        """Add a notice for the first failed environment of a selected helmfile with Kafka."""
+        """Add a notice for one failed environment of a selected helmfile with Kafka."""
         if not helmfile.failures or not helmfile.outline.names_kafka:
             return
         if not self._selection.includes(helmfile.path):
             return
-        environment = helmfile.failures[0]
+        environment = helmfile.environment_for("")
         reason = phrase("chart.unrendered-environment", environment=environment)
         if helmfile.outline.missing:
             reason = phrase("chart.without-file", reason=reason, path=helmfile.outline.missing)
-        advice = render_commands.helmfile(helmfile.path, environment)
+        advice = offers.for_helmfile(helmfile, environment)
         self._report(helmfile.path, joined("; ", (reason, advice)))
 
     def _is_selected(self, release: Release) -> bool:
@@ -491,24 +507,30 @@ class Units:
         if release.missing:
             reason = phrase("chart.values-unavailable", source=release.missing)
             reason = reason.with_inputs(release.missing_inputs)
-            return _UnknownValues(release.origin.path, reason, phrase("advice.pass-values"))
+            advice = self._offers.for_rendering(release, result.rendered)
+            return _UnknownValues(release.origin.path, reason, advice)
         directory = release.chart.directory
-        is_conventional = release.unit.uses_defaults or release.unit.values
-        if directory is None or not is_conventional or self._selection.values:
-            return None
-        path = next((file.path for file in self._helmfiles if file.may_release(directory)), "")
-        hint = render_commands.helmfile(path) if path else self._known.advice(directory, [""])
-        path = path or self._unevaluated_release(release, directory)
-        if path and release.unit.uses_defaults:
-            return _UnknownValues(path, _unevaluated_reason(path), hint)
-        path = path or self._differing_installer(result)
-        if not path:
+        if directory is None or not release.is_conventional or self._selection.values:
             return None
         # A notice on one of the cluster's own files is dropped once the cluster is declared.
-        cluster_file = (
-            release.unit.path if release.unit.values else posixpath.join(directory, "Chart.yaml")
-        )
-        return _UnknownValues(cluster_file, _unevaluated_reason(path), hint)
+        own_file = release.unit.path
+        if release.unit.uses_defaults:
+            own_file = posixpath.join(directory, "Chart.yaml")
+
+        possible_helmfiles = (file for file in self._helmfiles if file.may_release(directory))
+        if helmfile := next(possible_helmfiles, None):
+            path = helmfile.path
+            word = environment_word(release.unit.path) if release.unit.values else ""
+            advice = offers.for_helmfile(helmfile, word, self._offers.uses_strimzi(directory))
+        elif path := self._unevaluated_release(release, directory):
+            advice = self._offers.for_unevaluated(release, result.rendered, path)
+        elif installed := self._differing_installation(result):
+            advice = self._offers.for_installer(installed)
+            return _UnknownValues(own_file, _unevaluated_reason(installed.origin.path), advice)
+        else:
+            return None
+        notice_path = path if release.unit.uses_defaults else own_file
+        return _UnknownValues(notice_path, _unevaluated_reason(path), advice)
 
     def _unevaluated_release(self, release: Release, directory: str) -> str:
         """Return the file of an unevaluated release that may install a local chart, or ""."""
@@ -521,7 +543,7 @@ class Units:
         }
         for reference, path in self._unevaluated:
             if reference.directory == directory and path in comparable:
-                continue  # `_differing_installer` compares its values with those of the release.
+                continue  # `_differing_installation` compares its values with those of the release.
             if self._may_refer_to(reference, path, directory, chart_name):
                 return path
         return ""
@@ -541,26 +563,26 @@ class Units:
         if pattern != UNRESOLVED:
             return fnmatchcase(actual, pattern.replace(UNRESOLVED, "*"))
         text = read_or_none(self._files, path)
-        return text is not None and bool(chart_name) and chart_name in text.plain
+        return text is not None and bool(chart_name) and _has_word(text.plain, chart_name)
 
-    def _differing_installer(self, result: _Result) -> str:
-        """Return the file that installs a conventional release with another result, or ""."""
+    def _differing_installation(self, result: _Result) -> Release | None:
+        """Return a conventional release as an installer creates it, if that changes the result."""
         release = result.release
         directory = release.chart.directory or ""
         switches = release.layers[: len(release.unit.enabled_by)]
         relevant = (item for item in self._output.installers if _installs(item, release))
         for number, installer in enumerate(relevant):
             layers = (*switches, *installer.layers(release.layers, directory, self._files))
-            installed = replace(release, layers=layers)
+            installed = replace(release, origin=Origin(installer.path), layers=layers)
             if number == _MAX_INSTALLERS or any(layer.values is None for layer in layers):
-                return installer.path
+                return installed
             if plain(installed.values) == plain(release.values):
                 continue
             other = self._evaluate(installed)
             is_same_cluster = other.fingerprint() == result.fingerprint()
             if not is_same_cluster or other.alerting_rules != result.alerting_rules:
-                return installer.path
-        return ""
+                return installed
+        return None
 
     def _add_chart(self, directory: str, declared: Sequence[Release]) -> None:
         remaining = MAX_RELEASES
@@ -575,23 +597,16 @@ class Units:
             if declared:
                 self._report_unevaluated(directory)
         except BudgetExceeded as problem:
-            self._report(
-                directory,
-                joined(
-                    "; ",
-                    (phrase("chart.limit", problem=problem.reason), self._known.advice(directory)),
-                ),
-            )
+            reason = phrase("chart.limit", problem=problem.reason)
+            self._report(directory, joined("; ", (reason, self._offers.for_chart(directory))))
 
     def _report_unevaluated(self, directory: str) -> None:
         if not any(known_dependencies.broker_sources(directory, self._index)):
             return
         for chart, path in self._unevaluated:
             if chart.directory == directory and "/templates/" not in f"/{path}":
-                self._report(
-                    path,
-                    joined("; ", (_unevaluated_reason(path), self._known.advice(directory, [""]))),
-                )
+                advice = self._offers.for_unknown_values(directory)
+                self._report(path, joined("; ", (_unevaluated_reason(path), advice)))
 
     def _if_enabled(self, directory: str, results: Iterator[_Result]) -> Iterator[_Result]:
         """Yield the results. If none has brokers, enable Kafka where only defaults disable it."""
@@ -620,16 +635,18 @@ class Units:
         # Brokers that the values of a deployment switch off are known not to be deployed.
         uses_defaults = any(result.release.unit.uses_defaults for result in results)
         is_unknown = uses_defaults or any(map(self._unknown_values, results))
-        advice = self._known.advice(directory, [""])
-        message = joined(", or ", (_NO_BROKERS, advice))
-        kind: NoticeKind = "unreadable" if is_unknown else "skipped"
-        self._output.without_brokers[chart] = Notice(kind, source, 0, message)
+        notice = Notice("skipped", source, 0, _NO_BROKERS)
+        if is_unknown:
+            message = joined(", or ", (_NO_BROKERS, self._offers.for_unknown_values(directory)))
+            notice = Notice("unreadable", source, 0, message)
+        self._output.without_brokers[chart] = notice
 
     def _results(self, directory: str, declared: Sequence[Release]) -> Iterator[_Result]:
         """Yield a chart's releases: with the user's values, as declared, or else by convention."""
         stacks = self._conventional_stacks(directory)
         used = {path for release in declared for path in release.unit.files[1:]}
         self._output.values_files.update(used, *map(releases.layer_files, stacks))
+        self._output.values_files.update(self._test_fixtures(directory))
         stacks = self._for_this_version(directory, stacks, used)
         is_dependency = self._is_installed_by_parent(directory)
         if self._selection.values or (directory or ".") in self._files.declared.paths:
@@ -637,7 +654,7 @@ class Units:
             chosen = [] if is_dependency else [self._release(directory, supplied)]
         elif declared or is_dependency:
             chart_files = self._known.files(directory)
-            chosen = [_with_files(release, chart_files) for release in declared]
+            chosen = [_with_chart(release, chart_files) for release in declared]
             for stack in stacks:
                 path = stack[-1].name
                 if path not in used and _is_undeclared(path, directory, declared):
@@ -651,7 +668,20 @@ class Units:
         defaults = self._known.defaults(directory)
         chart_keys = set(defaults.entries)
         chart_keys.update(dependency.key for dependency in self._index.dependencies(directory))
-        return self._values_files.stacks(directory, defaults, chart_keys)
+        fixtures = self._test_fixtures(directory)
+        return self._values_files.stacks(directory, defaults, chart_keys, fixtures)
+
+    def _test_fixtures(self, directory: str) -> set[str]:
+        """Return the files below a chart's tests, unless the user or a script passes them."""
+        tests = tuple(posixpath.join(directory, name) for name in ("test/", "tests/"))
+        if any(f"{path}/".startswith(tests) for path in self._selection.paths):
+            return set()
+        outside = [item for item in self._output.installers if not item.path.startswith(tests)]
+        fixtures = set()
+        for path in self._index.below(directory):
+            if path.startswith(tests) and not any(item.passes(path, directory) for item in outside):
+                fixtures.add(path)
+        return fixtures
 
     def _for_this_version(
         self, directory: str, stacks: list[tuple[Layer, ...]], used: set[str]
@@ -717,8 +747,20 @@ class Units:
         rendered = RenderedChart(directory, {}, frozenset(), frozenset())
         if self._has_server(directory) or self._known.has_alert_templates(directory):
             rendered = self._render(release, release.values, problems)
-        known = self._known.installed(directory, release.values, rendered, Budget())
-        return _Result(release, rendered, list(islice(known, MAX_RELEASES + 1)), problems)
+        known: list[ChartValues] = []
+        unknown: list[UnknownChart] = []
+        for chart in self._known.installed(directory, release.values, rendered, Budget()):
+            if isinstance(chart, UnknownChart):
+                unknown.append(chart)
+            else:
+                known.append(chart)
+            if len(known) > MAX_RELEASES:
+                break
+        return _Result(release, rendered, known, unknown, problems)
+
+    def _renders_brokers(self, release: Release) -> bool:
+        result = self._evaluate(release)
+        return result.has_brokers and not result.problems and not result.unknown
 
     def _render(
         self, release: Release, values: Mapping, problems: list[tuple[str, Reason]]
@@ -741,22 +783,15 @@ class Units:
         null_values.record_removals(chart, layers, render)
 
     def _add(self, result: _Result) -> None:
-        release, chart, known, problems = result
+        release, chart, known, *_ = result
         self._record_removals(release, chart)
         # Known charts make each value unknown that a missing layer may set.
         unknown = None if known and release.missing else self._unknown_values(result)
         unseen = unknown.reason if unknown and release.layers else NO_REASON
-        self._add_clusters(release, known, unseen)
-        for path, problem in problems:
-            advice = release.advice(self._known.prerequisites(chart.directory))
-            message = phrase("chart.pass-values", problem=problem, advice=advice)
-            directory = chart.directory or "."
-            self._notices.append(
-                Notice("unreadable", path, 0, message, deployment=directory, chart=directory)
-            )
-            self._output.unread[release.unit] = UnreadInput(
-                phrase("template.partly-rendered", path=path), advice
-            )
+        advice = unknown.hint if unknown else self._advice(result)
+        self._add_clusters(release, [values._replace(advice=advice) for values in known], unseen)
+        self._report_unrendered(result, advice)
+        self._record_unknown_results(result)
         if unknown and result.fingerprint():
             self._output.unread[release.unit] = UnreadInput(
                 unknown.reason, unknown.hint, default_files=self._default_files(result)
@@ -768,7 +803,44 @@ class Units:
         self._output.namespaces[release.unit] = release.namespace
         self._output.charts.append(chart)
         self._installed.update(chart.texts)
+        for path in chart.texts:
+            owner, _, _ = f"/{path}".rpartition("/templates/")
+            values_file = f"{owner}/values.yaml"[1:]
+            if releases.exists(values_file, self._files):
+                self._output.chart_values[path] = values_file
         self._add_manifests(result)
+
+    def _advice(self, result: _Result) -> Reason:
+        """Return the next step for a release with all its values, unless it is fully evaluated."""
+        has_private_chart = any(values.chart.name == charts.PRIVATE for values in result.known)
+        if has_private_chart or result.unknown or result.problems:
+            return self._offers.for_rendering(result.release, result.rendered)
+        return NO_REASON
+
+    def _report_unrendered(self, result: _Result, advice: Reason) -> None:
+        unit = result.release.unit
+        for origin, reason in result.unknown:
+            message = joined("; ", (reason, advice))
+            self._notices.append(
+                Notice("unreadable", origin.path, origin.line, message, release=unit.path)
+            )
+        directory = result.rendered.directory or "."
+        for path, problem in result.problems:
+            notice = Notice("unreadable", path, 0, joined("; ", (problem, advice)))
+            self._notices.append(
+                notice._replace(deployment=directory, chart=directory, release=unit.path)
+            )
+            unread = UnreadInput(phrase("template.partly-rendered", path=path), advice)
+            self._output.unread[unit] = unread
+            self._output.unread_templates.setdefault(path, unread)
+
+    def _record_unknown_results(self, result: _Result) -> None:
+        """Offer Helm for the settings of brokers that only its own functions can compute."""
+        for text in filter(_configures_brokers, result.rendered.texts.values()):
+            if function := unknown_function(text.content):
+                reason = phrase("go-template.unsupported-function", name=function)
+                advice = self._offers.for_rendering(result.release, result.rendered)
+                self._output.unread.setdefault(result.release.unit, UnreadInput(reason, advice))
 
     def _default_files(self, result: _Result) -> frozenset[str]:
         """Return the files of a chart, except the release's values and templates without tags."""
@@ -788,7 +860,7 @@ class Units:
         return caveats
 
     def _add_manifests(self, result: _Result) -> None:
-        release, chart, known, _ = result
+        release, chart, known, *_ = result
         # Defaults are read with the loose manifests, which may hold their topics and operator.
         unit = None if release.unit.uses_defaults else release.unit
         if unit is None:
@@ -831,6 +903,10 @@ def _configures_brokers(manifest: Text) -> bool:
     return workloads.SERVER_FILE in content or bool(known_dependencies.BROKER.search(content))
 
 
+def _has_word(text: str, word: str) -> bool:
+    return re.search(rf"(?<![a-zA-Z]){re.escape(word)}(?![a-z])", text) is not None
+
+
 def _may_be_published_copy(chart: ChartReference) -> bool:
     """Return whether a chart of a repository is not a known one, so that it may be a local one."""
     if not chart.name:
@@ -838,8 +914,11 @@ def _may_be_published_copy(chart: ChartReference) -> bool:
     return chart_values.recognise(chart.repository, chart.name, chart.version) is None
 
 
-def _with_files(release: Release, paths: Sequence[str]) -> Release:
-    return replace(release, unit=replace(release.unit, files=(*release.unit.files, *paths)))
+def _with_chart(release: Release, chart_files: Sequence[str]) -> Release:
+    unit = replace(release.unit, files=(*release.unit.files, *chart_files))
+    if release.chart.is_published:
+        unit = replace(unit, chart_source=release.chart.directory or ".")
+    return replace(release, unit=unit)
 
 
 def _may_be_production(result: _Result, path: str, directory: str) -> bool:

@@ -6,12 +6,13 @@ import posixpath
 from collections.abc import Callable, Container, Iterator, Sequence
 from typing import NamedTuple
 
-from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.obstacles import Obstacle
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import is_piped
+from kafkalint.knowledge.broker_markers import has_strimzi_cluster
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers import helm, unsupported_formats
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
@@ -45,9 +46,12 @@ class BrokenDocument(NamedTuple):
         if not chart:
             message = phrase("template.invalid-or-unrendered", problem=self.problem.reason)
             return Notice(kind, path, line, message)
-        message = joined(": ", (phrase("template.not-read"), render_commands.helm(chart)))
-        deployment = chart if kind == "unreadable" else ""
-        return Notice(kind, path, line, message, deployment=deployment, chart=chart)
+        message = phrase("template.not-read")
+        if kind == "skipped":
+            return Notice(kind, path, line, message, chart=chart)
+        advice = Obstacle(uses_strimzi=has_strimzi_cluster(self.text.plain)).offer()
+        message = joined("; ", (message, advice))
+        return Notice(kind, path, line, message, deployment=chart, chart=chart)
 
 
 def _chart_of_template(path: str, workspace: Workspace) -> str:

@@ -13,6 +13,7 @@ from functools import cache
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.values import Origin
+from kafkalint.readers.helm import releases
 from kafkalint.readers.interface import read_or_none
 from kafkalint.readers.kustomize import building, kustomizations, resources
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader
@@ -28,7 +29,10 @@ _NO_HASH = "disableNameSuffixHash"
 
 
 class FluxObjects:
-    """Finds the objects of `substituteFrom`, and builds only the directories that mention them."""
+    """Finds the objects of `substituteFrom` and `valuesFrom`.
+
+    It builds only the directories that mention them.
+    """
 
     def __init__(
         self, loader: Loader, local: Sequence[Kustomization], source_paths: Sequence[str]
@@ -44,15 +48,52 @@ class FluxObjects:
         self._tree = cache(self._find_tree)
         self._trees = cache(self._outermost_trees)
         self._built = cache(self._build)
+        self._source_files = cache(self._find_source_files)
 
-    def find(self, source: Source, reference: Node) -> list[Mapping]:
-        """Return the object of each tree that deploys a source; none if a tree lacks it."""
+    def find(self, source: Source, reference: Node, namespace: str = "") -> list[Mapping]:
+        """Return the object of each tree that deploys a source; none if a tree lacks it.
+
+        `namespace` is that of the object, if it is not that of the source.
+        """
         try:
-            return self._find(source, reference)
+            return self._find(source, reference, namespace)
         except (InputError, BudgetExceeded, RecursionError):
             return []
 
-    def _find(self, source: Source, reference: Node) -> list[Mapping]:
+    def find_values(
+        self, overlay: Kustomization, reference: Node, namespace: str
+    ) -> Mapping | None:
+        """Return the object of a HelmRelease's `valuesFrom`, if all trees with `overlay` agree."""
+        candidates: list[Mapping] = []
+        for source in self._sources_of(overlay):
+            objects = self.find(source, reference, namespace)
+            if not objects:
+                return None
+            candidates += objects
+        has_one_origin = len({root.origin for root in candidates}) == 1
+        return candidates[0] if has_one_origin else None
+
+    def _sources_of(self, overlay: Kustomization) -> Iterator[Source]:
+        """Yield the Flux Kustomizations that apply an overlay."""
+        if overlay.source:
+            yield overlay.source
+            return
+        for path in self._source_files(overlay.root.path):
+            for applied in self._applied(path):
+                if applied.source and overlay in self._loader.bases(applied):
+                    yield applied.source
+
+    def _find_source_files(self, path: str) -> list[str]:
+        """Return the files with Flux Kustomizations in the repository of a file.
+
+        They are outside the checked paths if the user checks only one overlay.
+        """
+        workspace = self._loader.workspace
+        paths = workspace.below(releases.repository_root(path, workspace))
+        texts = releases.files_with(paths, lambda text: FLUX_API in text, workspace)
+        return [text.path for text in texts]
+
+    def _find(self, source: Source, reference: Node, namespace: str) -> list[Mapping]:
         name = reference.word("name")
         objects = []
         for tree in self._trees(source.spec.path):
@@ -61,6 +102,8 @@ class FluxObjects:
                 return []
             deployed = list(self._resources_mentioning(name, members))
             namespaces = {item.namespace for item in deployed if _is_unchanged(source, item)}
+            if namespace:
+                namespaces = {namespace}
             matches = [
                 item.root
                 for item in deployed

@@ -8,7 +8,7 @@ from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
-from kafkalint.core import crashes, render_commands
+from kafkalint.core import crashes
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
@@ -26,6 +26,7 @@ from kafkalint.readers.kustomize import (
     building,
     kustomizations,
     mentions_kafka,
+    obstacles,
     variables,
 )
 from kafkalint.readers.kustomize.flux_objects import FluxObjects
@@ -46,7 +47,7 @@ _MANIFEST_OR_PATCH = regex(r"(?m)^(?:kind|- op):")
 _FLUX_RELEASE = regex(r"\bkind\W{1,4}HelmRelease")
 _ANY_RELEASE = regex(r"\bkind\W{1,4}(?:HelmRelease|Application)")
 _DEPLOYMENT = regex(
-    r"(?m)\bkind\W{1,4}Kafka(?:NodePool|Topic|Cluster)?\b"
+    r"(?m)(?<![\w/-])kind\W{1,4}Kafka(?:NodePool|Topic|Cluster)?\b"
     r"|\b(?:image|newName|chart)\W{1,4}(?:\S{0,200}/)?(?:(?:cp-)?kafka|cp-server)(?![\w/.-])"
     r"|PROCESS_ROLES|process\.roles|ADVERTISED_LISTENERS|advertised\.listeners"
 )
@@ -143,6 +144,8 @@ class _Builder:
         if entry_point.source:
             find_objects = partial(self._flux_objects.find, entry_point.source)
         built_files = _build(entry_point, self._loader, build, find_objects)
+        if any(file.reader == helm.NAME for file in built_files):
+            built_files += self._values_from_elsewhere(entry_point, build)
         unit = self._unit(entry_point, texts, built_files)
         if entry_point.source and built_files:
             result.built_sources[unit] = entry_point.source
@@ -155,7 +158,26 @@ class _Builder:
                 file = SourceFile(text.path, text, named=is_selected, unit=unit)
                 result.manifests.append((reader, file))
         if any(text.path in self._selected for text in texts):
-            result.notices.extend(_notices(entry_point, build, texts))
+            result.notices.extend(_notices(entry_point, build, texts, self._loader))
+
+    def _values_from_elsewhere(
+        self, entry_point: Kustomization, build: Build
+    ) -> Iterator[_BuiltFile]:
+        """Yield the ConfigMaps of `valuesFrom` that another directory of the cluster applies."""
+        seen = {(item.name, item.namespace) for item in build.resources if item.kind == "ConfigMap"}
+        config_maps = []
+        for release in (item for item in build.resources if item.kind == "HelmRelease"):
+            for reference in items(release.root.get("spec"), "valuesFrom"):
+                key = (reference.word("name"), release.namespace)
+                if reference.word("kind") != "ConfigMap" or not release.namespace or key in seen:
+                    continue
+                seen.add(key)
+                if root := self._flux_objects.find_values(
+                    entry_point, reference, release.namespace
+                ):
+                    config_maps.append(Resource(root))
+        for path, group in _by_path(config_maps).items():
+            yield _BuiltFile(helm.NAME, _searchable_text(path, group, Budget()), set())
 
     def _unit(
         self, entry_point: Kustomization, texts: Sequence[Text], built_files: Sequence[_BuiltFile]
@@ -348,10 +370,10 @@ def _outline(node: tree_node.Node, key: str, budget: Budget) -> Iterator[str]:
             yield from _outline(item, "-", budget)
 
 
-def _notices(entry_point: Kustomization, build: Build, texts: Sequence[Text]) -> Iterator[Notice]:
+def _notices(
+    entry_point: Kustomization, build: Build, texts: Sequence[Text], loader: Loader
+) -> Iterator[Notice]:
     path = entry_point.root.path
-    has_charts = "helmCharts" in entry_point.root or any(item.word("name") for item in build.unread)
-    advice = render_commands.kustomize(entry_point.directory, has_charts)
     if build.gaps and any(_DEPLOYMENT.search(text.plain) for text in texts):
         gap = build.gaps[0]
         reason = gap.reason
@@ -359,6 +381,7 @@ def _notices(entry_point: Kustomization, build: Build, texts: Sequence[Text]) ->
         if gap.path not in ("", path):
             reason = phrase("list.with-remark", text=reason, remark=f"{gap.path}:{gap.line}")
             line = 0
+        advice = obstacles.of_build(entry_point, build, texts, loader).offer()
         yield Notice("unreadable", path, line, joined("; ", (reason, advice)))
         return
     changes_brokers = any(map(_is_for_brokers, build.unmatched))
@@ -368,6 +391,7 @@ def _notices(entry_point: Kustomization, build: Build, texts: Sequence[Text]) ->
             continue  # Strimzi's install files define the kind `Kafka`, but no cluster.
         if is_remote(name) and (changes_brokers or _BROKER_NAME.search(name)):
             line = item.span.line if item.path == path else 0
+            advice = obstacles.of_build(entry_point, build, texts, loader).offer()
             yield Notice(
                 "unreadable", path, line, joined("; ", (phrase("kustomize.remote-base"), advice))
             )
@@ -391,7 +415,7 @@ def _find_entry_points(
     overlays = []
     applied_directories = set()
     for kustomization in _gitops_kustomizations(discovered, local, loader):
-        if _only_lists(kustomization):
+        if _only_lists(kustomization) and not _has_loose_values_from(kustomization, loader):
             applied_directories.add(kustomization.directory)
         else:
             overlays.append(kustomization)
@@ -471,6 +495,13 @@ def _unpatched_sources(
 
 def _only_lists(kustomization: Kustomization) -> bool:
     return kustomization.root.entries.keys() <= _LISTING_KEYS
+
+
+def _has_loose_values_from(applied: Kustomization, loader: Loader) -> bool:
+    """Return whether a release has `valuesFrom` in a file that no kustomization would build."""
+    paths = filter(loader.is_file, applied.includes)
+    texts = filter(None, (read_or_none(loader.workspace, path) for path in paths))
+    return any("valuesFrom" in text.plain and mentions_kafka(text) for text in texts)
 
 
 def _environment(kustomization: Kustomization, other: Kustomization) -> str:

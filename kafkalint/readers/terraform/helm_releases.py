@@ -61,9 +61,8 @@ def _release_clusters(
     values = chart_values.with_indexed_items(values)
 
     files = releases.layer_files(layers, *_source_files(release))
-    for bound in installations.bind(
-        chart, values, release.anchor, notices, _advice(release), *files
-    ):
+    advice = _advice(release)
+    for bound in installations.bind_remote(chart, values, release.anchor, notices, advice, *files):
         in_release = bound._replace(
             unseen=unseen,
             caveats=tuple(caveats),

@@ -114,7 +114,7 @@ class Evaluator:
         if blocking:
             return unknown_result(blocking)
         if not functions.is_supported(name):
-            return self._unresolved(name, _unsupported(name))
+            return self._unresolved(name, phrase("go-template.undefined-function", name=name))
         result = functions.call(name, arguments, self._budget)
         if name in _MUTATING:
             self._includes.record_change(arguments[0])
@@ -371,8 +371,11 @@ class _Scope:
         value = self._value(chain.base)
         if value is None:
             return None
-        for field in chain.fields:
+        for position, field in enumerate(chain.fields):
             parent = value
+            if parent is None:
+                missing = "".join(f".{name}" for name in chain.fields[:position])
+                raise syntax.TemplateError(phrase("go-template.missing-value", name=missing))
             value = _field(parent, field)
             if isinstance(value, bool):
                 self._flags.append(_Flag(parent, field))
@@ -403,5 +406,4 @@ def _field(value: Any, name: str) -> Any:
         return value.get(name)
     if is_unresolved(value) or value == UNKNOWN:
         return value
-    description = "nothing" if value is None else phrase("go-template.text")
-    raise syntax.TemplateError(phrase("go-template.field-of-scalar", name=name, kind=description))
+    raise syntax.TemplateError(phrase("go-template.field-of-scalar", name=name))

@@ -123,7 +123,7 @@ def test_hint_declares_the_missing_values_file(hints):
     assert entry_of(hint) == {"path": "bus", "values": ["base.yaml", "FILE"]}
 
 
-def test_chart_whose_values_a_script_selects_is_to_be_rendered(hints):
+def test_chart_whose_values_a_script_selects_is_read_from_kubernetes(hints):
     files = {
         "bus/Chart.yaml": "apiVersion: v2\nname: bus\nversion: 1.0.0\n",
         "bus/values.yaml": "brokers: 1\n",
@@ -133,7 +133,7 @@ def test_chart_whose_values_a_script_selects_is_to_be_rendered(hints):
         ),
         "deploy.sh": 'helm upgrade --install bus ./bus -f bus/values-prod.yaml -f "$EXTRA"\n',
     }
-    assert hints(files)["quorum"].startswith("run `helm template ")
+    assert hints(files)["quorum"].startswith("run `kubectl get kafka,")
 
 
 def test_hint_names_a_missing_env_file(hints):

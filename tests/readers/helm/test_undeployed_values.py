@@ -1,4 +1,4 @@
-"""Saved defaults and the values of another version of a chart are not clusters."""
+"""Saved defaults, test fixtures and the values of another version of a chart are not clusters."""
 
 import pytest
 
@@ -84,4 +84,32 @@ def test_values_of_a_version_in_the_range_of_a_dependency_are_audited(tree):
     path = "values/32.4.3/small.yaml"
     description = CHART["relay/Chart.yaml"].replace("32.4.3", "~32.4.0")
     tree(CHART | {"relay/Chart.yaml": description, path: VALUES})
+    assert is_audited(path)
+
+
+@pytest.mark.parametrize("directory", ["test", "tests"])
+def test_fixtures_of_a_chart_are_no_clusters(tree, directory):
+    fixtures = {f"relay/{directory}/values/kafka-{name}.yaml": VALUES for name in ("tls", "prod")}
+    tree(CHART | fixtures | {f"relay/{directory}/values/kafka.yaml": DEFAULTS})
+    (cluster,) = audit_paths(["."], Options()).clusters
+    assert cluster.unit.uses_defaults
+
+
+@pytest.mark.parametrize(
+    ("others", "argument"),
+    [
+        ({}, "relay/test/values/small.yaml"),
+        ({"deploy.sh": "helm install relay ./relay -f relay/test/values/small.yaml\n"}, "."),
+    ],
+    ids=["named", "installed"],
+)
+def test_values_below_test_are_audited_on_request(tree, others, argument):
+    path = "relay/test/values/small.yaml"
+    tree(CHART | others | {path: VALUES})
+    assert is_audited(path, argument)
+
+
+def test_values_of_a_test_environment_are_audited(tree):
+    path = "relay/values/test/values.yaml"
+    tree(CHART | {path: VALUES})
     assert is_audited(path)

@@ -1,0 +1,145 @@
+"""Nothing is guessed about a chart whose templates are neither rendered nor modelled."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+import pytest
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
+from kafkalint.engine.requirements import Status
+
+Tree = Callable[[Mapping[str, str]], Path]
+
+BITNAMI = "https://charts.bitnami.com/bitnami"
+COPY = f"""\
+apiVersion: v2
+name: kafka
+version: 21.4.0
+home: {BITNAMI}/kafka
+dependencies: [{{name: common, version: 2.x.x, repository: "{BITNAMI}"}}]
+"""
+STATEFUL_SET = """\
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: kafka}
+spec:
+  replicas: {{ .Values.nodes }}
+  template:
+    spec:
+      containers:
+        - name: kafka
+          image: bitnamilegacy/kafka:3.3.2
+          env:
+            - {name: KAFKA_CFG_ZOOKEEPER_CONNECT, value: "zk-0:2181,zk-1:2181,zk-2:2181"}
+            - {name: KAFKA_CFG_ADVERTISED_LISTENERS, value: "PLAINTEXT://kafka:9092"}
+          volumeMounts: [{name: data, mountPath: /bitnami/kafka}]
+      volumes: [{name: data, emptyDir: {}}]
+"""
+SERVICE = 'kind: Service\nmetadata: {name: {{ include "common.names.fullname" . }}}\n'
+VALUES = """\
+kafka:
+  replicaCount: 3
+  defaultReplicationFactor: 1
+  logSegmentBytes: _1073741824
+  interBrokerListenerName: INTERNAL
+  listenerSecurityProtocolMap: ""
+"""
+PLATFORM = "name: shop\ndependencies: [{name: platform, repository: 'https://acme.example'}]\n"
+
+
+def check() -> Report:
+    return audit_paths(["."], Options())
+
+
+def statuses(report: Report) -> dict[str, Status]:
+    (cluster,) = report.clusters
+    return {name: row.status for name, row in report.checklist_of(cluster).items()}
+
+
+class TestEditedCopy:
+    @staticmethod
+    def copy(directory: str, stateful_set: str = STATEFUL_SET) -> dict[str, str]:
+        return {
+            f"{directory}/Chart.yaml": COPY,
+            f"{directory}/values.yaml": "nodes: 3\npersistence: {enabled: true}\n",
+            f"{directory}/templates/statefulset.yaml": stateful_set,
+            f"{directory}/templates/service.yaml": SERVICE,
+        }
+
+    def test_rendered_templates_count(self, tree: Tree) -> None:
+        tree(self.copy("kafka"))
+        checklist = statuses(check())
+        assert checklist["quorum"] is Status.MET
+        assert checklist["storage"] is Status.NOT_MET
+
+    def test_copy_in_a_parent_chart_is_rendered_too(self, tree: Tree) -> None:
+        dependency = f"{{name: kafka, version: 21.4.0, repository: '{BITNAMI}'}}"
+        tree(
+            self.copy("charts/kafka") | {"Chart.yaml": f"name: shop\ndependencies: [{dependency}]"}
+        )
+        report = check()
+        assert statuses(report)["storage"] is Status.NOT_MET
+        assert "charts/kafka/values.yaml" in report.clusters[0].files
+
+    def test_original_does_not_stand_in_for_a_failed_template(self, tree: Tree) -> None:
+        condition = '{{ if include "common.enabled" . }}\n'
+        tree(self.copy("kafka", condition + STATEFUL_SET + "{{ end }}\n"))
+        report = check()
+        assert report.incomplete
+        assert "broker-count-below-three" not in {finding.rule.id for finding in report.findings}
+        assert all(statuses(report)["storage"] is not Status.MET for _ in report.clusters)
+
+
+class TestValuesWithoutChart:
+    def test_no_value_is_invalid(self, tree: Tree) -> None:
+        tree({"tracker/values.yaml": VALUES})
+        serious = {
+            finding.rule.id for finding in check().findings if finding.severity.word != "low"
+        }
+        assert serious == {"replication-factor-below-two"}
+
+    @pytest.mark.parametrize(
+        ("content", "command"),
+        [
+            (VALUES, "helm template CHART -f bus.yaml"),
+            (f"helm:\n  chart: acme/bus\n{VALUES}", "kubectl get statefulset"),
+        ],
+        ids=["values", "release of another tool"],
+    )
+    def test_only_a_values_file_follows_f(self, tree: Tree, content: str, command: str) -> None:
+        tree({"bus.yaml": content})
+        report = check()
+        hint = report.checklist_of(report.clusters[0])["acls"].values["command"]
+        assert str(hint).startswith(command)
+
+
+class TestKafkaInRemoteDependency:
+    @pytest.mark.parametrize("path", ["shop/values.yaml", "shop/values-prod.yaml"])
+    @pytest.mark.parametrize("others", ["", "    replicaCount: 1\n", "    logRetentionHours: 1\n"])
+    def test_enabled_kafka_is_not_checked(self, tree: Tree, path: str, others: str) -> None:
+        tree(
+            {"shop/Chart.yaml": PLATFORM, path: f"platform:\n  kafka:\n    enabled: true\n{others}"}
+        )
+        (notice,) = check().notices
+        assert (notice.kind, notice.path, notice.line) == ("unreadable", path, 3)
+        assert "helm dependency build shop" in notice.message
+
+    @pytest.mark.parametrize(
+        "kafka",
+        ["{enabled: false}", "{enabled: true, topics: [orders]}", "{enabled: true, broker: bus}"],
+    )
+    def test_client_or_disabled_kafka_is_no_deployment(self, tree: Tree, kafka: str) -> None:
+        tree({"shop/Chart.yaml": PLATFORM, "shop/values.yaml": f"platform:\n  kafka: {kafka}\n"})
+        assert not check().notices
+
+    def test_values_of_a_release_count(self, tree: Tree) -> None:
+        source = "{repoURL: a, path: shop, helm: {valueFiles: [../eu.yaml]}}"
+        application = (
+            f"apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: {{source: {source}}}"
+        )
+        values = "platform: {infra: {kafka: {enabled: true, replicas: 1}}}"
+        tree({"shop/Chart.yaml": PLATFORM, "app.yaml": application, "eu.yaml": values})
+        assert [notice.path for notice in check().notices] == ["eu.yaml"]

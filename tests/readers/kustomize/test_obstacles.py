@@ -1,0 +1,82 @@
+"""`kustomize build` is offered only for an overlay that it can build."""
+
+from __future__ import annotations
+
+import subprocess
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+import pytest
+from tools import require
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.core.notices import Notice
+from kafkalint.core.render_commands import PIPE_TO_CHECK, advised_pipeline
+
+Tree = Callable[[Mapping[str, str]], Path]
+
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: events}
+spec:
+  kafka:
+    replicas: 3
+    listeners: [{name: plain, port: 9092, type: internal, tls: false}]
+    storage: {type: ephemeral}
+  zookeeper: {replicas: 3, storage: {type: ephemeral}}
+"""
+REMOTE = "https://git.acme.example/bases/kafka"
+PATCH = "patches: [{target: {kind: Kafka}, patch: '[{op: remove, path: /spec/cruiseControl}]'}]"
+
+
+def notice_for(tree: Tree, kustomization: str) -> Notice:
+    files = {"eu/kafka.yaml": KAFKA, "shared/kafka.yaml": KAFKA, "eu/schema.json": "{}"}
+    tree(files | {"eu/kustomization.yaml": kustomization})
+    (notice,) = (item for item in audit_paths(["."], Options()).notices if item.kind != "skipped")
+    return notice
+
+
+@pytest.mark.parametrize(
+    ("kustomization", "advice"),
+    [
+        ("resources: [kafka.yaml, portal.yaml]", "create or generate eu/portal.yaml"),
+        (f"resources: [{REMOTE}, kafka.yaml, portal.yaml]", "create or generate eu/portal.yaml"),
+        ("resources: [kafka.yaml]\ncomponents: [../tls]", "create or generate tls"),
+        ("resources: [kafka.yaml, ../shared]", "create or generate shared/kustomization.yaml"),
+        ("resources: [kafka.yaml]\nopenapi: {path: api.json}", "create or generate eu/api.json"),
+        (f"resources: [kafka.yaml]\n{PATCH}", "repair eu/kustomization.yaml"),
+    ],
+    ids=["file", "file beside a remote base", "component", "kustomization", "schema", "patch"],
+)
+def test_what_stops_kustomize_too_gets_no_command(
+    tree: Tree, kustomization: str, advice: str
+) -> None:
+    notice = notice_for(tree, kustomization)
+    assert advice in notice.message
+    assert not advised_pipeline(notice)
+
+
+@pytest.mark.parametrize(
+    ("kustomization", "options"),
+    [
+        (f"resources: [{REMOTE}]", ""),
+        (f"resources: [kafka.yaml]\ncomponents: [{REMOTE}]", ""),
+        (f"resources: [{REMOTE}]\nhelmCharts: [{{name: redis}}]", "--enable-helm "),
+        (f"resources: [{REMOTE}, ../shared/kafka.yaml]", "--load-restrictor LoadRestrictionsNone "),
+    ],
+)
+def test_command_has_the_options_that_the_overlay_needs(
+    tree: Tree, kustomization: str, options: str
+) -> None:
+    command = advised_pipeline(notice_for(tree, kustomization))
+    assert command == f"kustomize build {options}eu{PIPE_TO_CHECK}"
+
+
+@pytest.mark.conformance
+def test_real_kustomize_builds_what_kafkalint_cannot(tree: Tree) -> None:
+    require("kustomize")
+    notice = notice_for(tree, "resources: [../shared/kafka.yaml]\nopenapi: {path: schema.json}")
+    renderer = advised_pipeline(notice).removesuffix(PIPE_TO_CHECK)
+    output = subprocess.check_output(["sh", "-c", renderer])
+    assert audit_paths(["-"], Options(stdin=output)).clusters
