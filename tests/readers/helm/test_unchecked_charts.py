@@ -75,7 +75,7 @@ def test_chart_is_rendered_only_for_kinds_of_a_cluster(
 
 @pytest.mark.parametrize("is_chart", [True, False])
 def test_helm_is_advised_only_for_the_template_of_a_chart(tmp_path: Path, is_chart: bool) -> None:
-    write(tmp_path / "bus", {"templates/kafka.yaml": KAFKA + "    listeners: [{{ listeners }}\n"})
+    write(tmp_path / "bus", {"templates/kafka.yaml": KAFKA + "    listeners: [{{ isAbs `a` }}\n"})
     if is_chart:
         write(tmp_path / "bus", {"Chart.yaml": "name: bus\n"})
     (notice,) = audit_paths(["."], Options()).marked_notices

@@ -62,7 +62,7 @@ def test_unknown_image_tag_hides_no_broker(tmp_path: Path) -> None:
         ("---\nkind: List\nitems:\n- {{ hello }}\n", "partly rendered: the function hello"),
         ("---\nkind: Kafka\nspec:\n  {{ hello }}\n", "partly rendered: the function hello"),
         (POD % "{{ hello }}", "partly rendered: the function hello"),
-        ("      a: {{ notInHelm }}\n", "partly rendered: the function notInHelm"),
+        ("      a: {{ notInHelm }}\n", "partly rendered: Helm has no function notInHelm"),
     ],
 )
 def test_template_is_reported_if_more_than_a_setting_is_unknown(
