@@ -24,6 +24,11 @@ from kafkalint.model.facts.nodes import broker_count, brokers, controllers
 from kafkalint.syntax.scalar import whole_number
 
 _REPLICA_COUNTS = (REPLICAS, "min.insync.replicas", "min.isr")
+_UNCERTAIN_ARGUMENTS = (
+    "resource-replaced/may-replace",
+    "resource-replaced/may-be-refused",
+    "resource-replaced/argument-unchecked",
+)
 
 
 @dataclass(frozen=True)
@@ -69,7 +74,7 @@ class Reviewer:
             )
             return Solution(objection=phrase("objection.crashed"))
         # An edit changes only arguments that its rule knows.
-        changes = [change for change in changes if not change.is_unchecked_argument]
+        changes = [change for change in changes if change.name not in _UNCERTAIN_ARGUMENTS]
         hide = self.report.hide_finding
         for change in changes:
             if change.effect is Effect.REFUSED and not change.is_possible:

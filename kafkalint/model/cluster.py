@@ -651,6 +651,7 @@ class Provisioned(Record):
         ignored: The argument paths whose changes the tool ignores, or "all".
         module: The remote module that declares it.
         fingerprints: All arguments by path, for the resources of an `Infrastructure`.
+        dependencies: The addresses to which those arguments refer that can replace it, by path.
     """
 
     stack: StackState
@@ -661,6 +662,7 @@ class Provisioned(Record):
     ignored: tuple[str, ...] = ()
     module: ModuleRelease | None = None
     fingerprints: Mapping[str, Fingerprint] = field(default_factory=dict)
+    dependencies: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
 
     @property
     def behaviours(self) -> list[UpdateBehaviour]:

@@ -37,11 +37,22 @@ problems:
   argument:
     title: Changed argument replaces the cluster
     message: The change to {arguments} replaces cluster {item}.
-  unresolved:
-    title: Unresolved argument can replace the cluster
+  may-replace:
+    title: Changed argument can replace the cluster
     possible: "true"
-    message: The change to {arguments} can replace cluster {item}, depending on the value that it resolves to.
-    fix: Set the missing inputs in the files, or check the plan before you deploy.
+    message: The change to {arguments} can replace cluster {item}, depending on the resulting value.
+    outcome: can replace cluster {item} by changing {arguments}
+    fix: &check-plan Run {command}, and check that it replaces nothing.
+  may-be-refused:
+    title: Changed argument can replace a protected resource
+    impact: outage
+    severity: {production: high, test: medium, development: "off"}
+    effect: refused
+    possible: "true"
+    message: The change to {arguments} can require replacing {address}, which is protected from deletion.
+    why: The deployment fails, which also blocks later changes to the stack.
+    outcome: fails to replace cluster {item} if the value of {arguments} changes
+    fix: *check-plan
   argument-unchecked:
     title: Changed argument is not checked
     severity: {production: low, test: low, development: low}
@@ -49,7 +60,7 @@ problems:
     message: The effect of changing {arguments} is unknown (run {command}).
     why: The provisioning tool may replace or stop a resource that the cluster needs.
     outcome: changes {arguments}, which is unchecked (run {command})
-    fix: Run {command}, and check that it replaces nothing.
+    fix: *check-plan
   planned:
     message: The plan replaces {address}.
   retained:
@@ -121,16 +132,23 @@ ko:
     argument:
       title: 인수 변경으로 클러스터가 교체됩니다
       message: "{arguments} 변경으로 {item} 클러스터가 교체됩니다."
-    unresolved:
-      title: 값을 알 수 없는 인수로 클러스터가 교체될 수 있습니다
-      message: "{arguments} 값에 따라 {item} 클러스터가 교체될 수 있습니다."
-      fix: 누락된 입력값을 파일에 설정하거나, 배포하기 전에 플랜을 확인합니다.
+    may-replace:
+      title: 인수 변경으로 클러스터가 교체될 수 있습니다
+      message: "{arguments} 변경의 결과 값에 따라 {item} 클러스터가 교체될 수 있습니다."
+      outcome: "{arguments} 변경으로 {item} 클러스터 교체 가능"
+      fix: &check-plan-ko "{command} 명령을 실행하여 교체되는 리소스가 없는지 확인합니다."
+    may-be-refused:
+      title: 인수 변경으로 보호된 리소스의 교체가 필요할 수 있습니다
+      message: "{arguments} 변경으로 삭제가 방지된 {address} 리소스를 교체해야 할 수 있습니다."
+      why: 배포가 실패하고 스택의 이후 변경도 막힙니다.
+      outcome: "{arguments} 값이 바뀌면 {item} 클러스터 교체 실패"
+      fix: *check-plan-ko
     argument-unchecked:
       title: 변경된 인수를 검사하지 못했습니다
       message: "{arguments} 변경의 영향을 알 수 없습니다({command} 실행 필요)."
       why: 프로비저닝 도구가 클러스터에 필요한 리소스를 교체하거나 중지할 수 있습니다.
       outcome: "{arguments} 변경, 검사되지 않음({command} 실행 필요)"
-      fix: "{command} 명령을 실행하여 교체되는 리소스가 없는지 확인합니다."
+      fix: *check-plan-ko
     planned:
       message: 플랜이 {address} 리소스를 교체합니다.
     retained:
@@ -172,8 +190,21 @@ examples:
         }
       main.tf: |
         resource "aws_msk_cluster" "orders" {
-          # finding: unresolved
+          # finding: may-replace
           cluster_name = var.name
+        }
+  - bad: main.tf
+    name: an unresolved name of a protected cluster
+    files:
+      before/main.tf: |
+        resource "aws_msk_cluster" "orders" {
+          cluster_name = "orders"
+        }
+      main.tf: |
+        resource "aws_msk_cluster" "orders" {
+          # finding: may-be-refused
+          cluster_name = var.name
+          lifecycle { prevent_destroy = true }
         }
   - bad: main.tf
     name: a renamed resource

@@ -189,3 +189,33 @@ def test_new_medium_finding_only_blocks_the_edit_for_a_minor_problem(
     options = ("--unsafe", "--rules", "rules", "--select", "four-threads")
 
     assert ("threads=5" in fixed(f"{BROKER}num.network.threads=4\n", *options)) is is_edited
+
+
+def test_possible_replacement_does_not_restrict_an_edit() -> None:
+    text = """\
+resource "aws_msk_cluster" "orders" {
+  cluster_name           = "orders"
+  kafka_version          = "3.9.x"
+  number_of_broker_nodes = 3
+  broker_node_group_info { client_subnets = data.aws_subnets.kafka.ids }
+  configuration_info {
+    arn      = aws_msk_configuration.orders.arn
+    revision = aws_msk_configuration.orders.latest_revision
+  }
+}
+data "aws_subnets" "kafka" {
+  tags = { Settings = local.settings }
+}
+resource "aws_msk_configuration" "orders" {
+  server_properties = local.settings
+}
+locals {
+  settings = <<-END
+    unclean.leader.election.enable=true
+  END
+}
+"""
+
+    result = fixed(text, path=Path("main.tf"))
+
+    assert "unclean.leader.election.enable=false" in result

@@ -1,6 +1,6 @@
 """The result of the `check` fixture, which checks a pull request."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 
@@ -10,6 +10,7 @@ class Result:
     new_rules: set[str]
     effects: list[tuple[str, str]]
     comment: str
+    changes: Sequence[Mapping[str, object]]
 
 
 Check = Callable[..., Result]

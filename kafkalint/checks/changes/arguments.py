@@ -29,7 +29,7 @@ class ChangedArgument(NamedTuple):
     @property
     def name(self) -> str:
         """Its name in reports, which the instances of a resource share."""
-        if self.path.startswith(("provider.", "backend.", "cloud.")):
+        if is_location(self.path) and "." in self.path:
             return self.path
         return f"{without_keys(self.address)}.{self.path}"
 
@@ -46,13 +46,34 @@ class Replacement(NamedTuple):
     protected: str
 
 
-class _Versions(NamedTuple):
+class Versions(NamedTuple):
+    """A resource in the base and in the head."""
+
     old: Provisioned
     new: Provisioned
 
+    @property
+    def paths(self) -> list[str]:
+        """The paths of the arguments that either revision sets."""
+        return sorted(self.old.fingerprints.keys() | self.new.fingerprints.keys())
+
+
+def is_location(path: str) -> bool:
+    """Return whether an argument is the provider, its region, or the location of the state."""
+    return path == "provider" or path.startswith(("provider.", "backend.", "cloud."))
+
+
+def storage_addresses(transition: Transition) -> list[str]:
+    """Return the head's resources that hold data: the managed cluster, or machines and volumes."""
+    managed = transition.head.provisioned
+    addresses = [managed.address] if managed else []
+    for machine in transition.head.machines:
+        addresses += [machine.address, *machine.volumes]
+    return addresses
+
 
 @once
-def _kept_resources(transition: Transition) -> Mapping[str, _Versions]:
+def kept_resources(transition: Transition) -> Mapping[str, Versions]:
     """Return the resources that both revisions have, by their address in the head."""
     base = transition.base.source.infrastructure
     head = transition.head.source.infrastructure
@@ -64,7 +85,7 @@ def _kept_resources(transition: Transition) -> Mapping[str, _Versions]:
     for old in base.resources.values():
         new = head.successor(old.address)
         if new and new.type == old.type:
-            kept[new.address] = _Versions(old, new)
+            kept[new.address] = Versions(old, new)
     return kept
 
 
@@ -78,7 +99,7 @@ def changed_arguments(transition: Transition) -> tuple[ChangedArgument, ...]:
     if head is None:
         return ()
     changes: list[ChangedArgument] = []
-    for versions in _kept_resources(transition).values():
+    for versions in kept_resources(transition).values():
         changes += _changes(transition, versions, head.stack)
     if head.stack.prior:
         return tuple(change for change in changes if change.action == "stop")
@@ -86,11 +107,11 @@ def changed_arguments(transition: Transition) -> tuple[ChangedArgument, ...]:
 
 
 def _changes(
-    transition: Transition, versions: _Versions, stack: StackState
+    transition: Transition, versions: Versions, stack: StackState
 ) -> Iterator[ChangedArgument]:
     old, new = versions
     managed = transition.head.provisioned
-    for path in sorted(old.fingerprints.keys() | new.fingerprints.keys()):
+    for path in versions.paths:
         row = new.behaviour(path)
         is_omitted = path not in new.fingerprints
         if new.ignores(path) or (row and is_omitted and row.keeps_omitted(stack.tool)):
@@ -188,7 +209,7 @@ def _is_decided_by_value(
 @once
 def replacements(transition: Transition) -> Mapping[str, Replacement]:
     """Return the resources that changed arguments certainly replace, by address in the head."""
-    kept = _kept_resources(transition)
+    kept = kept_resources(transition)
     pending = [
         (change.address, Replacement(change, ""))
         for change in changed_arguments(transition)
@@ -206,7 +227,7 @@ def replacements(transition: Transition) -> Mapping[str, Replacement]:
     return replaced
 
 
-def _dependents(kept: Mapping[str, _Versions]) -> dict[str, list[str]]:
+def _dependents(kept: Mapping[str, Versions]) -> dict[str, list[str]]:
     """Return the resources that are replaced together with each resource."""
     dependents: dict[str, list[str]] = {}
     for _, resource in kept.values():
@@ -239,12 +260,10 @@ def stopped_machines(transition: Transition) -> dict[str, ChangedArgument]:
     }
 
 
-def unchecked_arguments(transition: Transition) -> list[ChangedArgument]:
-    """Return the changed arguments whose effect on the cluster no other problem reports."""
+def unreported_arguments(transition: Transition) -> list[ChangedArgument]:
+    """Return the changed arguments that neither stop nor certainly replace the cluster."""
     replaced = replacements(transition)
-    lost = set()
-    for machine in transition.head.machines:
-        lost.update(replaced.keys() & {machine.address, *machine.volumes})
+    lost = replaced.keys() & storage_addresses(transition)
     reported = {replaced[address].cause.address for address in lost} | lost
     return [
         change

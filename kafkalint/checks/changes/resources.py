@@ -5,8 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.checks.changes.arguments import replacements, unchecked_arguments
+from kafkalint.checks.changes.arguments import (
+    is_protected,
+    replacements,
+    unreported_arguments,
+)
 from kafkalint.checks.changes.provisioning import Update, new_stack, updates
+from kafkalint.checks.changes.replacing_inputs import replacing_inputs
 from kafkalint.checks.changes.version_steps import blocking_problem
 from kafkalint.core.values import Origin, Value
 from kafkalint.model import Topic, Transition
@@ -21,6 +26,9 @@ _PREVIEW_COMMANDS = {
     "pulumi": "pulumi preview",
 }
 
+_Causes = dict[str, tuple[Origin, ...]]
+"""The locations of changed arguments, by name."""
+
 
 @check
 def replacement(transition: Transition) -> Problems:
@@ -29,24 +37,53 @@ def replacement(transition: Transition) -> Problems:
         return
     if problem := _cluster_replacement(transition):
         yield problem
-    if not _needs_replacement(transition):
-        yield from _unchecked(transition)
-        yield from _topic_replacements(transition)
-        yield from _acl_replacements(transition)
+        return
+    yield from _uncertain_effects(transition)
+    yield from _topic_replacements(transition)
+    yield from _acl_replacements(transition)
 
 
-def _unchecked(transition: Transition) -> Iterator[Problem]:
-    changes = unchecked_arguments(transition)
-    infrastructure = transition.head.source.infrastructure
-    if changes and infrastructure:
-        yield Problem(
-            "argument-unchecked",
-            changes[0].origins,
+def _uncertain_effects(transition: Transition) -> Iterator[Problem]:
+    """Yield the changed arguments that can replace the cluster, and then the unchecked ones."""
+    head = transition.head
+    source = head.provisioned or head.source.infrastructure
+    if source is None or source.stack.prior:
+        return
+    changes = unreported_arguments(transition)
+    inputs = replacing_inputs(transition) if changes else {}
+    suspects = _unresolved_updates(transition)
+    unchecked: _Causes = {}
+    for change in changes:
+        protected = inputs.get((change.address, change.path))
+        group = unchecked if protected is None else suspects.setdefault(protected, {})
+        group.setdefault(change.name, change.origins)
+
+    def problem(code: str, causes: _Causes, protected: str = "") -> Problem:
+        return Problem(
+            code,
+            next(iter(causes.values())),
             transition.base.name,
             kind="cluster",
-            arguments=list(dict.fromkeys(change.name for change in changes)),
-            command=_PREVIEW_COMMANDS[infrastructure.stack.tool],
+            arguments=list(causes),
+            address=protected,
+            command=_PREVIEW_COMMANDS[source.stack.tool],
         )
+
+    for protected, causes in suspects.items():
+        yield problem("may-be-refused" if protected else "may-replace", causes, protected)
+    if unchecked:
+        yield problem("argument-unchecked", unchecked)
+
+
+def _unresolved_updates(transition: Transition) -> dict[str, _Causes]:
+    """Return the arguments that may replace a managed cluster, under its address if protected."""
+    new = transition.head.provisioned
+    causes = {update.argument: update.after.origins for update in _replacing_updates(transition)}
+    if new is None or not causes:
+        return {}
+    old = transition.base.provisioned or new
+    protected = new.address if is_protected(old, new) else ""
+    return {protected: causes}
 
 
 def _topic_replacements(transition: Transition) -> Iterator[Problem]:
@@ -83,11 +120,6 @@ def _key(resource: Provisioned) -> tuple[str, str]:
     return resource.stack.path, resource.address
 
 
-def _needs_replacement(transition: Transition) -> bool:
-    problem = _cluster_replacement(transition)
-    return problem is not None and problem.code != "unresolved"
-
-
 def _cluster_replacement(transition: Transition) -> Problem | None:
     name = transition.base.name
     new = transition.head.provisioned
@@ -99,7 +131,7 @@ def _cluster_replacement(transition: Transition) -> Problem | None:
     has_plan = bool(new.stack.prior)
     is_replaced = (new.type, new.address) in new.stack.replaced if has_plan else bool(causes)
     if not is_readdressed and not is_replaced:
-        return _possible_cluster_replacement(transition, new)
+        return None
 
     keeps_name = name == transition.head.name and old.type != "confluent_kafka_cluster"
     origins = next(iter(causes.values()), ())
@@ -115,25 +147,13 @@ def _cluster_replacement(transition: Transition) -> Problem | None:
     return Problem("planned", (), name, kind="cluster", address=new.address)
 
 
-def _replacing_arguments(
-    transition: Transition, resource: Provisioned
-) -> dict[str, tuple[Origin, ...]]:
+def _replacing_arguments(transition: Transition, resource: Provisioned) -> _Causes:
     """Return the arguments that certainly replace a managed cluster, with their locations."""
     certain = (update for update in _replacing_updates(transition) if not update.is_possible)
     causes = {update.argument: update.after.origins for update in certain}
     if inherited := replacements(transition).get(resource.address):
         causes[inherited.cause.name] = inherited.cause.origins
     return causes
-
-
-def _possible_cluster_replacement(transition: Transition, resource: Provisioned) -> Problem | None:
-    """Return a problem if an unresolved argument may replace the cluster, and no plan decides."""
-    suspects = _replacing_updates(transition)
-    if not suspects or resource.stack.prior:
-        return None
-    origins = suspects[0].after.origins
-    arguments = [update.argument for update in suspects]
-    return Problem("unresolved", origins, transition.base.name, kind="cluster", arguments=arguments)
 
 
 def _replacing_updates(transition: Transition) -> list[Update]:
@@ -211,7 +231,7 @@ def _replaces_configuration(transition: Transition) -> bool:
 def managed_update(transition: Transition) -> Problems:
     """Yield the effects of updating a managed cluster in place."""
     head = transition.head
-    if head.provisioned is None or head.managed is None or _needs_replacement(transition):
+    if head.provisioned is None or head.managed is None or _cluster_replacement(transition):
         return
     in_place = [update for update in updates(transition) if update.action != "replace"]
     rejected = [update for update in in_place if _is_rejected(update)]

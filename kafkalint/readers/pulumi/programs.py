@@ -106,6 +106,9 @@ class _Program:
         arguments = body.or_else(None)
         if not isinstance(arguments, dict):
             arguments = {"properties": body}
+        elif "properties" in arguments:  # As a block, they are compared one by one.
+            properties = arguments["properties"]
+            arguments = arguments | {"properties": Value((properties,), properties.origins)}
         return Resource(entry.value.word("type"), entry.key.text, entry.origin, arguments)
 
     def _destination(self, body: Mapping) -> dict[str, Value[object]]:

@@ -39,6 +39,7 @@ def check(
             {finding["rule"] for finding in report["findings"] if finding["new"]},
             [(change["effect"], change["subject"]) for change in report["changes"]],
             Path("comment.md").read_text(),
+            report["changes"],
         )
 
     return checked

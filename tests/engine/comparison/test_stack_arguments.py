@@ -17,6 +17,7 @@ from kafkalint.model.fingerprint import digest
 
 pytestmark = pytest.mark.slow
 
+POSSIBLE = "may-replace"
 MSK = """\
 terraform {
   backend "s3" {
@@ -130,7 +131,13 @@ def edit(check: Check, files: Mapping[str, str], old: str, new: str) -> Result:
 
 
 def effects(result: Result) -> str:
-    return " ".join(dict(result.effects))
+    names = []
+    for change in result.changes:
+        is_possible_replacement = "can replace cluster" in str(change["message"])
+        if is_possible_replacement:
+            assert (change["effect"], change["possible"]) == ("deletes-data", True)
+        names.append(POSSIBLE if is_possible_replacement else str(change["effect"]))
+    return " ".join(dict.fromkeys(names))
 
 
 @pytest.mark.parametrize(
@@ -141,12 +148,14 @@ def effects(result: Result) -> str:
         ("10.0.0.0/16", "10.1.0.0/16", "deletes-data"),
         ('"Brokers"', '"Kafka"\n  lifecycle { prevent_destroy = true }', "refused"),
         ('"Brokers"', '"Kafka"\n  lifecycle { ignore_changes = [description] }', ""),
-        ("aws_vpc.main.id", '"vpc-1"', "unchecked"),
-        ("0, 3", "3, 6", "unchecked"),
+        ("aws_vpc.main.id", '"vpc-1"', POSSIBLE),
+        ("aws_vpc.main.id", '"vpc-1"\n  lifecycle { prevent_destroy = true }', "refused"),
+        ('"Brokers"', '"Brokers"\n  ingress { from_port = 9098 }', "unchecked"),
+        ("0, 3", "3, 6", POSSIBLE),
         ("0, 3", "0, # the first\n 3", ""),
-        ('"eu-west-1"', '"eu-west-2"', "unchecked"),
-        ("  cluster_name", "  provider = aws.certificates\n  cluster_name", "unchecked"),
-        ("orders.tfstate", "kafka.tfstate", "unchecked"),
+        ('"eu-west-1"', '"eu-west-2"', POSSIBLE),
+        ("  cluster_name", "  provider = aws.certificates\n  cluster_name", POSSIBLE),
+        ("orders.tfstate", "kafka.tfstate", POSSIBLE),
         ("us-east-1", "us-east-2", ""),
         ("deploy", "release", ""),
         ("shop", "checkout", ""),
@@ -180,17 +189,17 @@ def test_moved_dependency_is_the_same_resource(check: Check) -> None:
         ('ami = "OLD"\nlifecycle { prevent_destroy = true }', "", "refused"),
         ('ami = "OLD"\nlifecycle { ignore_changes = all }', "", ""),
         ('iam_instance_profile = "OLD"', "", "unchecked"),
-        ("ami = data.aws_ami.a.id", 'data "aws_ami" "a" { tags = { Name = "OLD" } }', "unchecked"),
-        ("ami = sort(data.ids.a.ids)[0]", 'data "ids" "a" { name = "OLD" }', "unchecked"),
-        ("ami = data.state.a.outputs.OLD", 'data "state" "a" {}', "unchecked"),
+        ("ami = data.aws_ami.a.id", 'data "aws_ami" "a" { tags = { Name = "OLD" } }', POSSIBLE),
+        ("ami = sort(data.ids.a.ids)[0]", 'data "ids" "a" { name = "OLD" }', POSSIBLE),
+        ("ami = data.state.a.outputs.OLD", 'data "state" "a" {}', POSSIBLE),
         ("ami = module.image.id", 'module "image" { source = "acme/OLD/aws" }', "unchecked"),
-        ("ami = local.ids[var.region]", 'locals { ids = { a = "OLD", b = "x" } }', "unchecked"),
-        ("ami = lookup(local.ids, var.region)", 'locals { ids = { a = "OLD" } }', "unchecked"),
-        ('ami = var.is_arm ? local.arm : "x"', 'locals { arm = "OLD" }', "unchecked"),
-        ("ami = try(var.image.id, local.id)", 'locals { id = "OLD" }', "unchecked"),
-        ("ami = coalesce(var.image, var.id)", 'variable "id" { default = "OLD" }', "unchecked"),
+        ("ami = local.ids[var.region]", 'locals { ids = { a = "OLD", b = "x" } }', POSSIBLE),
+        ("ami = lookup(local.ids, var.region)", 'locals { ids = { a = "OLD" } }', POSSIBLE),
+        ('ami = var.is_arm ? local.arm : "x"', 'locals { arm = "OLD" }', POSSIBLE),
+        ("ami = try(var.image.id, local.id)", 'locals { id = "OLD" }', POSSIBLE),
+        ("ami = coalesce(var.image, var.id)", 'variable "id" { default = "OLD" }', POSSIBLE),
         ("ami = module.image.id", 'module "image" { image_tag = "OLD" }', "unchecked"),
-        ("ami = [for a in var.ids : local.id][0]", 'locals { id = "OLD" }', "unchecked"),
+        ("ami = [for a in var.ids : local.id][0]", 'locals { id = "OLD" }', POSSIBLE),
         ("ami = local.OLD", "locals { OLD = var.image }", ""),
         ('tags = { Name = "OLD" }', "", ""),
     ],
@@ -199,7 +208,7 @@ def test_machines(check: Check, argument: str, rest: str, expected: str) -> None
     result = edit(check, terraform(placement=argument, rest=rest), "OLD", "NEW")
 
     assert effects(result) == expected
-    assert ("not fully checked" in result.comment) is (expected == "unchecked")
+    assert result.status == (expected in ("deletes-data", "refused"))
 
 
 @pytest.mark.parametrize(
@@ -280,10 +289,10 @@ def test_plan_shows_machines_that_stop(tmp_path: Path, capsys: pytest.CaptureFix
     [
         ("10.0.0.0/16", "10.1.0.0/16", "deletes-data"),
         ("m7i.large", "m7i.xlarge", "stops-clients"),
-        ("/images/stable", "/images/next", "unchecked"),
-        ("ireland", "dublin", "unchecked"),
+        ("/images/stable", "/images/next", POSSIBLE),
+        ("ireland", "dublin", POSSIBLE),
         ("spread", "cluster", "unchecked"),
-        ("first-address", "second-address", "unchecked"),
+        ("first-address", "second-address", POSSIBLE),
         ("The image", "The brokers' image", ""),
     ],
 )
@@ -295,8 +304,9 @@ def test_cloudformation(check: Check, old: str, new: str, expected: str) -> None
     ("old", "new", "expected"),
     [
         ("10.0.0.0/24", "10.0.1.0/24", "deletes-data"),
-        ("stable", "next", "unchecked"),
-        ("eu-west-1", "eu-west-2", "unchecked"),
+        ("stable", "next", POSSIBLE),
+        ("eu-west-1", "eu-west-2", POSSIBLE),
+        ("region:", "profile: deploy, region:", "unchecked"),
         ("runtime:", "description: Orders\nruntime:", ""),
     ],
 )
@@ -304,10 +314,10 @@ def test_pulumi(check: Check, old: str, new: str, expected: str) -> None:
     assert effects(edit(check, {"Pulumi.yaml": PULUMI}, old, new)) == expected
 
 
-def test_unchecked_argument_does_not_excuse_an_unknown_requirement(check: Check) -> None:
+def test_possible_replacement_does_not_accept_an_unknown_requirement(check: Check) -> None:
     result = check(terraform(), terraform(placement="availability_zone = var.zones[count.index]"))
 
-    assert "unchecked" in effects(result)
+    assert POSSIBLE in effects(result)
     assert result.status == 3
 
 
@@ -364,4 +374,53 @@ inputs = { ami = dependency.images.outputs.id }
 """
     files = terraform(placement="ami = var.ami", rack='"a"', rest='variable "ami" {}')
 
-    assert effects(edit(check, files | {"terragrunt.hcl": unit}, old, "other")) == "unchecked"
+    assert effects(edit(check, files | {"terragrunt.hcl": unit}, old, "other")) == POSSIBLE
+
+
+@pytest.mark.parametrize(
+    ("argument", "rest", "expected"),
+    [
+        (
+            "subnet_id = aws_subnet.a.id",
+            'resource "aws_subnet" "a" { vpc_id = data.aws_vpc.a.id }',
+            POSSIBLE,
+        ),
+        (
+            "subnet_id = data.aws_subnet.a.id",
+            'data "aws_subnet" "a" { vpc_id = data.aws_vpc.a.id }',
+            POSSIBLE,
+        ),
+        ("subnet_id = module.a.id", 'module "a" { flow_logs_of = data.aws_vpc.a.id }', "unchecked"),
+        (
+            "security_groups = [aws_security_group.a.name]",
+            'resource "aws_security_group" "a" {\nname = "a"\nvpc_id = data.aws_vpc.a.id\n}',
+            "",
+        ),
+        ("iam_instance_profile = data.aws_vpc.a.id", "", ""),
+        ("subnet_id = data.aws_vpc.a.id\nlifecycle { ignore_changes = [subnet_id] }", "", ""),
+        ("subnet_id = data.aws_vpc.a.id\nlifecycle { prevent_destroy = true }", "", "refused"),
+    ],
+    ids=["resource", "data source", "module", "name", "in place", "ignored", "protected"],
+)
+def test_data_source_replaces_only_through_replacing_arguments(
+    check: Check, argument: str, rest: str, expected: str
+) -> None:
+    source = 'data "aws_vpc" "a" { tags = { Name = "OLD" } }'
+
+    result = edit(check, terraform(placement=argument, rest=f"{rest}\n{source}"), "OLD", "NEW")
+
+    assert (effects(result), result.status) == (expected, 0)
+
+
+@pytest.mark.parametrize(
+    ("resource", "reference"),
+    [
+        ("{type: 'pulumi:pulumi:StackReference', properties: {name: OLD}}", "outputs.subnet"),
+        ("{type: 'aws:ec2:Subnet', get: {id: OLD}}", "id"),
+    ],
+)
+def test_pulumi_lookup(check: Check, resource: str, reference: str) -> None:
+    program = PULUMI.replace("subnet.id", f"network.{reference}")
+    program = program.replace("resources:", f"resources:\n  network: {resource}")
+
+    assert effects(edit(check, {"Pulumi.yaml": program}, "OLD", "NEW")) == POSSIBLE

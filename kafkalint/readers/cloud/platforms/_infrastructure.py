@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cached_property
+from itertools import chain
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
@@ -32,7 +33,7 @@ class InfrastructureReader:
         self._stack = stack
         self._declared = {resource.address: resource for resource in stack.resources}
         self._addresses = frozenset(self._declared)
-        self._results: dict[Resource, tuple[Provisioned, list[str]]] = {}
+        self._results: dict[Resource, Provisioned] = {}
 
     def read(self, cluster: Cluster) -> Infrastructure | None:
         """Return the resources of a cluster, or None if the stack only declares its parts."""
@@ -52,8 +53,9 @@ class InfrastructureReader:
             if address in resources:
                 continue
             if resource := own.get(address) or self._find(address):
-                resources[address], dependencies = self._result(resource)
-                pending += dependencies
+                resources[address] = self._result(resource)
+                pending += self._enclosing_calls(address)
+                pending += chain.from_iterable(resources[address].dependencies.values())
         return Infrastructure(self._stack.state, resources, self._addresses)
 
     def _resource(self, part: Provisioned | Machine) -> Resource:
@@ -66,20 +68,21 @@ class InfrastructureReader:
             self._declared[address] = self._stack.other_blocks[address]()
         return self._declared.get(address)
 
-    def _result(self, resource: Resource) -> tuple[Provisioned, list[str]]:
+    def _result(self, resource: Resource) -> Provisioned:
         """Return a resource with its fingerprints, and the addresses on which it depends."""
         if resource in self._results:
             return self._results[resource]
         arguments = fingerprints.arguments_of(resource, self._stack)
         by_path = {path: argument.fingerprint for path, argument in arguments.items()}
         result = replace(provisioned(resource), arguments={}, fingerprints=by_path)
-        dependencies = self._enclosing_calls(resource.address)
+        dependencies = {}
         for path, argument in arguments.items():
             if _may_replace(result, path):
-                dependencies += sorted(address for address, _ in argument.fingerprint.references)
-                dependencies += self._mentioned(argument.expressions, resource.address)
-        self._results[resource] = result, dependencies
-        return result, dependencies
+                referenced = sorted(address for address, _ in argument.fingerprint.references)
+                mentioned = self._mentioned(argument.expressions, resource.address)
+                dependencies[path] = (*referenced, *mentioned)
+        self._results[resource] = replace(result, dependencies=dependencies)
+        return self._results[resource]
 
     def _enclosing_calls(self, address: str) -> list[str]:
         return [call for call in _prefixes(address) if call in self._stack.other_blocks]
