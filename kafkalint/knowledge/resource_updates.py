@@ -35,6 +35,7 @@ class UpdateBehaviour(NamedTuple):
         is_computed: Whether the provider keeps the deployed value if the argument is omitted.
         is_script: Whether an edit of its text counts even if parts of it are unknown.
         switch: An argument that must be true for the row to apply.
+        alternative: The other argument of a pair such as `name` and `name_prefix`.
     """
 
     argument: str
@@ -50,6 +51,12 @@ class UpdateBehaviour(NamedTuple):
     is_computed: bool = False
     is_script: bool = False
     switch: str = ""
+    alternative: str = ""
+
+    @property
+    def needs_value(self) -> bool:
+        """Whether the outcome depends on the value itself, so that a fingerprint is not enough."""
+        return bool(self.alternative)
 
     @property
     def is_immutable(self) -> bool:
@@ -90,3 +97,11 @@ def update_behaviours(resource_type: str) -> tuple[UpdateBehaviour, ...]:
     """Return the rows for a Terraform resource type."""
     rows = json_table("changes", "resources.json").get(resource_type, ())
     return tuple(UpdateBehaviour(**row) for row in rows)
+
+
+def is_generated_name(name: str) -> bool:
+    """Return whether the AWS provider may have generated a name from a prefix.
+
+    It appends 26 hexadecimal digits (`NamePrefixFromName` in internal/create/naming.go).
+    """
+    return re.fullmatch("[0-9a-f]{26}", name[-26:]) is not None

@@ -11,9 +11,16 @@ from typing import Literal, NamedTuple
 
 from kafkalint.checks.changes.provisioning import updates
 from kafkalint.core.values import Origin
-from kafkalint.knowledge.resource_updates import UpdateBehaviour
+from kafkalint.knowledge.resource_updates import UpdateBehaviour, is_generated_name
 from kafkalint.model import Transition
-from kafkalint.model.cluster import Provisioned, StackState, is_within, without_keys
+from kafkalint.model.cluster import (
+    REFERENCE,
+    UNRESOLVED,
+    Provisioned,
+    StackState,
+    is_within,
+    without_keys,
+)
 from kafkalint.model.facts import once
 from kafkalint.model.fingerprint import Fingerprint, digest
 
@@ -127,8 +134,28 @@ def _changes(
         if managed and managed.address == new.address:
             if not _is_decided_by_value(transition, path, row, (before, after), is_certain):
                 yield change
+        elif row and _is_replaced_by_value(versions, row):
+            yield change._replace(action="replace")
         elif classified := _classified(change, row, is_certain):
             yield classified
+
+
+def _is_replaced_by_value(versions: Versions, row: UpdateBehaviour) -> bool:
+    """Return whether known values prove a replacement that the fingerprints do not show."""
+    before = _known_text(versions.old, row.alternative)
+    after = _known_text(versions.new, row.argument)
+    if not before or not after:
+        return False
+    # The name may be the one that the resource got from the prefix.
+    return not is_generated_name(before) and not is_generated_name(after)
+
+
+def _known_text(resource: Provisioned, path: str) -> str:
+    value = resource.arguments.get(path)
+    items = value.or_else(()) if value is not None else ()
+    if len(items) != 1 or items[0] == UNRESOLVED or items[0].startswith(REFERENCE):
+        return ""
+    return items[0]
 
 
 def _classified(

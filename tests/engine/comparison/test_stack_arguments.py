@@ -424,3 +424,21 @@ def test_pulumi_lookup(check: Check, resource: str, reference: str) -> None:
     program = program.replace("resources:", f"resources:\n  network: {resource}")
 
     assert effects(edit(check, {"Pulumi.yaml": program}, "OLD", "NEW")) == POSSIBLE
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ('name = "kafka"', 'name_prefix = "kafka"', "deletes-data"),
+        ('name_prefix = "kafka-"', 'name = "kafka"', "deletes-data"),
+        ('name_prefix = "kafka-"', 'name = "kafka-20240102030405060700000001"', POSSIBLE),
+        ('name_prefix = "kafka-"', "name = var.name", POSSIBLE),
+        ("", 'name = "kafka"', POSSIBLE),
+        ('name = "kafka"', "", ""),
+    ],
+)
+def test_name_and_prefix_of_a_group(check: Check, old: str, new: str, expected: str) -> None:
+    base = MSK.replace('"Brokers"', f'"Brokers"\n{old}')
+    head = MSK.replace('"Brokers"', f'"Brokers"\n{new}')
+
+    assert effects(check({"main.tf": base}, {"main.tf": head})) == expected

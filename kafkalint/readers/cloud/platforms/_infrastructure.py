@@ -74,7 +74,10 @@ class InfrastructureReader:
             return self._results[resource]
         arguments = fingerprints.arguments_of(resource, self._stack)
         by_path = {path: argument.fingerprint for path, argument in arguments.items()}
-        result = replace(provisioned(resource), arguments={}, fingerprints=by_path)
+        declared = provisioned(resource)
+        needed = [row.argument for row in declared.behaviours if row.needs_value]
+        values = {path: declared.arguments[path] for path in needed}
+        result = replace(declared, arguments=values, fingerprints=by_path)
         dependencies = {}
         for path, argument in arguments.items():
             if _may_replace(result, path):
